@@ -8,14 +8,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { commandNamed } from '../harness/cli/commands.ts';
-import { planDatabase } from '../harness/cli/jepsen/database.ts';
+import { planDatabase } from '../harness/targets/database/target.ts';
 import type { PlanFlags } from '../harness/cli/jepsen/planFlags.ts';
-import { planRun } from '../harness/cli/jepsen/runPlan.ts';
+import { planRun } from '../harness/engine/plan.ts';
 import { campaignOf, type SimFlags } from '../harness/cli/sim/plan.ts';
 import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
-import { databases } from '../harness/worlds/systems/index.ts';
-import { installLine } from '../harness/worlds/systems/installed.ts';
+import { databases } from '../harness/targets/database/index.ts';
+import { installLine } from '../harness/targets/database/installed.ts';
 import { eventually } from './eventually.ts';
 import { needs } from './programs.ts';
 

@@ -28,8 +28,9 @@ const v8Flags = [
 const slowestShown = 5;
 /** What takes longest comes first, so that what is short fills the lanes to the end. */
 const kinds = {
-  runs: /^test\/(e2e|readme|recipes|harness\/worlds\/submission\/run)/,
-  processes: /^test\/(harness\/(bench\/processes|build|cli|worlds\/(?!sim))|nodes\/host|reports\/.*browser)/,
+  runs: /^test\/(e2e|readme|recipes|harness\/targets\/submission\/run)/,
+  processes:
+    /^test\/(harness\/(bench\/processes|build|cli|engine|targets|runtime\/(?!sim))|nodes\/host|reports\/.*browser)/,
   computing: /./,
 };
 

@@ -57,15 +57,28 @@ const mayImport: Record<string, readonly string[]> = {
     'workloads/index.ts',
   ],
   'harness/build': ['nodes/', 'harness/contract', 'node:', 'esbuild', 'ajv'],
-  'harness/worlds': [
+  'harness/runtime': [
     'nodes/',
     ...rooms('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build'),
     'node:',
     '@grpc/proto-loader',
     'protobufjs',
+  ],
+  'harness/targets': [
+    'nodes/',
+    ...rooms('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build', 'runtime'),
+    'node:',
     'ioredis',
     'mysql2',
     'pg',
+  ],
+  'harness/engine': [
+    'nodes/',
+    ...rooms('contract', 'specs', 'latency', 'faults', 'history', 'checkers', 'verdict', 'generator'),
+    ...rooms('client', 'run', 'directed', 'build', 'runtime', 'targets'),
+    'workloads/',
+    'reports/',
+    'node:',
   ],
   reports: [
     'nodes/kernel',
@@ -85,7 +98,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/bench': [
     'nodes/kernel',
     ...rooms('contract', 'specs', 'latency', 'history', 'checkers', 'verdict'),
-    ...rooms('generator', 'client', 'faults', 'run', 'build', 'worlds'),
+    ...rooms('generator', 'client', 'faults', 'run', 'build', 'runtime', 'targets', 'engine'),
     'reports/data/format.ts',
     'node:',
     'autocannon',
@@ -137,7 +150,7 @@ function circlesOf(imports: ReadonlyMap<string, readonly string[]>): readonly st
 
 /** Where files, sockets, processes and clocks are. */
 const doesIo =
-  /^(nodes\/host|harness\/(worlds\/(?!sim)[^/]+|bench|build|cli))\/|^harness\/(history\/historyWriter|run\/(runFolder|makeFolder))\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|bench|build|cli))\/|^harness\/(history\/historyWriter|run\/(runFolder|makeFolder))\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { HarnessError } from '../contract/exit.ts';
 import type { CarriedMessage } from '../contract/carriedMessage.ts';
 import { runPaths } from '../run/runFolder.ts';
-import { dialects } from '../worlds/maelstrom/dialects.ts';
-import { startMaelstrom, type StartedProgram } from '../worlds/maelstrom/start.ts';
+import { dialects } from '../targets/maelstrom/dialects.ts';
+import { startMaelstrom, type StartedProgram } from '../targets/maelstrom/start.ts';
 
 export interface MaelstromBenchSettings {
   readonly nodes: number;

@@ -26,7 +26,7 @@ const pathOf = (relative: string): string => fileURLToPath(new URL(relative, imp
 /** The programs of every cluster. */
 export const processEntries = {
   node: pathOf('../../nodes/host/main.ts'),
-  supervisor: pathOf('../worlds/cluster/supervisor.ts'),
+  supervisor: pathOf('../runtime/process/supervisor.ts'),
 };
 
 /** The file that nodes read for gRPC; it stands beside what reads it. */

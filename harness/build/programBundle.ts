@@ -21,7 +21,7 @@ const seldomNeeded: Readonly<Record<string, string>> = {
 
 /** What sources ask for beside them, by `import.meta.url`. */
 const filesBeside = [
-  'harness/worlds/cluster/monotonic.c',
+  'harness/runtime/process/monotonic.c',
   'harness/bench/maelstromNode.mjs',
   'harness/bench/porcupine.go',
 ];

@@ -7,7 +7,7 @@ import { CommanderError } from 'commander';
 import { legible } from '../../reports/data/text.ts';
 import { exitCodes, HarnessError, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
 import { correctedLine } from './forgottenDashes.ts';
-import { release } from './release.ts';
+import { release } from '../build/release.ts';
 import { spelled } from './spelling.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The commands by their names. */
 import type { Command } from 'commander';
-import { unknownName } from './choice.ts';
+import { unknownName } from '../contract/choice.ts';
 
 /** Each command is loaded only when it is asked for: starting up fast matters more than one long list of imports. */
 const loaders: Readonly<Record<string, () => Promise<Command>>> = {

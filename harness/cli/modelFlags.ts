@@ -5,7 +5,7 @@ import type { NodeModel, OptionValues, System } from '../../nodes/kernel/model.t
 import { plantable } from '../../nodes/kernel/roster.ts';
 import { OptionsError, parseOptions } from '../../nodes/kernel/options.ts';
 import { UsageError } from '../contract/exit.ts';
-import { choose, namesOf } from './choice.ts';
+import { choose, namesOf } from '../contract/choice.ts';
 
 export interface ModelFlags {
   readonly model?: string;

@@ -2,7 +2,7 @@
  * A job of a campaign: a process of its own that runs the seeds that it is given, and answers with their trials. It ends
  * when its parent lets go of it, however that comes about.
  */
-import { runTrial, type Campaign, type Trial } from '../worlds/sim/trial.ts';
+import { runTrial, type Campaign, type Trial } from '../runtime/sim/trial.ts';
 import { campaignOf, type SimFlags } from './sim/plan.ts';
 
 /** What the parent says: the flags once, then seeds. */

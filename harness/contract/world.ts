@@ -1,7 +1,7 @@
 /**
  * The border between a run and the world it runs in. A run (harness/run/runner.ts) is a state machine without I/O, exactly
- * like a protocol core: reports of the world go in, commands come out. Real processes (harness/worlds/cluster) and the
- * simulator (harness/worlds/sim) carry the same commands out.
+ * like a protocol core: reports of the world go in, commands come out. Real processes (harness/runtime/process) and the
+ * simulator (harness/runtime/sim) carry the same commands out.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireAnswer, WireRequest } from '../../nodes/kernel/wire.ts';

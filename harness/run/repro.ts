@@ -2,6 +2,7 @@
 import type { System } from '../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../nodes/kernel/options.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { shellQuote } from '../contract/shellQuote.ts';
 import { faultsDefault, survivedBy } from '../faults/index.ts';
 
 /** What a run does when nobody says otherwise, whatever the model. */
@@ -67,7 +68,7 @@ function testedFlags({ model, submission, system, maelstrom }: RunConfig): reado
 /** What the program itself is told, last. */
 function argumentsOf(maelstrom: RunConfig['maelstrom']): readonly string[] {
   const args = maelstrom?.args ?? [];
-  return args.length === 0 ? [] : ['--', ...args.map(quoted)];
+  return args.length === 0 ? [] : ['--', ...args.map(shellQuote)];
 }
 
 /** Faults come from a file, or are drawn. */
@@ -85,7 +86,7 @@ function faultFlags(
 }
 
 function flag(name: string, value: string | number | null, usual: string | number | null = null): string {
-  return value === usual ? '' : `--${name} ${quoted(String(value))}`;
+  return value === usual ? '' : `--${name} ${shellQuote(String(value))}`;
 }
 
 function optionFlags({ options, nodes, workload }: RunConfig, model: ModelDefaults | undefined): string[] {
@@ -93,10 +94,5 @@ function optionFlags({ options, nodes, workload }: RunConfig, model: ModelDefaul
   const usual = model?.sized?.(defaults, nodes) ?? defaults;
   return Object.entries(options)
     .filter(([name, value]) => usual[name] !== value)
-    .map(([name, value]) => `--set ${quoted(`${name}=${value}`)}`);
-}
-
-/** For a shell: words with anything unusual in single quotes. */
-function quoted(word: string): string {
-  return /^[\w.,:=/+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+    .map(([name, value]) => `--set ${shellQuote(`${name}=${value}`)}`);
 }

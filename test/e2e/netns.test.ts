@@ -7,8 +7,8 @@ import type { Manifest } from '../../harness/contract/submission.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { runCommand, startCommand } from '../command.ts';
 import { eventually } from '../eventually.ts';
-import { needsNamespaces } from '../harness/worlds/netns/needsNamespaces.ts';
-import { needsSandbox } from '../harness/worlds/sandbox/needsSandbox.ts';
+import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
+import { needsSandbox } from '../harness/runtime/sandbox/needsSandbox.ts';
 import { temporaryFolder } from './folder.ts';
 import { processesWith } from './processes.ts';
 

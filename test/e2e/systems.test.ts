@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { chmodSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Results } from '../../harness/contract/results.ts';
-import { installLine } from '../../harness/worlds/systems/installed.ts';
-import { redis } from '../../harness/worlds/systems/redis/index.ts';
+import { installLine } from '../../harness/targets/database/installed.ts';
+import { redis } from '../../harness/targets/database/redis/index.ts';
 import { runCommand, startCommand, type CommandResult } from '../command.ts';
 import { eventually } from '../eventually.ts';
-import { needsNamespaces } from '../harness/worlds/netns/needsNamespaces.ts';
+import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
 import { processesWith, type FoundProcess } from './processes.ts';
@@ -31,7 +31,7 @@ describe('a database under test', () => {
     runCommand(['jepsen', ...args, '--out', join(folder(), 'runs'), '--json']);
 
   it('is described as the README shows', async () => {
-    const readme = readFileSync('harness/worlds/systems/README.md', 'utf8');
+    const readme = readFileSync('harness/targets/database/README.md', 'utf8');
     const described = /```js\n([^]*?)```/.exec(readme)?.[1] ?? '';
     const programs = join(folder(), 'bin');
     mkdirSync(programs);

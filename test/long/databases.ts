@@ -1,7 +1,7 @@
-/** What is known of real databases is found again: each row of the tables in harness/worlds/systems, in ten seeds. */
-import { databases } from '../../harness/worlds/systems/index.ts';
-import { installLine } from '../../harness/worlds/systems/installed.ts';
-import { whyNoNamespaces } from '../../harness/worlds/netns/machine.ts';
+/** What is known of real databases is found again: each row of the tables in harness/targets/database, in ten seeds. */
+import { databases } from '../../harness/targets/database/index.ts';
+import { installLine } from '../../harness/targets/database/installed.ts';
+import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
 import { etcdFindings } from './databases/etcd.ts';
 import { mariadbFindings } from './databases/mariadb.ts';
 import { postgresqlFindings } from './databases/postgresql.ts';

@@ -2,7 +2,7 @@
  * Every model holds what it claims on every workload that it runs, under its default faults, and on its first one under
  * all that it says it survives: ten seeds in a row.
  */
-import { workloadsOf } from '../../harness/cli/jepsen/workloadTable.ts';
+import { workloadsOf } from '../../harness/engine/workloadSupport.ts';
 import { models } from '../../nodes/index.ts';
 import { seededRuns, realRun, type RealRun } from './runs.ts';
 import type { Unit } from './unit.ts';

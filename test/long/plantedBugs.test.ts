@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { Command } from 'commander';
 import { addPlanFlags, type PlanFlags } from '../../harness/cli/jepsen/planFlags.ts';
-import { planRun } from '../../harness/cli/jepsen/runPlan.ts';
+import { planRun } from '../../harness/engine/plan.ts';
 import { models } from '../../nodes/index.ts';
 import { plantable } from '../../nodes/kernel/roster.ts';
 import { plantedBugs } from './plantedBugs.ts';

@@ -46,7 +46,7 @@ export const examplePrograms: Unit = {
   name: 'example programs are judged right',
   seconds: 60,
   run: async () => {
-    const file = 'test/harness/worlds/submission/run.test.ts';
+    const file = 'test/harness/targets/submission/run.test.ts';
     const { passed, passing, printed } = await runTests(file, { ORDEAL_LONG: 'yes' });
     return { passed, figure: passed ? `${passing} tests of them` : printed };
   },

@@ -1,6 +1,6 @@
 /** Replicas that exchange what they have every five seconds, as programs of courses do, in virtual time. */
 import assert from 'node:assert/strict';
-import { runTrial, type Trial } from '../../harness/worlds/sim/trial.ts';
+import { runTrial, type Trial } from '../../harness/runtime/sim/trial.ts';
 import { eventual } from '../../nodes/eventual/model.ts';
 import { named } from './finders.ts';
 

@@ -6,11 +6,11 @@ import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import { processProgram } from '../../build/processes.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
-import { clientOf } from '../../worlds/cluster/clientFor.ts';
-import type { NodeClient } from '../../worlds/cluster/nodeClient.ts';
-import { startCluster, type ProcessCluster } from '../../worlds/cluster/processCluster.ts';
-import { referenceProgram } from '../../worlds/cluster/referenceProgram.ts';
-import { startSubmission } from '../../worlds/submission/start.ts';
+import { clientOf } from '../../runtime/process/clientFor.ts';
+import type { NodeClient } from '../../runtime/process/nodeClient.ts';
+import { startCluster, type ProcessCluster } from '../../runtime/process/processCluster.ts';
+import { referenceProgram } from '../../targets/reference/program.ts';
+import { startSubmission } from '../../targets/submission/start.ts';
 import type { System } from '../system.ts';
 import { Unanswered } from '../unanswered.ts';
 

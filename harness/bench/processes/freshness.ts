@@ -1,5 +1,5 @@
 /** How fresh reads are on real processes: probes of staleness, and nothing else, so that no queue keeps messages waiting. */
-import { clientOf } from '../../worlds/cluster/clientFor.ts';
+import { clientOf } from '../../runtime/process/clientFor.ts';
 import { probedAfterMs, type LoadPlan } from '../load/loadPlan.ts';
 import type { Surroundings } from '../staleness/predictSystem.ts';
 import type { Probed } from '../staleness/results.ts';

@@ -1,8 +1,8 @@
 /** Puts a load on a running cluster, and counts what comes of it. */
 import type { RunConfig } from '../../contract/config.ts';
 import { nsPerMs, type Op } from '../../contract/event.ts';
-import { clientOf } from '../../worlds/cluster/clientFor.ts';
-import { runInRealWorld, type DrivenCluster } from '../../worlds/cluster/realWorld.ts';
+import { clientOf } from '../../runtime/process/clientFor.ts';
+import { runInRealWorld, type DrivenCluster } from '../../runtime/process/realWorld.ts';
 import type { LoadObserver, LoadPlan } from '../load/loadPlan.ts';
 import { RunTimes } from '../load/operationTimes.ts';
 import { LoadRun, type LoadOptions } from '../load/loadRun.ts';

@@ -3,7 +3,7 @@ import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Distribution } from '../../contract/latency.ts';
-import type { NodeClient } from '../../worlds/cluster/nodeClient.ts';
+import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { Surroundings } from '../staleness/predictSystem.ts';
 import type { FreshCluster } from './freshCluster.ts';
 

@@ -1,7 +1,7 @@
 /** Whether a system keeps its claim, and whether it is linearizable: by simulated runs with faults, as `npm run sim` does. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { BenchVerdict, Subject } from '../../contract/bench.ts';
-import { runTrial, type Campaign, type Trial } from '../../worlds/sim/trial.ts';
+import { runTrial, type Campaign, type Trial } from '../../runtime/sim/trial.ts';
 import type { System } from '../system.ts';
 import { verdictBy, type Judgement } from '../verdicts.ts';
 

@@ -15,7 +15,7 @@ import { benchLine, resumed, resumeLine, type BenchQuestion } from './question.t
 import { asJson, resultsOf, writeResults } from './results.ts';
 import { benchSummary } from './summary.ts';
 import { verdictsOn } from './verdict.ts';
-import { wholeNumber } from '../choice.ts';
+import { wholeNumber } from '../flagValues.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 
 interface BenchFlags extends Omit<BenchQuestion, 'seed'> {

@@ -8,7 +8,7 @@ import type { Op } from '../../contract/event.ts';
 import { ProgramError } from '../../contract/exit.ts';
 import { failureWarnings } from '../../run/failureWarnings.ts';
 import { RunFolder } from '../../run/runFolder.ts';
-import { conduct } from '../jepsen/conduct.ts';
+import { conduct } from '../../engine/execute.ts';
 
 /** What has to succeed once. */
 const measured = ['read', 'write'];

@@ -8,11 +8,11 @@ import { subjectsOf, type Chosen } from '../../bench/plan/subjects.ts';
 import { parseSweeps, type Sweep } from '../../bench/plan/sweep.ts';
 import type { System } from '../../bench/system.ts';
 import { networkNamed } from '../../latency/networks.ts';
-import { readSubmission } from '../../worlds/submission/manifest.ts';
+import { readSubmission } from '../../targets/submission/manifest.ts';
 import type { BenchQuestion } from './question.ts';
-import { choose } from '../choice.ts';
-import { planRun, type Plan } from '../jepsen/runPlan.ts';
-import { submittedModel } from '../jepsen/submitted.ts';
+import { choose } from '../../contract/choice.ts';
+import { planRun, type Plan } from '../../engine/plan.ts';
+import { submittedModel } from '../../targets/submission/target.ts';
 
 export interface BenchPlan {
   readonly question: BenchQuestion;

@@ -9,7 +9,7 @@ import { comparisonsOf } from '../../bench/statistics/comparisons.ts';
 import type { BenchFolder } from './folder.ts';
 import { systemOf, type BenchPlan } from './plan.ts';
 import { benchLine } from './question.ts';
-import { environment } from '../environment.ts';
+import { environment } from '../../engine/environment.ts';
 import { spelled } from '../spelling.ts';
 import { projectFile } from '../ownCommand.ts';
 

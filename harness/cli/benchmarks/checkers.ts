@@ -8,7 +8,7 @@ import { benchCases, growths } from '../../bench/checkers/cases.ts';
 import { runCase, type CaseSummary } from '../../bench/checkers/rounds.ts';
 import { describeGrowth, duration, growthOf, tableOf } from '../../bench/checkers/table.ts';
 import { exitCodes, HarnessError, UsageError } from '../../contract/exit.ts';
-import { wholeNumber } from '../choice.ts';
+import { wholeNumber } from '../flagValues.ts';
 import { projectFile } from '../ownCommand.ts';
 import { plural } from '../../../reports/data/format.ts';
 

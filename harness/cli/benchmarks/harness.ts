@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import type { Round } from '../../bench/harnessBench.ts';
 import { median } from '../../bench/statistics/median.ts';
-import { wholeNumber } from '../choice.ts';
-import { planRun } from '../jepsen/runPlan.ts';
+import { wholeNumber } from '../flagValues.ts';
+import { planRun } from '../../engine/plan.ts';
 
 interface BenchFlags {
   readonly rounds: number;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import type { Exactness, Throughput } from '../../bench/maelstromBench.ts';
 import { Interrupted } from '../../contract/exit.ts';
-import { wholeNumber } from '../choice.ts';
+import { wholeNumber } from '../flagValues.ts';
 
 interface Flags {
   readonly nodes: number;

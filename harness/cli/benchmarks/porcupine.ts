@@ -8,7 +8,7 @@ import { duration } from '../../bench/checkers/table.ts';
 import { benchPorcupine, logsOf, type PorcupineRound } from '../../bench/porcupineBench.ts';
 import type { Times } from '../../bench/timedProcess.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
-import { wholeNumber } from '../choice.ts';
+import { wholeNumber } from '../flagValues.ts';
 import { ownCommand } from '../ownCommand.ts';
 
 interface Flags {

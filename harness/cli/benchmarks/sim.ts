@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { median } from '../../bench/statistics/median.ts';
 import { benchSim, type SimRound } from '../../bench/simBench.ts';
 import { Interrupted } from '../../contract/exit.ts';
-import { wholeNumber } from '../choice.ts';
+import { wholeNumber } from '../flagValues.ts';
 import { ownCommand } from '../ownCommand.ts';
 
 interface Flags {

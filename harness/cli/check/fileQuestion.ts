@@ -11,7 +11,7 @@ import { claimQuestion } from '../../run/claimQuestion.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { checkerOf, defaultLevels } from '../../verdict/levels.ts';
 import { questionOf, questionOfRecorded, type Question } from '../../verdict/question.ts';
-import { modelOf } from '../../worlds/submission/asModel.ts';
+import { modelOf } from '../../targets/submission/asModel.ts';
 import type { CheckFlags } from './flags.ts';
 
 /** The run that a history belongs to: what it was made with, and what was claimed of it. */

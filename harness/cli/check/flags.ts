@@ -4,7 +4,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Reading } from '../../history/columns/events.ts';
 import { roleNamed, roles, type Columns } from '../../history/formats/columnRoles.ts';
-import { guaranteeNamed } from '../guaranteeNamed.ts';
+import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
 
 export interface Flags {
   readonly spec?: string;

@@ -21,7 +21,7 @@ import { queue } from '../../specs/queue.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { stack } from '../../specs/stack.ts';
 import type { Question } from '../../verdict/question.ts';
-import { choose } from '../choice.ts';
+import { choose } from '../../contract/choice.ts';
 import { fileQuestion, refuseUndecidable, runOf } from './fileQuestion.ts';
 import type { CheckFlags } from './flags.ts';
 import { locate } from './located.ts';

@@ -11,15 +11,15 @@ import { transportOf } from '../../../nodes/kernel/transport.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { processProgram } from '../../build/processes.ts';
 import { networkForms, networkNamed } from '../../latency/networks.ts';
-import { ClusterConsole, type ConsoleService } from '../../worlds/cluster/console.ts';
-import { helpText } from '../../worlds/cluster/consoleLine.ts';
-import { startCluster, type ProcessCluster } from '../../worlds/cluster/processCluster.ts';
-import { referenceProgram } from '../../worlds/cluster/referenceProgram.ts';
+import { ClusterConsole, type ConsoleService } from '../../runtime/process/console.ts';
+import { helpText } from '../../runtime/process/consoleLine.ts';
+import { startCluster, type ProcessCluster } from '../../runtime/process/processCluster.ts';
+import { referenceProgram } from '../../targets/reference/program.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
-import { wholeNumber } from '../choice.ts';
+import { wholeNumber } from '../flagValues.ts';
 import { callLines } from './callLines.ts';
 import { addModelFlags, chosenModel, sizedFor, type ModelFlags } from '../modelFlags.ts';
-import { clientOf } from '../../worlds/cluster/clientFor.ts';
+import { clientOf } from '../../runtime/process/clientFor.ts';
 
 interface Flags extends ModelFlags {
   readonly nodes?: number;

@@ -12,7 +12,7 @@ import type { Protocol } from '../../../nodes/kernel/protocol.ts';
 import { plural } from '../../../reports/data/format.ts';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { makeFolder } from '../../run/makeFolder.ts';
-import { wholeNumber } from '../choice.ts';
+import { wholeNumber } from '../flagValues.ts';
 import { callLines } from './callLines.ts';
 import { courseSettings } from './courseEnvironment.ts';
 import { addModelFlags, chosenModel, sizedFor, type ModelFlags } from '../modelFlags.ts';

@@ -4,8 +4,8 @@ import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpat
 import { homedir } from 'node:os';
 import { dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
-import { isOfSystem } from '../../worlds/sandbox/bubblewrap.ts';
-import { holds, toolFolders } from '../../worlds/sandbox/toolFolders.ts';
+import { isOfSystem } from '../../runtime/sandbox/bubblewrap.ts';
+import { holds, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
 
 /** What no program needs to run, and what it leaves behind when it was tried by hand. */
 const leftOut = new Set(['.git', '__pycache__', 'runs', '.DS_Store']);

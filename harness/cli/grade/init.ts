@@ -6,7 +6,7 @@ import { models } from '../../../nodes/index.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Rubric } from '../../contract/grading.ts';
 import { handoutFiles, skeletonOf, templateNames, type Template } from '../../grading/handout/handout.ts';
-import { choose, namesOf } from '../choice.ts';
+import { choose, namesOf } from '../../contract/choice.ts';
 import { projectFile } from '../ownCommand.ts';
 import { spelled } from '../spelling.ts';
 import { makeGradeFolder } from './gradeFolder.ts';

@@ -1,6 +1,6 @@
 /** How the programs of a grading are kept from each other and from this machine. */
 import { UsageError } from '../../contract/exit.ts';
-import { sandboxName, whyNoSandbox } from '../../worlds/netns/machine.ts';
+import { sandboxName, whyNoSandbox } from '../../runtime/netns/machine.ts';
 
 export interface Isolation {
   /** For reports. */

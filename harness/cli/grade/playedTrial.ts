@@ -11,10 +11,10 @@ import { asClientsSee, directedRun, directedTestNamed } from '../../directed/ind
 import { outcomeOf } from '../../grading/outcome.ts';
 import type { PlannedTrial } from '../../grading/plannedTrial.ts';
 import { judge } from '../../run/judgeRun.ts';
-import { calm } from '../../worlds/sim/personality.ts';
-import { simulate } from '../../worlds/sim/simulation.ts';
+import { calm } from '../../runtime/sim/personality.ts';
+import { simulate } from '../../runtime/sim/simulation.ts';
 import { addPlanFlags, type PlanFlags } from '../jepsen/planFlags.ts';
-import { planTest } from '../jepsen/testPlan.ts';
+import { planTest } from '../../engine/directedPlan.ts';
 
 /** Of virtual time: ten times what the longest test takes. */
 const limitMs = 600_000;

@@ -5,7 +5,7 @@ import { models } from '../../../nodes/index.ts';
 import { closest } from '../../../nodes/kernel/options.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Rubric } from '../../contract/grading.ts';
-import { findManifest, readManifest } from '../../worlds/submission/manifestFile.ts';
+import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
 import { hashOf } from './content.ts';
 import type { Found } from './found.ts';
 import { rubricFor } from './rubricChoice.ts';

@@ -6,7 +6,7 @@ import { UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Submission } from '../../contract/submission.ts';
 import { rulesFor } from '../../grading/plannedTrial.ts';
-import { readSubmission } from '../../worlds/submission/manifest.ts';
+import { readSubmission } from '../../targets/submission/manifest.ts';
 
 /** The flags of `jepsen` that name it. Throws UsageError where it is missing, or its submission.json cannot be used. */
 export function programFlags(folder: string, rubric: Rubric, item: RubricItem): readonly string[] {

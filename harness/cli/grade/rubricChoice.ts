@@ -14,10 +14,10 @@ import { testsFor, type Suited } from '../../directed/suited.ts';
 import { seedsOf } from '../../grading/plannedTrial.ts';
 import { readRubric } from '../../grading/readRubric.ts';
 import { rubrics } from '../../grading/rubrics/index.ts';
-import { modelOf, offeredBy } from '../../worlds/submission/asModel.ts';
+import { modelOf, offeredBy } from '../../targets/submission/asModel.ts';
 import { sizedFor } from '../modelFlags.ts';
-import { namedBy, submissionProfile, survivedHere } from '../jepsen/submitted.ts';
-import { readSubmission } from '../../worlds/submission/manifest.ts';
+import { namedBy, submissionProfile, survivedHere } from '../../targets/submission/target.ts';
+import { readSubmission } from '../../targets/submission/manifest.ts';
 
 const namesOf = (items: readonly { readonly name: string }[]): readonly string[] =>
   items.map(({ name }) => name);

@@ -17,7 +17,7 @@ import { readHistory } from '../../history/readHistory.ts';
 import { runPaths } from '../../run/runFolder.ts';
 import { explainRun } from '../../../reports/story/explanation.ts';
 import { languages } from '../../../reports/story/languages.ts';
-import { keptBuild } from '../../worlds/submission/build.ts';
+import { keptBuild } from '../../targets/submission/build.ts';
 import { ownCommand } from '../ownCommand.ts';
 
 export interface TrialSetting {

@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { extract } from 'tar';
 import { openPromise, type Entry, type ZipFile } from 'yauzl';
 import { messageOf } from '../../contract/exit.ts';
-import { holds } from '../../worlds/sandbox/toolFolders.ts';
+import { holds } from '../../runtime/sandbox/toolFolders.ts';
 
 const filesMax = 100_000;
 const bytesMax = 2 * 1024 ** 3;

@@ -3,13 +3,13 @@ import { closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync, exi
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { faketimeLibrary } from '../../worlds/cluster/faketime.ts';
-import { freePort } from '../../worlds/cluster/freePort.ts';
-import { whyNoNamespaces, whyNoSandbox } from '../../worlds/netns/machine.ts';
-import { findProgram } from '../../worlds/netns/systemPath.ts';
-import { databases } from '../../worlds/systems/index.ts';
-import { installLine, versionOf } from '../../worlds/systems/installed.ts';
-import type { Database } from '../../worlds/systems/database.ts';
+import { faketimeLibrary } from '../../runtime/process/faketime.ts';
+import { freePort } from '../../runtime/process/freePort.ts';
+import { whyNoNamespaces, whyNoSandbox } from '../../runtime/netns/machine.ts';
+import { findProgram } from '../../runtime/netns/systemPath.ts';
+import { databases } from '../../targets/database/index.ts';
+import { installLine, versionOf } from '../../targets/database/installed.ts';
+import type { Database } from '../../targets/database/database.ts';
 import { HarnessError } from '../../contract/exit.ts';
 
 /** One line of the diagnosis. `note` costs something optional; `bad` makes runs fail or figures worthless. */

@@ -9,12 +9,12 @@ import { directedTests } from '../../directed/index.ts';
 import { faults, faultsDefault, survivedBy } from '../../faults/index.ts';
 import { specs } from '../../specs/index.ts';
 import { checkerOf } from '../../verdict/levels.ts';
-import { systemOf } from '../../worlds/systems/asSystem.ts';
-import type { Database } from '../../worlds/systems/database.ts';
-import { databases } from '../../worlds/systems/index.ts';
-import { choose } from '../choice.ts';
+import { systemOf } from '../../targets/database/asSystem.ts';
+import type { Database } from '../../targets/database/database.ts';
+import { databases } from '../../targets/database/index.ts';
+import { choose } from '../../contract/choice.ts';
 import { spelled } from '../spelling.ts';
-import { workloadLines, workloadsOf, workloadTable } from './workloadTable.ts';
+import { workloadLines, workloadsOf, workloadTable } from '../../engine/workloadSupport.ts';
 
 function describeOption(option: OptionSpec): string {
   const values = option.type === 'choice' ? option.choices.join('|') : `${option.min}..${option.max}`;
@@ -82,10 +82,10 @@ function asText(): string {
     ...named(specs),
     'guarantees (--guarantee)',
     ...guarantees.map((level) => `  ${level}: ${meaningOf(level)}`),
-    'real databases (--system; harness/worlds/systems/README.md)',
+    'real databases (--system; harness/targets/database/README.md)',
     ...databases.flatMap(describeDatabase),
     'programs of your own',
-    '  --submission DIR: a folder with a submission.json (harness/worlds/submission/README.md; examples in test/submissions)',
+    '  --submission DIR: a folder with a submission.json (harness/targets/submission/README.md; examples in test/submissions)',
     '',
   ].join('\n');
 }

@@ -1,11 +1,11 @@
 /** The flags of `--maelstrom`, and those that people know from Maelstrom itself. */
 import type { EventEmitter } from 'node:events';
 import { Option, type Command } from 'commander';
-import { namesOf } from '../choice.ts';
+import { namesOf } from '../../contract/choice.ts';
 import { figureNames } from '../../run/traffic.ts';
-import { challenges } from '../../worlds/maelstrom/challenges.ts';
-import { dialects } from '../../worlds/maelstrom/dialects.ts';
-import { topologies } from '../../worlds/maelstrom/topology.ts';
+import { challenges } from '../../targets/maelstrom/challenges.ts';
+import { dialects } from '../../targets/maelstrom/dialects.ts';
+import { topologies } from '../../targets/maelstrom/topology.ts';
 
 /** Maelstrom's names, and ours. */
 const sameFlags: Readonly<Record<string, string>> = {

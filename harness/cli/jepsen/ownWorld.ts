@@ -1,7 +1,7 @@
 /** Whether a run needs a world of its own, and this machine can make one. */
 import { UsageError } from '../../contract/exit.ts';
-import { whyNoNamespaces, whyNoSandbox } from '../../worlds/netns/machine.ts';
-import { isInWorld } from '../../worlds/netns/world.ts';
+import { whyNoNamespaces, whyNoSandbox } from '../../runtime/netns/machine.ts';
+import { isInWorld } from '../../runtime/netns/world.ts';
 import type { PlanFlags } from './planFlags.ts';
 
 /** Throws UsageError where there can be none. */

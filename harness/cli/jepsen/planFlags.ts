@@ -4,7 +4,8 @@ import { workloads } from '../../../workloads/index.ts';
 import { faults, faultsDefault } from '../../faults/index.ts';
 import { networkForms } from '../../latency/networks.ts';
 import { runDefaults } from '../../run/repro.ts';
-import { namesOf, seconds, wholeNumber } from '../choice.ts';
+import { namesOf } from '../../contract/choice.ts';
+import { seconds, wholeNumber } from '../flagValues.ts';
 import { addModelFlags, type ModelFlags } from '../modelFlags.ts';
 
 /** Seeds are printed and typed again: nine digits are enough. */

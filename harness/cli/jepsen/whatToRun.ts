@@ -2,14 +2,14 @@
 import type { Command } from 'commander';
 import { closest } from '../../../nodes/kernel/options.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { namesOf } from '../choice.ts';
-import { planDatabase } from './database.ts';
-import type { MaelstromSubmission } from '../../worlds/maelstrom/submission.ts';
-import { planMaelstrom, planSubmitted, type IsGiven } from './maelstrom.ts';
+import { namesOf } from '../../contract/choice.ts';
+import { planDatabase } from '../../targets/database/target.ts';
+import type { MaelstromSubmission } from '../../targets/maelstrom/submission.ts';
+import { planMaelstrom, planSubmitted, type IsGiven } from '../../targets/maelstrom/target.ts';
 import type { PlanFlags } from './planFlags.ts';
-import { planRun, type Plan } from './runPlan.ts';
-import { submissionAround } from './submitted.ts';
-import { planTest } from './testPlan.ts';
+import { planRun, type Plan } from '../../engine/plan.ts';
+import { submissionAround } from '../../targets/submission/target.ts';
+import { planTest } from '../../engine/directedPlan.ts';
 import { models } from '../../../nodes/index.ts';
 import type { Submission } from '../../contract/submission.ts';
 
@@ -51,13 +51,13 @@ export async function planOf(flags: RunFlags, command: Command, isGiven: IsGiven
 
 /** Where a submission speaks Maelstrom's protocol. */
 async function spokenBy(folder: string): Promise<MaelstromSubmission | undefined> {
-  const { maelstromSubmissionIn } = await import('../../worlds/maelstrom/submission.ts');
+  const { maelstromSubmissionIn } = await import('../../targets/maelstrom/submission.ts');
   return maelstromSubmissionIn(folder);
 }
 
 /** What reads a submission is loaded only where there is one. */
 async function submissionIn(folder: string, rules: string | undefined): Promise<Submission> {
-  const { readSubmission, underRules } = await import('../../worlds/submission/manifest.ts');
+  const { readSubmission, underRules } = await import('../../targets/submission/manifest.ts');
   const submission = readSubmission(folder, models);
   return rules === undefined ? submission : underRules(submission, rules, models);
 }

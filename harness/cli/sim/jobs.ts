@@ -1,7 +1,7 @@
 /** Runs the seeds of a campaign, dealt out to processes of their own. */
 import { fork, type ChildProcess } from 'node:child_process';
 import { HarnessError } from '../../contract/exit.ts';
-import { profileOf, type Trial } from '../../worlds/sim/trial.ts';
+import { profileOf, type Trial } from '../../runtime/sim/trial.ts';
 import { jobFlags, simJobProgram } from '../../build/processes.ts';
 import type { FromJob, ToJob } from '../simMain.ts';
 import { campaignOf, simReproLine, type SimFlags } from './plan.ts';

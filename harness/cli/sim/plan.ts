@@ -1,9 +1,9 @@
 /** From the flags of `npm run sim` to a campaign, and from a failed trial back to the line that repeats it. */
-import { simProfiles } from '../../worlds/sim/profiles.ts';
-import type { Campaign, Trial } from '../../worlds/sim/trial.ts';
-import { choose } from '../choice.ts';
+import { simProfiles } from '../../runtime/sim/profiles.ts';
+import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
+import { choose } from '../../contract/choice.ts';
 import type { ModelFlags } from '../modelFlags.ts';
-import { planRun } from '../jepsen/runPlan.ts';
+import { planRun } from '../../engine/plan.ts';
 import { spelled } from '../spelling.ts';
 
 /** The flags as they are sent to jobs: plain JSON. */

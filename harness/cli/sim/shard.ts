@@ -2,9 +2,9 @@
  * A campaign on several machines: each simulates a part of the seeds, and says all that is needed to sum them up as if one had
  * simulated them all.
  */
-import type { Trial } from '../../worlds/sim/trial.ts';
+import type { Trial } from '../../runtime/sim/trial.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { Tally, type Summary } from '../../worlds/sim/summary.ts';
+import { Tally, type Summary } from '../../runtime/sim/summary.ts';
 import type { Shard } from '../shard.ts';
 import type { SimFlags } from './plan.ts';
 

@@ -2,7 +2,7 @@
 import { plural } from '../../../reports/data/format.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Validity } from '../../contract/verdict.ts';
-import type { Summary } from '../../worlds/sim/summary.ts';
+import type { Summary } from '../../runtime/sim/summary.ts';
 import { en } from '../../../reports/story/en.ts';
 import { marked } from '../summary.ts';
 import { simReproLine } from './plan.ts';

@@ -1,5 +1,5 @@
 /**
- * Databases, whose clients are parts of the harness (harness/worlds/systems): an action travels as it is, and the client
+ * Databases, whose clients are parts of the harness (harness/targets/database): an action travels as it is, and the client
  * translates it.
  */
 import { membersOf } from '../../contract/action.ts';

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSchedule } from '../../../harness/cli/jepsen/scheduleFile.ts';
+import { readSchedule } from '../../../harness/engine/scheduleFile.ts';
 import { textOf } from '../../../harness/contract/encoding.ts';
 import { readConfig } from '../../../harness/run/runFolder.ts';
-import { readSubmission } from '../../../harness/worlds/submission/manifest.ts';
+import { readSubmission } from '../../../harness/targets/submission/manifest.ts';
 import { models } from '../../../nodes/index.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';

@@ -17,8 +17,8 @@ import {
 } from '../../../harness/directed/index.ts';
 import { neededOptions } from '../../../harness/directed/suited.ts';
 import { judge } from '../../../harness/run/judgeRun.ts';
-import { calm } from '../../../harness/worlds/sim/personality.ts';
-import { simulate } from '../../../harness/worlds/sim/simulation.ts';
+import { calm } from '../../../harness/runtime/sim/personality.ts';
+import { simulate } from '../../../harness/runtime/sim/simulation.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 

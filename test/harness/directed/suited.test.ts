@@ -4,7 +4,7 @@ import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
 import { testsFor } from '../../../harness/directed/suited.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
-import { modelOf, offeredBy, profileOf } from '../../../harness/worlds/submission/asModel.ts';
+import { modelOf, offeredBy, profileOf } from '../../../harness/targets/submission/asModel.ts';
 
 /** The names of the tests for a program that says this of itself. */
 function namesFor(told: Partial<Manifest> & Pick<Manifest, 'model'>): readonly string[] {

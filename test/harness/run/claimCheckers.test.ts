@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { workloadsOf } from '../../../harness/cli/jepsen/workloadTable.ts';
-import { planRun } from '../../../harness/cli/jepsen/runPlan.ts';
+import { workloadsOf } from '../../../harness/engine/workloadSupport.ts';
+import { planRun } from '../../../harness/engine/plan.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { claimCheckers, seesNothing } from '../../../harness/run/claimCheckers.ts';
 import { models } from '../../../nodes/index.ts';

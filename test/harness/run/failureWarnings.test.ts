@@ -3,8 +3,8 @@ import { profiles } from '../../../harness/client/profiles/index.ts';
 import type { Action } from '../../../harness/contract/action.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { failureWarnings, type PrintedBy } from '../../../harness/run/failureWarnings.ts';
-import { profileOf } from '../../../harness/worlds/maelstrom/asSystem.ts';
-import { dialects } from '../../../harness/worlds/maelstrom/dialects.ts';
+import { profileOf } from '../../../harness/targets/maelstrom/asSystem.ts';
+import { dialects } from '../../../harness/targets/maelstrom/dialects.ts';
 
 describe('what clients were told where nothing succeeded', () => {
   const ended = (f: string, type: Op['type'], error?: string, process: Op['process'] = 0): Op => ({

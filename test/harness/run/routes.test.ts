@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { routeFor, routesIn } from '../../../harness/run/firstLook/routes.ts';
+import { routeFor, routesIn } from '../../../harness/run/preflight/routes.ts';
 
 const readRoute = (source: string): string | null | undefined => routeFor('read', routesIn(source))?.path;
 

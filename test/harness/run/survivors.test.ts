@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Report, Run } from '../../../harness/contract/world.ts';
-import { Survivors } from '../../../harness/run/firstLook/survivors.ts';
+import { Survivors } from '../../../harness/run/preflight/survivors.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 
 const nodes = [1, 2].map(nodeId);

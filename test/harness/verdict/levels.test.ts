@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
 import { checkerOf, defaultLevels, implies, objectCheckers } from '../../../harness/verdict/levels.ts';
 import { History } from '../../../harness/history/columns/history.ts';
-import { workloadsOf } from '../../../harness/cli/jepsen/workloadTable.ts';
+import { workloadsOf } from '../../../harness/engine/workloadSupport.ts';
 import { claimCheckers } from '../../../harness/run/claimCheckers.ts';
 import { specNamed, specs } from '../../../harness/specs/index.ts';
 import { casRegister } from '../../../harness/specs/register.ts';

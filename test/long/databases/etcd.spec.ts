@@ -1,10 +1,10 @@
 /** `jepsen --system etcd`, with its real servers. */
 import assert from 'node:assert/strict';
 import type { Results } from '../../../harness/contract/results.ts';
-import { etcd } from '../../../harness/worlds/systems/etcd/index.ts';
-import { installLine } from '../../../harness/worlds/systems/installed.ts';
+import { etcd } from '../../../harness/targets/database/etcd/index.ts';
+import { installLine } from '../../../harness/targets/database/installed.ts';
 import { runCommand } from '../../command.ts';
-import { needsNamespaces } from '../../harness/worlds/netns/needsNamespaces.ts';
+import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { processesWith } from '../../e2e/processes.ts';

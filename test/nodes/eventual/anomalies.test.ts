@@ -3,7 +3,7 @@
  * without claiming it, is kept.
  */
 import assert from 'node:assert/strict';
-import { runTrial, type Campaign } from '../../../harness/worlds/sim/trial.ts';
+import { runTrial, type Campaign } from '../../../harness/runtime/sim/trial.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import type { Guarantee, NodeModel } from '../../../nodes/kernel/model.ts';
 import { workloadNamed } from '../../../workloads/index.ts';

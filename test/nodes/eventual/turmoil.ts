@@ -7,10 +7,10 @@
  * - in the end all nodes show the same, and it covers every write that was acknowledged;
  * - nothing is shown in the end that somebody had seen when he wrote.
  */
-import { SimCluster } from '../../../harness/worlds/sim/cluster.ts';
-import { watchInvariants } from '../../../harness/worlds/sim/invariants.ts';
-import { calm, type Personality } from '../../../harness/worlds/sim/personality.ts';
-import { Scheduler } from '../../../harness/worlds/sim/scheduler.ts';
+import { SimCluster } from '../../../harness/runtime/sim/cluster.ts';
+import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
+import { calm, type Personality } from '../../../harness/runtime/sim/personality.ts';
+import { Scheduler } from '../../../harness/runtime/sim/scheduler.ts';
 import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/world.ts';
 import { covers, joined, textOfClock, type Clock } from '../../../nodes/eventual/clock.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';

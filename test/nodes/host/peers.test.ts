@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePort } from '../../../harness/worlds/cluster/freePort.ts';
+import { freePort } from '../../../harness/runtime/process/freePort.ts';
 import { Peers } from '../../../nodes/host/peers.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { eventually } from '../../eventually.ts';

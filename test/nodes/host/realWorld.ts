@@ -8,7 +8,7 @@ import { Agent, request as httpRequest } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePort } from '../../../harness/worlds/cluster/freePort.ts';
+import { freePort } from '../../../harness/runtime/process/freePort.ts';
 import { folderDisk, type Disk } from '../../../nodes/host/disk.ts';
 import { promisedBytes } from '../../../nodes/host/journal.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';

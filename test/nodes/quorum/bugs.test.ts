@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { campaignOf, type SimFlags } from '../../../harness/cli/sim/plan.ts';
-import { runTrial, type Trial } from '../../../harness/worlds/sim/trial.ts';
+import { runTrial, type Trial } from '../../../harness/runtime/sim/trial.ts';
 import { quorum } from '../../../nodes/quorum/model.ts';
 
 interface Hunt {

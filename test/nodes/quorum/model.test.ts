@@ -1,6 +1,6 @@
 /** What the model says of itself, and what its options become in a cluster of some size. */
 import assert from 'node:assert/strict';
-import { planRun } from '../../../harness/cli/jepsen/runPlan.ts';
+import { planRun } from '../../../harness/engine/plan.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { reproLine } from '../../../harness/run/repro.ts';
 import { models } from '../../../nodes/index.ts';

@@ -2,10 +2,10 @@
  * A simulated cluster whose members change all the time, while clients append and read, leadership is transferred, and
  * nodes crash, pause and are cut off. Disks and messages take time here, unlike in stepper.ts.
  */
-import { SimCluster } from '../../../harness/worlds/sim/cluster.ts';
-import { watchInvariants } from '../../../harness/worlds/sim/invariants.ts';
-import type { Personality } from '../../../harness/worlds/sim/personality.ts';
-import { Scheduler } from '../../../harness/worlds/sim/scheduler.ts';
+import { SimCluster } from '../../../harness/runtime/sim/cluster.ts';
+import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
+import type { Personality } from '../../../harness/runtime/sim/personality.ts';
+import { Scheduler } from '../../../harness/runtime/sim/scheduler.ts';
 import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/world.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';

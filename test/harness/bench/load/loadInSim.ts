@@ -2,8 +2,8 @@
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import type { LoadPlan, Probe, TimedOperation } from '../../../../harness/bench/load/loadPlan.ts';
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
-import { calm } from '../../../../harness/worlds/sim/personality.ts';
-import { simulate, type Simulated } from '../../../../harness/worlds/sim/simulation.ts';
+import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { simulate, type Simulated } from '../../../../harness/runtime/sim/simulation.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import type { OptionValues } from '../../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../../../nodes/kernel/options.ts';

@@ -1,5 +1,5 @@
 /** A system as the command line would choose it, on a network without delay. */
-import { planRun } from '../../../../harness/cli/jepsen/runPlan.ts';
+import { planRun } from '../../../../harness/engine/plan.ts';
 import type { System } from '../../../../harness/bench/system.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 

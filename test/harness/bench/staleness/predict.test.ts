@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import { predictSystem } from '../../../../harness/bench/staleness/predictSystem.ts';
-import { readSubmission } from '../../../../harness/worlds/submission/manifest.ts';
+import { readSubmission } from '../../../../harness/targets/submission/manifest.ts';
 import { predict, type QuorumSystem } from '../../../../harness/bench/staleness/predict.ts';
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
 import type { Distribution } from '../../../../harness/contract/latency.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
-import { calm } from '../../../../harness/worlds/sim/personality.ts';
-import { simulate } from '../../../../harness/worlds/sim/simulation.ts';
+import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { simulate } from '../../../../harness/runtime/sim/simulation.ts';
 import { models } from '../../../../nodes/index.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { defaultOptions } from '../../../../nodes/kernel/options.ts';

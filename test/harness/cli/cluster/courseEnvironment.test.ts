@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import { courseSettings, type Environment } from '../../../../harness/cli/cluster/courseEnvironment.ts';
-import { freePort } from '../../../../harness/worlds/cluster/freePort.ts';
+import { freePort } from '../../../../harness/runtime/process/freePort.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { startCommand, type RunningCommand } from '../../../command.ts';

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeCommand } from '../../../../harness/cli/cluster/node.ts';
 import { HarnessError, UsageError } from '../../../../harness/contract/exit.ts';
-import { freePort } from '../../../../harness/worlds/cluster/freePort.ts';
+import { freePort } from '../../../../harness/runtime/process/freePort.ts';
 import { commandLine } from '../../../command.ts';
 import { eventually } from '../../../eventually.ts';
 

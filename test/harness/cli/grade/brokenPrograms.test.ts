@@ -6,7 +6,7 @@ import { textIn, type Gradebook, type SubmissionGrade } from '../../../../harnes
 import { startCommand } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { processesWith } from '../../../e2e/processes.ts';
-import { needsSandbox } from '../../worlds/sandbox/needsSandbox.ts';
+import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 import { brokenPrograms, makeBrokenPrograms } from './brokenPrograms.ts';
 
 const rubric = {

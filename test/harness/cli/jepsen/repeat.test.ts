@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { Command } from 'commander';
 import { addPlanFlags, type PlanFlags } from '../../../../harness/cli/jepsen/planFlags.ts';
-import { planRun } from '../../../../harness/cli/jepsen/runPlan.ts';
-import { workloadsOf } from '../../../../harness/cli/jepsen/workloadTable.ts';
+import { planRun } from '../../../../harness/engine/plan.ts';
+import { workloadsOf } from '../../../../harness/engine/workloadSupport.ts';
 import { reproLine } from '../../../../harness/run/repro.ts';
 import { models } from '../../../../nodes/index.ts';
 

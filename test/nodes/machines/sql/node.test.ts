@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { campaignOf } from '../../../../harness/cli/sim/plan.ts';
 import { processProgram } from '../../../../harness/build/processes.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
-import { runTrial } from '../../../../harness/worlds/sim/trial.ts';
+import { runTrial } from '../../../../harness/runtime/sim/trial.ts';
 import { startNode, type RunningNode } from '../../../../nodes/host/node.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { OptionsError } from '../../../../nodes/kernel/options.ts';

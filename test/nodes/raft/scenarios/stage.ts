@@ -9,9 +9,9 @@ import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { describeMessage, describeResponse } from '../../../../nodes/raft/describe.ts';
 import type { Message, Request, Response, Status } from '../../../../nodes/raft/messages.ts';
 import { raft } from '../../../../nodes/raft/model.ts';
-import { SimHost } from '../../../../harness/worlds/sim/host.ts';
-import { watchInvariants } from '../../../../harness/worlds/sim/invariants.ts';
-import { Scheduler } from '../../../../harness/worlds/sim/scheduler.ts';
+import { SimHost } from '../../../../harness/runtime/sim/host.ts';
+import { watchInvariants } from '../../../../harness/runtime/sim/invariants.ts';
+import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
 
 interface Parcel {
   readonly from: NodeId;

@@ -1,0 +1,10 @@
+/** Quoting for POSIX shells, used for every command that Ordeal prints or passes to a shell. */
+
+/** Single quotes are the only quotes in which a shell expands nothing. Plain words stay unquoted, for readability. */
+export function shellQuote(word: string): string {
+  return /^[\w.,:=/+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+}
+
+export function shellCommand(words: readonly string[]): string {
+  return words.map(shellQuote).join(' ');
+}

@@ -1,0 +1,96 @@
+/** Which model runs which workload, and what is judged there of what the model claims with its default options. */
+import type { System, OptionValues } from '../../nodes/kernel/model.ts';
+import { defaultOptions } from '../../nodes/kernel/options.ts';
+import { workloadNamed, workloads } from '../../workloads/index.ts';
+import { serviceOf } from '../client/profile.ts';
+import { clientProfileOf } from '../client/profiles/index.ts';
+import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { Workload } from '../generator/workload.ts';
+import { claimCheckers, seesNothing } from '../run/claimCheckers.ts';
+
+export interface WorkloadRow {
+  readonly model: string;
+  readonly workload: string;
+  readonly claims: readonly string[];
+  /** The names of the checkers that decide: levels, and what they mean for these objects. */
+  readonly judged: readonly string[];
+}
+
+/** The workloads that a model runs: those that it is made for, the default one first, and whatever else suits it. */
+export function workloadsOf(model: System, profileOf = usualProfileOf(model)): readonly Workload[] {
+  const made = model.workloads.flatMap((name) => workloadNamed(name) ?? []);
+  const others = workloads.filter((workload) => !made.includes(workload));
+  return [...made, ...others.filter((workload) => whyNot(model, workload, profileOf) === null)];
+}
+
+type ProfileOf = (options: OptionValues) => ApiProfile;
+
+const usualProfileOf =
+  (model: System): ProfileOf =>
+  (options) =>
+    clientProfileOf(model, options);
+
+/** Why a model does not run a workload that it is not made for; null when it does. A program in its place may do more. */
+export function whyNot(
+  model: System,
+  workload: Workload,
+  profileOf: ProfileOf = usualProfileOf(model),
+): string | null {
+  const { name } = workload;
+  if (model.unsuited?.[name] !== undefined) return model.unsuited[name];
+  const options = usualOptions(model, workload);
+  const profile = profileOf(options);
+  if (!isServed(workload, profile) && !isServed(workload, clientProfileOf(model, options)))
+    return `it needs ${needsOf(workload)}, and ${model.name} does not do that`;
+  const claim = model.claim(options);
+  if (seesNothing(workload, claim)) return `it shows nothing of what ${model.name} claims`;
+  return workload.misjudges?.(serviceOf(profile), claim.guarantees) ?? null;
+}
+
+/** Whether a service with this profile can do what the workload asks of it. */
+export function isServed({ needs }: Workload, profile: ApiProfile): boolean {
+  const service = serviceOf(profile);
+  return needs.some((kinds) => kinds.every((kind) => service.knows(kind)));
+}
+
+/** `read and write and delete`, `transfer and balances, or txn`. */
+export function needsOf({ needs }: Workload): string {
+  return needs.map((kinds) => kinds.join(' and ')).join(', or ');
+}
+
+function usualOptions(model: System, { name }: Workload): OptionValues {
+  const options = { ...defaultOptions(model), ...model.defaultsFor?.(name) };
+  return model.sized?.(options, model.nodesDefault) ?? options;
+}
+
+/** A row for every workload of every model, in the order of the workloads' registry. */
+export function workloadTable(models: readonly System[]): readonly WorkloadRow[] {
+  return models.flatMap((model) => {
+    const served = workloadsOf(model);
+    return workloads
+      .filter((workload) => served.includes(workload))
+      .map((workload) => rowOf(model, workload));
+  });
+}
+
+function rowOf(model: System, workload: Workload): WorkloadRow {
+  const claim = model.claim(usualOptions(model, workload));
+  const { levels, entailed } = claimCheckers(workload, claim, null);
+  const names = [...levels, ...[...entailed, ...workload.always].map(({ name }) => name)];
+  return {
+    model: model.name,
+    workload: workload.name,
+    claims: claim.guarantees,
+    judged: [...new Set(names)],
+  };
+}
+
+/** The rows as lines: models, workloads and checkers in columns. */
+export function workloadLines(rows: readonly WorkloadRow[]): readonly string[] {
+  const width = (texts: readonly string[]): number => Math.max(0, ...texts.map(({ length }) => length));
+  const models = width(rows.map(({ model }) => model));
+  const names = width(rows.map(({ workload }) => workload));
+  return rows.map(({ model, workload, judged }) =>
+    `  ${model.padEnd(models)}  ${workload.padEnd(names)}  ${judged.join(', ')}`.trimEnd(),
+  );
+}

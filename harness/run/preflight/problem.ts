@@ -1,0 +1,142 @@
+/** What was misunderstood, in words and as data, and the members of submission.json that would mend it. */
+import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { namedProfiles } from '../../client/profiles/index.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { Exchange, Problem } from '../../contract/results.ts';
+import type { Manifest, OperationOverride } from '../../contract/submission.ts';
+import { exchangeOf } from './exchange.ts';
+import type { Misunderstanding } from './preflight.ts';
+import { bodyNaming } from './guesses.ts';
+import { asksByParameter, routeFor, type Route } from './routes.ts';
+
+export interface Surroundings {
+  readonly manifest: Manifest;
+  /** How the program was asked. */
+  readonly profile: ApiProfile;
+  /** What its source says of its routes. */
+  readonly routes: readonly Route[];
+  /** Where a node listens; null where it does not speak HTTP. */
+  readonly urlOf: (node: string) => string | null;
+}
+
+const routesShownMax = 12;
+
+export function apiProblem(
+  misunderstandings: readonly Misunderstanding[],
+  { manifest, profile, routes, urlOf }: Surroundings,
+): Problem {
+  const isNamed = (kind: string): boolean =>
+    routes.some(({ path }) => path.replace('{key}', '') === triedPath(profile, kind).replace('{key}', ''));
+  const isRouteMissing = misunderstandings.some(
+    ({ isCertain, reading }) => isCertain && reading.kind === 'no-route',
+  );
+  const found = misunderstandings
+    .map((each) => ({ ...each, kind: each.action.kind, mend: mendOf(each, profile, routes) }))
+    // That a key is not there is no news, unless a route may be meant.
+    .filter(
+      ({ kind, isCertain, mend }) => isCertain || (!isNamed(kind) && (isRouteMissing || mend !== null)),
+    );
+  const exchanges = found.map((each) => exchangeOf(each, urlOf(each.node)));
+  const operations = found.flatMap(({ kind, mend }) => (mend === null ? [] : [[kind, mend] as const]));
+  const transport = found.find(({ reading }) => reading.transport !== undefined)?.reading.transport;
+  const suggestion = {
+    ...(transport !== undefined && { transport }),
+    ...(operations.length > 0 && { api: withOperations(manifest.api, operations) }),
+  };
+  const hasSuggestion = Object.keys(suggestion).length > 0;
+  const lacking = found.filter(({ reading, mend }) => reading.kind === 'no-route' && mend === null);
+  return {
+    kind: 'api',
+    explanation: [
+      `${manifest.name} does not answer ${found.map(({ kind }) => kind).join(' and ')} as its submission.json says`,
+      ...exchanges.flatMap(exchangeLines),
+      ...(hasSuggestion ? suggestionLines(suggestion) : []),
+      ...lacking.flatMap(({ kind }) => routeLines(kind, routes)),
+    ].join('\n'),
+    exchanges,
+    ...(hasSuggestion && { suggestion }),
+  };
+}
+
+/** The path that was asked for, as a source would write it. */
+function triedPath({ operations }: ApiProfile, kind: string): string {
+  const { path = '' } = operations[kind as keyof typeof operations] ?? {};
+  return path.split('?', 1)[0] ?? '';
+}
+
+function mendOf(
+  { action: { kind }, reading }: Misunderstanding,
+  profile: ApiProfile,
+  routes: readonly Route[],
+): OperationOverride | null {
+  if (reading.kind !== 'no-route') return reading.mend ?? null;
+  const tried = triedPath(profile, kind);
+  const others = routes.filter(
+    (route) => !tried.startsWith(route.path) || (kind === 'read' && asksByParameter(route)),
+  );
+  const route = routeFor(kind, others);
+  // A route that is known has a known body, too.
+  const known = Object.values(namedProfiles)
+    .map(({ operations }) => operations[kind])
+    .find((operation) => operation?.path.split('?', 1)[0] === route?.path);
+  const body = known?.body === undefined ? undefined : bodyNaming(known.body, []);
+  return route && { ...route, ...(body !== undefined && { body }) };
+}
+
+/** What the file says of its API already stays. */
+function withOperations(
+  api: unknown,
+  operations: readonly (readonly [string, OperationOverride])[],
+): JsonObject {
+  const given = typeof api === 'string' ? { profile: api } : isObject(api) ? api : {};
+  const spelled = isObject(given['operations']) ? given['operations'] : {};
+  const changed = operations.map(([kind, mend]) => {
+    const before = spelled[kind];
+    return [kind, { ...(isObject(before) ? before : {}), ...mend }] as const;
+  });
+  return { ...given, operations: { ...spelled, ...(Object.fromEntries(changed) as JsonObject) } };
+}
+
+function exchangeLines({ operation, node, request, answer, why, curl }: Exchange): readonly string[] {
+  return [
+    `  ${operation}: ${request}`,
+    `    ${node} answered ${answer}`,
+    `    ${why}`,
+    ...(curl === undefined ? [] : [`    once a node runs there: ${curl}`]),
+  ];
+}
+
+function suggestionLines(suggestion: JsonObject): readonly string[] {
+  const members = Object.entries(suggestion).map(
+    ([name, value]) => `${JSON.stringify(name)}: ${laidOut(value)}`,
+  );
+  return ['this in submission.json may mend it:', ...indented(members.join(',\n'))];
+}
+
+function routeLines(kind: string, routes: readonly Route[]): readonly string[] {
+  const paths = [...new Set(routes.map(({ path }) => path))].slice(0, routesShownMax);
+  const named = paths.length === 0 ? '' : `; its source names ${paths.join(', ')}`;
+  return [
+    `no other route for ${kind} was found${named}. If there is one, submission.json has to say it:`,
+    `  "api": { "operations": { "${kind}": { "path": "/…" } } }`,
+    `if there is none, the program needs one to be judged`,
+  ];
+}
+
+function indented(text: string): readonly string[] {
+  return text.split('\n').map((line) => `  ${line}`);
+}
+
+const lineLengthMax = 90;
+
+/** As people write it: on one line what fits there. */
+function laidOut(value: Json): string {
+  const short = JSON.stringify(value, null, 1)
+    .replace(/\n\s*/g, ' ')
+    .replace(/\[ | \]/g, (found) => found.trim());
+  if (!isObject(value) || short.length < lineLengthMax) return short;
+  const members = Object.entries(value).map(
+    ([name, member]) => `${JSON.stringify(name)}: ${laidOut(member)}`,
+  );
+  return `{\n${indented(members.join(',\n')).join('\n')}\n}`;
+}

@@ -1,0 +1,47 @@
+/**
+ * A network namespace for every node of a cluster. The directed links of the cluster stay the only way between nodes, so all
+ * faults of links work as they do without namespaces; and there is no other way out.
+ */
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { LinkAddress } from '../process/links/mesh.ts';
+import type { NodeNetwork } from '../process/surroundings.ts';
+import { Namespaces } from './namespaces.ts';
+import { nodePorts, openLinks, translation, ways, type Way } from './translation.ts';
+
+export class LinkedNetwork implements NodeNetwork {
+  private readonly namespaces = new Namespaces(translation);
+  private readonly ports = new Map<NodeId, number>();
+
+  async add(ports: ReadonlyMap<NodeId, number>, links: readonly LinkAddress[]): Promise<void> {
+    const { namespaces } = this;
+    await namespaces.add([...ports.keys()]);
+    for (const [node, port] of ports) this.ports.set(node, port);
+    await namespaces.run('harness', [nodePorts(ports), openLinks(links)].join('\n'));
+    const waysOf = (node: NodeId): readonly Way[] => this.waysOf(links.filter(({ from }) => from === node));
+    await Promise.all(namespaces.nodes.map((node) => namespaces.run(node, ways(waysOf(node)))));
+  }
+
+  async enter(node: NodeId, port: number): Promise<readonly string[]> {
+    if (this.ports.get(node) !== port) {
+      this.ports.set(node, port);
+      await this.namespaces.run('harness', nodePorts(new Map([[node, port]])));
+    }
+    return this.namespaces.enter(node);
+  }
+
+  tablesOf(node: NodeId): string {
+    return this.namespaces.tablesOf(node);
+  }
+
+  close(): void {
+    this.namespaces.close();
+  }
+
+  /** A program that cannot be told where its links are dials the ports of its peers: it finds its links there, too. */
+  private waysOf(links: readonly LinkAddress[]): readonly Way[] {
+    const direct = links.map(({ port }) => ({ from: port, to: port }));
+    const taken = new Set(links.map(({ port }) => port));
+    const dialled = links.map(({ to, port }) => ({ from: this.ports.get(to) ?? port, to: port }));
+    return [...direct, ...dialled.filter(({ from }) => !taken.has(from))];
+  }
+}

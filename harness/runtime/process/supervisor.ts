@@ -1,0 +1,200 @@
+/**
+ * The supervising process of a run. It spawns the nodes and carries the links between them, on orders of the harness,
+ * and outlives the harness by a moment: when the pipe to it closes, however it died, every process group goes.
+ *
+ * It has a session of its own, so signals of the terminal do not reach it. As the parent of every node it cannot fail
+ * to know one: what is spawned is in its table in the same step.
+ */
+import { writeFileSync } from 'node:fs';
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import { assertNever } from '../../../nodes/kernel/assert.ts';
+import { createPrng } from '../../../nodes/kernel/prng.ts';
+import type { NetworkLatency } from '../../contract/latency.ts';
+import type { Stores } from './links/datagrams.ts';
+import { Mesh } from './links/mesh.ts';
+import { RealTime } from './links/realTime.ts';
+import { Journal } from '../switchboard/journal.ts';
+import { seatProcess } from '../switchboard/pipes.ts';
+import { Switchboard } from '../switchboard/switchboard.ts';
+import {
+  lineReader,
+  lineWriter,
+  type Launch,
+  type NewsLine,
+  type Order,
+  type OrderLine,
+} from './supervisor/control.ts';
+import { LimitWatch } from './supervisor/limits.ts';
+import { Marked } from './supervisor/marked.ts';
+import { NodeProcess } from './supervisor/nodeProcess.ts';
+import { within } from './supervisor/processGroup.ts';
+
+/** How long the last sweep waits to see the groups gone. */
+const sweepMs = 3_000;
+
+class Supervisor {
+  private readonly mesh: Mesh;
+  /** Of each reference model; empty where it makes no difference. */
+  private readonly storing: ReadonlyMap<string, Stores>;
+  private readonly processes = new Map<NodeId, NodeProcess>();
+  private readonly marked: Marked;
+  private readonly limits = new LimitWatch();
+  private readonly newSwitchboard: () => Switchboard;
+  /** There once somebody speaks Maelstrom's protocol; then no links are needed. */
+  private switchboard: Switchboard | undefined;
+  private isClosing = false;
+
+  constructor(
+    mesh: Mesh,
+    mark: string,
+    storing: ReadonlyMap<string, Stores>,
+    newSwitchboard: () => Switchboard,
+  ) {
+    this.newSwitchboard = newSwitchboard;
+    this.mesh = mesh;
+    this.marked = new Marked(mark);
+    this.storing = storing;
+  }
+
+  async carryOut(order: Order): Promise<unknown> {
+    switch (order.kind) {
+      case 'add-links':
+        return this.mesh.add(order.nodes);
+      case 'set-links':
+        if (this.switchboard === undefined) await this.mesh.set(order.settings);
+        else for (const { from, to, rule } of order.settings) this.switchboard.setRule(from, to, rule);
+        return null;
+      case 'traffic':
+        return this.mesh.traffic();
+      case 'launch':
+        return this.launch(order.launch);
+      case 'kill':
+        await this.processes.get(order.node)?.kill();
+        return null;
+      case 'stop':
+        await this.processes.get(order.node)?.stop(order.graceMs);
+        return null;
+      case 'pause':
+        await this.running(order.node).pause();
+        return null;
+      case 'resume':
+        this.processes.get(order.node)?.resume();
+        return null;
+      case 'ask':
+        return this.switchboard?.ask(order.node, order.body, order.timeoutMs) ?? null;
+      case 'keep-messages':
+        this.switchboard?.keep(new Journal(order.file, BigInt(order.startedNs)));
+        return null;
+      case 'messages':
+        return this.switchboard?.report() ?? { traffic: [], between: 0, problems: {}, cpuMs: 0 };
+      case 'close':
+        await this.sweep();
+        return null;
+      default:
+        return assertNever(order);
+    }
+  }
+
+  /** Kills every group, paused ones too, and waits until they are gone. */
+  async sweep(): Promise<void> {
+    this.isClosing = true;
+    this.mesh.close();
+    const all = [...this.processes.values()];
+    for (const node of all) node.sweep();
+    // Whoever left its group for one of its own still carries the mark of this cluster, and so do those that it starts
+    // while we look: until a look finds nobody.
+    await within(sweepMs, () => this.marked.kill() && all.every((node) => node.isGone()));
+  }
+
+  private launch(launch: Launch): Promise<number> {
+    if (this.isClosing) throw new Error('the cluster is closing');
+    if (this.processes.get(launch.node)?.isRunning) throw new Error(`${launch.node} is running already`);
+    if (launch.port !== null) this.mesh.setPort(launch.node, launch.port);
+    const stores = launch.model === null ? undefined : this.storing.get(launch.model);
+    if (stores !== undefined) this.mesh.introduce(launch.node, stores);
+    return new Promise((resolve, reject) => {
+      const node = new NodeProcess(
+        launch,
+        this.limits,
+        (exit) => tell({ kind: 'exited', exit }),
+        (why) => reject(new Error(why)),
+      );
+      this.processes.set(launch.node, node);
+      if (node.group === 0) return;
+      if (launch.speaksLines === true) this.speakWith(launch.node, node);
+      resolve(node.group);
+    });
+  }
+
+  private speakWith(node: NodeId, { pipes: { stdin, stdout } }: NodeProcess): void {
+    this.switchboard ??= this.newSwitchboard();
+    if (stdin && stdout) seatProcess(this.switchboard, node, stdin, stdout);
+  }
+
+  private running(node: NodeId): NodeProcess {
+    const process = this.processes.get(node);
+    if (!process?.isRunning) throw new Error(`${node} is down`);
+    return process;
+  }
+}
+
+const write = lineWriter(process.stdout);
+
+function tell(line: NewsLine): void {
+  write(JSON.stringify(line));
+}
+
+/** Which messages store something. The models are only loaded where links want to know. */
+async function storingOf(latency: NetworkLatency | null): Promise<ReadonlyMap<string, Stores>> {
+  if (latency === null) return new Map();
+  const { models } = await import('../../../nodes/index.ts');
+  return new Map(models.map((model) => [model.name, (message) => model.stores?.(message) ?? false]));
+}
+
+/**
+ * Delays are exact only where this process gets a core when it wants one. Linux shares cores out among sessions, and ours is our own;
+ * to have more than others takes the rights of root.
+ */
+function takePrecedence(): void {
+  try {
+    writeFileSync('/proc/self/autogroup', '-10');
+  } catch {
+    // Then it is one among many.
+  }
+}
+
+async function main(): Promise<void> {
+  takePrecedence();
+  const [, , seed = '0', mark = '', latencyText = 'null'] = process.argv;
+  const latency = JSON.parse(latencyText) as NetworkLatency | null;
+  const newSwitchboard = (): Switchboard => {
+    const time = new RealTime(latency !== null);
+    return new Switchboard({ prng: createPrng(seed).fork('switchboard'), time, latency });
+  };
+  const storing = await storingOf(latency);
+  const supervisor = new Supervisor(new Mesh(seed, latency), mark, storing, newSwitchboard);
+  const end = (exitCode: number): void => {
+    void supervisor.sweep().finally(() => process.exit(exitCode));
+  };
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
+  process.on('uncaughtException', (error) => {
+    process.stderr.write(`${error.stack ?? error.message}\n`);
+    end(1);
+  });
+  // Nobody may be left to read what we say; the end of stdin is what counts.
+  process.stdout.on('error', () => undefined);
+  const onOrder = (text: string): void => {
+    const { id, order } = JSON.parse(text) as OrderLine;
+    supervisor
+      .carryOut(order)
+      .then((result) => tell({ kind: 'done', id, result }))
+      .catch((error: unknown) => tell({ kind: 'failed', id, why: (error as Error).message }));
+  };
+  process.stdin.setEncoding('utf8');
+  process.stdin.on('data', lineReader(onOrder));
+  process.stdin.on('end', () => end(0));
+  process.stdin.on('error', () => end(0));
+  tell({ kind: 'ready' });
+}
+
+void main();

@@ -1,0 +1,132 @@
+/**
+ * What the harness and its supervisor say to each other: JSON, one message a line, over the supervisor's stdin and
+ * stdout. Both ends are built from this file, so the messages are trusted and not validated.
+ */
+import type { Writable } from 'node:stream';
+import type { NodeId } from '../../../../nodes/kernel/ids.ts';
+import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
+import type { Limits } from './limits.ts';
+import type { Answer, SwitchboardReport } from '../../switchboard/switchboard.ts';
+import type { LinkTraffic } from '../links/link.ts';
+import type { LinkAddress, LinkSetting } from '../links/mesh.ts';
+
+/** How to start one node, or a job that runs beside the nodes. */
+export interface Launch {
+  readonly node: NodeId;
+  readonly command: readonly string[];
+  /** The whole environment of the process. */
+  readonly env: Readonly<Record<string, string>>;
+  readonly workingDirectory: string;
+  /** Where it will listen: the links to it lead there. Null for a job, which nobody links to. */
+  readonly port: number | null;
+  /** The reference model that it runs; null for everything else. */
+  readonly model: string | null;
+  /** Files that its output is appended to. */
+  readonly stdout: string;
+  readonly stderr: string;
+  /** Written to its standard input, which is closed then. */
+  readonly stdin: string;
+  /** It is spoken to over its pipes, as Maelstrom does, a message a line; else its output is only kept. */
+  readonly speaksLines?: true;
+  /** What it may use, and where it may write; null where the command starts no sandbox. */
+  readonly sandbox: { readonly limits: Limits; readonly writable: readonly string[] } | null;
+}
+
+export type Order =
+  | { readonly kind: 'add-links'; readonly nodes: readonly NodeId[] }
+  | { readonly kind: 'set-links'; readonly settings: readonly LinkSetting[] }
+  | { readonly kind: 'traffic' }
+  | { readonly kind: 'launch'; readonly launch: Launch }
+  /** SIGKILL to the group; done when it is gone. */
+  | { readonly kind: 'kill'; readonly node: NodeId }
+  /** SIGTERM, after `graceMs` SIGKILL; done when it is gone. */
+  | { readonly kind: 'stop'; readonly node: NodeId; readonly graceMs: number }
+  /** SIGSTOP to the group; done when it is stopped. */
+  | { readonly kind: 'pause'; readonly node: NodeId }
+  | { readonly kind: 'resume'; readonly node: NodeId }
+  /** Asks a node that is spoken to over its pipes. */
+  | {
+      readonly kind: 'ask';
+      readonly node: NodeId;
+      readonly body: JsonObject;
+      readonly timeoutMs: number;
+    }
+  /** Writes down what becomes of messages between such nodes, with times since `startedNs`. */
+  | { readonly kind: 'keep-messages'; readonly file: string; readonly startedNs: string }
+  /** What was carried between such nodes. */
+  | { readonly kind: 'messages' }
+  /** Kill every node and end. */
+  | { readonly kind: 'close' };
+
+/** What each order is answered with. */
+export interface OrderResult {
+  'add-links': LinkAddress[];
+  'set-links': null;
+  traffic: LinkTraffic[];
+  /** The process id, which is the group's id too. */
+  launch: number;
+  kill: null;
+  stop: null;
+  pause: null;
+  resume: null;
+  ask: Answer;
+  'keep-messages': null;
+  messages: SwitchboardReport;
+  close: null;
+}
+
+export interface OrderLine {
+  readonly id: number;
+  readonly order: Order;
+}
+
+/** A node process ended, for whatever reason. */
+export interface Exit {
+  readonly node: NodeId;
+  readonly processId: number;
+  readonly code: number | null;
+  readonly signal: string | null;
+  /** The limit that it was ended for, as in "using more than …"; null where that was not the reason. */
+  readonly broken: string | null;
+  /** Nobody had ordered it. */
+  readonly isUnexpected: boolean;
+  /** The last lines of its standard error. */
+  readonly stderrTail: string;
+}
+
+export type NewsLine =
+  | { readonly kind: 'ready' }
+  | { readonly kind: 'done'; readonly id: number; readonly result: unknown }
+  | { readonly kind: 'failed'; readonly id: number; readonly why: string }
+  | { readonly kind: 'exited'; readonly exit: Exit };
+
+/** Calls `onLine` for every whole line of a stream of chunks; one that is longer than `lengthMax` comes in pieces. */
+export function lineReader(
+  onLine: (line: string) => void,
+  lengthMax: number = Infinity,
+): (chunk: string) => void {
+  let partial = '';
+  return (chunk) => {
+    // To look for the end in all that has come would take forever where a line is long.
+    if (!chunk.includes('\n') && partial.length + chunk.length <= lengthMax) {
+      partial += chunk;
+      return;
+    }
+    const lines = (partial + chunk).split('\n');
+    partial = lines.length === 1 ? '' : (lines.pop() ?? '');
+    for (const line of lines) if (line !== '') onLine(line);
+  };
+}
+
+/** Writes lines, and what comes in one turn of the event loop at once: each write costs as much as many lines. */
+export function lineWriter(stream: Pick<Writable, 'write'>): (line: string) => void {
+  let lines = '';
+  const flush = (): void => {
+    stream.write(lines);
+    lines = '';
+  };
+  return (line) => {
+    if (lines === '') process.nextTick(flush);
+    lines += `${line}\n`;
+  };
+}

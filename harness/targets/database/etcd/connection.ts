@@ -1,0 +1,40 @@
+/** A connection to one node, through its gateway from JSON to gRPC: one call, one attempt. */
+import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { HttpClient } from '../../../runtime/process/httpClient.ts';
+import type { Endpoint } from '../../../runtime/process/nodeClient.ts';
+import type { DatabaseNode } from '../database.ts';
+import { NotApplied } from '../refusals.ts';
+
+export interface Connection {
+  readonly http: HttpClient;
+  readonly endpoint: Endpoint;
+}
+
+/** Whoever asks has a shorter deadline. */
+const answerMs = 5_000;
+
+export function connect({
+  address: host,
+  port,
+}: Pick<DatabaseNode, 'address' | 'port'>): Promise<Connection> {
+  return Promise.resolve({ http: new HttpClient(), endpoint: { host, port } });
+}
+
+export function close({ http }: Connection): void {
+  http.close();
+}
+
+/** Only what was never sent is known not to happen: what etcd gave up waiting for may still come. */
+export async function ask(
+  { http, endpoint }: Connection,
+  path: string,
+  body: Json,
+  timeoutMs = answerMs,
+): Promise<JsonObject> {
+  const outcome = await http.send(endpoint, { method: 'POST', path: `/v3/${path}`, body }, timeoutMs);
+  if (outcome.kind === 'refused') throw new NotApplied('connection refused');
+  if (outcome.kind !== 'answer') throw new Error(outcome.kind === 'broken' ? outcome.why : 'no answer');
+  const { status, body: answer } = outcome;
+  if (status !== 200) throw new Error(`${status} ${JSON.stringify(fieldsOf(answer)['error'])}`);
+  return fieldsOf(answer);
+}

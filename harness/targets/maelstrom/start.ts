@@ -1,0 +1,95 @@
+/** Starts the nodes of a program that speaks Maelstrom's protocol. */
+import { dirname, join, resolve } from 'node:path';
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { RunConfig } from '../../contract/config.ts';
+import { messageOf, ProgramError } from '../../contract/exit.ts';
+import { networkNamed } from '../../latency/networks.ts';
+import { runPaths } from '../../run/runFolder.ts';
+import { ProcessCluster } from '../../runtime/process/processCluster.ts';
+import { NotStarted } from '../../runtime/process/readiness.ts';
+import { build, runsOf } from '../submission/build.ts';
+import { SharedPackages } from '../submission/sharedPackages.ts';
+import { copyFolder } from '../submission/workingCopies.ts';
+import { firstNumber } from './asSystem.ts';
+import type { Dialect } from './dialects.ts';
+import { MaelstromNodes } from './maelstromNodes.ts';
+import type { MaelstromSubmission } from './submission.ts';
+import { neighboursIn, type Topology } from './topology.ts';
+
+export interface MaelstromOptions {
+  readonly dialect: Dialect;
+  readonly command: readonly string[];
+  /** Built, and copied for every node; a program alone runs in the node's folder. */
+  readonly submission?: MaelstromSubmission;
+  readonly topology: Topology;
+  readonly config: Pick<RunConfig, 'nodes' | 'seed' | 'latency'>;
+  /** Of the run. */
+  readonly folder: string;
+  readonly signal: AbortSignal;
+}
+
+export interface StartedProgram {
+  readonly cluster: ProcessCluster;
+  readonly client: MaelstromNodes;
+}
+
+/** Java, npx and go take their time, again after each restart. */
+export const readyMs = 30_000;
+
+/** Throws ProgramError where a node does not answer `init`; then nothing is left. */
+export async function startMaelstrom(options: MaelstromOptions): Promise<StartedProgram> {
+  const { dialect, command, submission, topology, config, signal } = options;
+  const folder = resolve(options.folder);
+  const names = Array.from({ length: config.nodes }, (_, at) => nodeId(firstNumber + at));
+  const neighbours = neighboursIn(topology, names);
+  let client: MaelstromNodes | undefined;
+  /** Then nobody waits for the other nodes any more. */
+  let hasFailed = false;
+  const cluster = await ProcessCluster.open({
+    nodes: config.nodes,
+    firstNumber,
+    folder,
+    seed: config.seed,
+    ...(config.latency !== undefined && { latency: networkNamed(config.latency) }),
+    wiring: (supervisor) => (client = new MaelstromNodes(supervisor, dialect, runPaths(folder).messages)),
+    ports: names.map(() => 0),
+    readyMs,
+    signal,
+    greet: async ({ node }, waitMs, isOver) =>
+      (await client?.greet(node, names, neighbours, waitMs, () => hasFailed || isOver())) ?? false,
+    // What people have set up for their language counts here, too.
+    program: ({ node }) => ({
+      command,
+      env: { ...(process.env as Record<string, string>) },
+      ...(submission !== undefined && { workingDirectory: copyOf(folder, node) }),
+    }),
+  });
+  try {
+    if (submission !== undefined) await copyForAll(submission, names, folder, cluster, signal);
+    await cluster.startAll();
+  } catch (error) {
+    hasFailed = true;
+    const problems = error instanceof NotStarted ? await client?.problems() : undefined;
+    await cluster.close();
+    if (problems === undefined) throw error;
+    const explanation = [messageOf(error), ...problems.map((problem) => `  ${problem}`)].join('\n');
+    throw new ProgramError({ kind: 'start', explanation });
+  }
+  return { cluster, client: client as MaelstromNodes };
+}
+
+async function copyForAll(
+  submission: MaelstromSubmission,
+  nodes: readonly NodeId[],
+  folder: string,
+  cluster: ProcessCluster,
+  signal: AbortSignal,
+): Promise<void> {
+  const built = await build({ submission, folder, signal, runJob: (job) => cluster.runJob(job) });
+  const shared = new SharedPackages(dirname(folder), built !== submission.folder);
+  for (const node of nodes) copyFolder(built, copyOf(folder, node), runsOf(folder), shared);
+}
+
+function copyOf(folder: string, node: NodeId): string {
+  return join(folder, 'nodes', node, 'copy');
+}

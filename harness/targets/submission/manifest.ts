@@ -1,0 +1,125 @@
+/**
+ * submission.json: what a folder says of the program in it. All that is wrong with it is said at once, each mistake with its
+ * place and, after a typing mistake, the nearest word.
+ */
+import { dirname } from 'node:path';
+import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
+import { checkOptions, closest, OptionsError } from '../../../nodes/kernel/options.ts';
+import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { markVariable, nodeVariable } from '../../runtime/process/supervisor/marked.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { apiProblems } from './api.ts';
+import { nodesDefault } from './asModel.ts';
+import { readHandwritten } from './handwrittenJson.ts';
+import { example, findManifest, isForMaelstrom, readManifest } from './manifestFile.ts';
+import { placeholderProblems, templatesOf } from './placeholders.ts';
+import { protoProblems } from './protoProblems.ts';
+import type { Manifest, Submission } from '../../contract/submission.ts';
+
+/** Reads and checks a folder's submission.json. Throws UsageError. */
+export function readSubmission(given: string, models: readonly NodeModel[]): Submission {
+  const file = findManifest(given);
+  const folder = dirname(file);
+  const { value, mistakes } = readHandwritten(readManifest(file));
+  if (isForMaelstrom(value))
+    throw new UsageError(
+      `${file}: a program for Maelstrom has no rubric and no benchmark: npm run jepsen -- --submission ${folder}`,
+    );
+  const problems = [
+    ...mistakes,
+    ...(value === undefined ? [] : formProblems(value)),
+    ...(isObject(value) ? contentProblems(folder, value, models) : []),
+  ];
+  if (problems.length > 0)
+    throw new UsageError([`${file}:`, ...problems.map((problem) => `  ${problem}`), example].join('\n'));
+  return { folder, manifest: value as unknown as Manifest };
+}
+
+/** The same program, of which somebody else says something, as JSON. Throws UsageError. */
+export function underRules(submission: Submission, text: string, models: readonly NodeModel[]): Submission {
+  const { value, mistakes } = readHandwritten(text);
+  const rules = (isObject(value) ? value : {}) as Partial<Manifest>;
+  const manifest = { ...submission.manifest, ...rules };
+  const problems = [
+    ...(isObject(value) ? mistakes : ['an object is expected, such as {"durable": true}']),
+    ...schemaProblems('submission', manifest),
+  ];
+  if (problems.length === 0) problems.push(...manifestProblems(manifest, models));
+  if (problems.length > 0) throw new UsageError(`--rules: ${problems.join('; ')}`);
+  return { ...submission, manifest, rules };
+}
+
+/** People write a command as they would in a shell, and put numbers in quotes. */
+export function formProblems(value: Json): readonly string[] {
+  return schemaProblems('submission', value).map((problem) => {
+    const [name = ''] = problem.split(' ', 1);
+    const given = name.split('.').reduce<unknown>((at, step) => (isObject(at) ? at[step] : undefined), value);
+    if (typeof given !== 'string') return problem;
+    const meant = given.trim().toLowerCase();
+    if (problem.endsWith('must be a list')) return `${problem}: ${JSON.stringify(given.trim().split(/\s+/))}`;
+    const isQuoted = quotable.some(([ending, form]) => problem.endsWith(ending) && form.test(meant));
+    return isQuoted ? `${problem}: ${meant}, without quotes` : problem;
+  });
+}
+
+/** What is asked for, and how it looks. */
+const quotable = [
+  ['number', /^\d+$/],
+  ['true or false', /^(?:true|false)$/],
+] as const;
+
+/** What can be said of the members that have the right form, whatever is wrong with the others. */
+function contentProblems(folder: string, value: JsonObject, models: readonly NodeModel[]): readonly string[] {
+  const needed = { name: 'x', model: '', run: ['x'] };
+  const sound = Object.entries(value).filter(
+    ([name, member]) => schemaProblems('submission', { ...needed, [name]: member }).length === 0,
+  );
+  const manifest = { ...needed, ...Object.fromEntries(sound) } as Manifest;
+  return [
+    ...(manifest.model === '' ? [] : manifestProblems(manifest, models)),
+    ...protoProblems(folder, manifest),
+  ];
+}
+
+/** What is wrong with a manifest that has the right form, a phrase each. */
+export function manifestProblems(manifest: Manifest, models: readonly NodeModel[]): readonly string[] {
+  const names = models.map(({ name }) => name);
+  const nearest = names.includes(manifest.model) ? manifest.model : closest(manifest.model, names);
+  const model = models.find(({ name }) => name === nearest);
+  const optionNames = model?.options.map(({ name }) => name);
+  return [
+    ...(nearest === manifest.model ? [] : [unknownModel(manifest.model, nearest, names)]),
+    ...(model === undefined ? [] : optionProblems(model, manifest.options ?? {})),
+    ...Object.entries(templatesOf(manifest)).flatMap(([where, texts]) =>
+      texts.flatMap((text) => placeholderProblems(text, optionNames).map((problem) => `${where} ${problem}`)),
+    ),
+    ...portProblems(manifest),
+    ...[markVariable, nodeVariable]
+      .filter((name) => Object.hasOwn(manifest.env ?? {}, name))
+      .map((name) => `env.${name} cannot be set: the harness recognises its processes by it`),
+    ...(model === undefined ? [] : apiProblems(model, manifest)),
+  ];
+}
+
+function unknownModel(name: string, nearest: string | null, names: readonly string[]): string {
+  const hint = nearest === null ? '' : ` did you mean "${nearest}"?`;
+  return `model "${name}" is unknown;${hint} there are ${names.join(', ')}`;
+}
+
+function optionProblems(model: NodeModel, options: OptionValues): readonly string[] {
+  try {
+    checkOptions(model, options);
+    return [];
+  } catch (error) {
+    if (error instanceof OptionsError) return error.problems.map((problem) => `options: ${problem}`);
+    throw error;
+  }
+}
+
+function portProblems({ ports, nodes = nodesDefault, proxy }: Manifest): readonly string[] {
+  const needed = nodes + (proxy === undefined ? 0 : (proxy.count ?? 1));
+  if (ports === undefined || ports.length === needed) return [];
+  const whose = proxy === undefined ? `${nodes} nodes` : `${nodes} nodes and ${needed - nodes} proxies`;
+  return [`ports has ${ports.length} ports, but there are ${whose}`];
+}

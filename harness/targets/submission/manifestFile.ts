@@ -1,0 +1,85 @@
+/** Finds submission.json, also where somebody spelled its name otherwise or packed the folder into another one. */
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { closest } from '../../../nodes/kernel/options.ts';
+import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
+import { textOf } from '../../contract/encoding.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+
+export const manifestName = 'submission.json';
+
+const bytesMax = 1024 * 1024;
+const listedMax = 12;
+
+/** An example that can be copied. */
+export const example = `an example:
+  { "name": "team-7", "model": "eventual",
+    "run": ["python3", "node.py", "--id", "{id}", "--port", "{port}", "--peers", "{peerPorts}"] }`;
+
+/** The file of a folder, absolute; the folder of the program is that of the file. Throws UsageError. */
+export function findManifest(given: string): string {
+  const root = resolve(given);
+  if (isManifest(basename(root)) && isFile(root)) return root;
+  if (!isFolder(root))
+    throw new UsageError(`there is no folder ${root}; --submission expects a folder with a ${manifestName}`);
+  const names = readdirSync(root).sort();
+  const here = manifestIn(root, names);
+  if (here !== undefined) return here;
+  const folders = names.map((name) => join(root, name)).filter(isFolder);
+  const deeper = folders.flatMap((folder) => {
+    try {
+      return manifestIn(folder, readdirSync(folder)) ?? [];
+    } catch {
+      // Somebody else's folder, perhaps.
+      return [];
+    }
+  });
+  const [only, other] = deeper;
+  if (only === undefined) throw missing(root, names);
+  if (other === undefined) return only;
+  throw new UsageError(
+    `${root} has no ${manifestName}, but several of its folders have one: choose one of them, such as --submission ${dirname(only)}`,
+  );
+}
+
+/** The text of the file, whatever its encoding. Throws UsageError. */
+export function readManifest(file: string): string {
+  const { size } = statSync(file);
+  if (size > bytesMax) throw new UsageError(`${file} has ${size} bytes; at most ${bytesMax} are read`);
+  try {
+    return textOf(readFileSync(file));
+  } catch (error) {
+    throw new UsageError(`${file} cannot be read: ${messageOf(error)}`);
+  }
+}
+
+/** Whether the program speaks Maelstrom's protocol: its file has members of its own (targets/maelstrom/submission.ts). */
+export function isForMaelstrom(manifest: Json | undefined): boolean {
+  const transport = isObject(manifest) ? manifest['transport'] : undefined;
+  return typeof transport === 'string' && transport.toLowerCase() === 'maelstrom';
+}
+
+function manifestIn(folder: string, names: readonly string[]): string | undefined {
+  const name = names.includes(manifestName) ? manifestName : names.find(isManifest);
+  return name === undefined || !isFile(join(folder, name)) ? undefined : join(folder, name);
+}
+
+function isManifest(name: string): boolean {
+  return name.toLowerCase() === manifestName;
+}
+
+function isFile(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+function isFolder(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+}
+
+function missing(root: string, names: readonly string[]): UsageError {
+  const rest = names.length > listedMax ? ` … and ${names.length - listedMax} more` : '';
+  const found = names.length === 0 ? 'nothing' : names.slice(0, listedMax).join(', ') + rest;
+  const nearest = closest(manifestName, names);
+  const hint = nearest === null ? '' : `\nis it ${nearest}? Then call it ${manifestName}`;
+  return new UsageError(`${root} has no ${manifestName}; found: ${found}${hint}\n${example}`);
+}

@@ -1,0 +1,45 @@
+/** What can be read of a program beside its answers: its source, and what it prints. Only for hints, so whatever cannot be read is none. */
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import { tailOf } from '../../runtime/process/tailOf.ts';
+
+const isSource = /\.(py|js|mjs|cjs|ts|go|java|kt|rs|c|cc|cpp|cs|rb|php|ex|scala)$/;
+const isForeign = /^(\.|node_modules$|venv$|target$|build$|dist$|__pycache__$)/;
+const filesMax = 100;
+const fileBytesMax = 256 * 1024;
+const depthMax = 3;
+
+/** The texts of a program's source files, those in its own folder first. */
+export function sourcesIn(folder: string): readonly string[] {
+  return sourceFiles(folder, depthMax)
+    .slice(0, filesMax)
+    .flatMap((file) =>
+      attempt(() => (statSync(file).size > fileBytesMax ? [] : [readFileSync(file, 'utf8')])),
+    );
+}
+
+function sourceFiles(folder: string, depth: number): readonly string[] {
+  const entries = attempt(() => readdirSync(folder, { withFileTypes: true }));
+  const inside =
+    depth === 1 ? [] : entries.filter((entry) => entry.isDirectory() && !isForeign.test(entry.name));
+  return [
+    ...entries
+      .filter((entry) => entry.isFile() && isSource.test(entry.name))
+      .map(({ name }) => join(folder, name)),
+    ...inside.flatMap(({ name }) => sourceFiles(join(folder, name), depth - 1)),
+  ];
+}
+
+/** The last that a node of a run has printed, errors last. */
+export function printedBy(nodesFolder: string, node: NodeId): string {
+  return ['stdout.log', 'stderr.log'].map((name) => tailOf(join(nodesFolder, node, name))).join('\n');
+}
+
+function attempt<T>(read: () => readonly T[]): readonly T[] {
+  try {
+    return read();
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * Starts the nodes of a submission: a copy is built, every node gets a working copy of that, and commands, environment
+ * and input are filled in for its place in the cluster.
+ */
+import { mkdirSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { prepareFaketime } from '../../runtime/process/faketime.ts';
+import type { NodeNetwork } from '../../runtime/process/surroundings.ts';
+import { ProcessCluster } from '../../runtime/process/processCluster.ts';
+import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
+import { NotStarted } from '../../runtime/process/readiness.ts';
+import { ProgramError } from '../../contract/exit.ts';
+import { limitsOfNodes, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
+import { proxiesOf } from './asModel.ts';
+import { build, packagesFor, runsOf, type RunJob } from './build.ts';
+import { keepPackageScope } from './packageScope.ts';
+import { filled, leaderNumber, type SeatedPlace } from './placeholders.ts';
+import { SharedPackages } from './sharedPackages.ts';
+import { copyFolder, makeRunnable } from './workingCopies.ts';
+import type { NetworkLatency } from '../../contract/latency.ts';
+import type { Manifest, Submission } from '../../contract/submission.ts';
+
+export interface StartOptions {
+  readonly submission: Submission;
+  readonly nodes: number;
+  readonly options: OptionValues;
+  /** The folder of the run, in a folder of runs. */
+  readonly folder: string;
+  readonly seed: number;
+  /** How long messages travel between nodes. */
+  readonly latency?: NetworkLatency;
+  readonly network?: NodeNetwork;
+  /** The build and the nodes see only what they need of this machine. */
+  readonly isSandboxed?: boolean;
+  /** Where the network of the machine is, which a build needs for packages; beside the nodes when absent. */
+  readonly runJob?: RunJob;
+  /** The nodes are started such that their wall clocks can be moved. */
+  readonly movesClocks?: boolean;
+  /** Ends the build early, or the start of the nodes. */
+  readonly signal?: AbortSignal;
+}
+
+const readySecondsDefault = 20;
+
+/** How long a node may take until it accepts connections. */
+export function readyMsOf({ readySeconds = readySecondsDefault }: Manifest): number {
+  return readySeconds * 1000;
+}
+
+/** Resolves when all nodes are ready; if one is not, or the build fails, nothing is left behind. */
+export async function startSubmission(options: StartOptions): Promise<ProcessCluster> {
+  const { submission, nodes, folder, seed } = options;
+  const { manifest } = submission;
+  const nodesFolder = join(folder, 'nodes');
+  const all = nodes + proxiesOf(manifest);
+  mkdirSync(nodesFolder, { recursive: true });
+  keepPackageScope(submission.folder, nodesFolder);
+  const preload = options.movesClocks === true ? await prepareFaketime(nodesFolder) : null;
+  const clock = preload === null ? {} : { clock: { preload } };
+  const reads = [join(nodesFolder, 'package.json'), ...(preload?.split(delimiter) ?? [])];
+  const isSandboxed = options.isSandboxed === true;
+  const packages = packagesFor(isSandboxed ? 'sandboxed node' : 'node');
+  const cluster = await ProcessCluster.open({
+    nodes: all,
+    first: nodes,
+    folder,
+    seed,
+    program: (place) => {
+      const program = programOf(manifest, seated(place, nodes), options.options);
+      const workingDirectory = copyOf(nodesFolder, place.node);
+      return { ...program, env: { ...packages, ...program.env }, ...clock, workingDirectory, reads };
+    },
+    readyMs: readyMsOf(manifest),
+    ...(options.latency && { latency: options.latency }),
+    ...(options.network && { network: options.network }),
+    ...(isSandboxed && { sandbox: sandboxFor(folder, limitsOfNodes, submission.folder) }),
+    ...(options.signal && { signal: options.signal }),
+    ...(manifest.ports && { ports: manifest.ports }),
+  });
+  let isBuilt = false;
+  try {
+    const built = await build({ runJob: (job) => cluster.runJob(job), ...options });
+    isBuilt = true;
+    const shared = new SharedPackages(dirname(folder), built !== submission.folder);
+    for (let number = 1; number <= all; number++) {
+      const copy = copyOf(nodesFolder, nodeId(number));
+      copyFolder(built, copy, runsOf(folder), shared);
+      for (const { run } of [manifest, manifest.leader, manifest.proxy].flatMap((one) => one ?? []))
+        makeRunnable(copy, run);
+    }
+    await cluster.startAll();
+    return cluster;
+  } catch (error) {
+    await cluster.close();
+    if (!(error instanceof NotStarted)) throw error;
+    throw new ProgramError({ kind: isBuilt ? 'start' : 'build', explanation: error.message });
+  }
+}
+
+/** A node is told of the other nodes; a proxy, whose number is above theirs, of all of them. */
+function seated(place: NodePlace, nodes: number): SeatedPlace {
+  return { ...place, nodes, peers: place.peers.filter(({ number }) => number <= nodes) };
+}
+
+/** How the process at a place is started. */
+export function programOf(
+  { leader, proxy, run, env = {}, stdin }: Manifest,
+  place: SeatedPlace,
+  options: OptionValues,
+): NodeProgram {
+  const fill = (text: string): string => filled(text, place, options);
+  const ofNode = leader !== undefined && place.number === leaderNumber ? leader.run : run;
+  const command = proxy !== undefined && place.number > place.nodes ? proxy.run : ofNode;
+  return {
+    command: command.map(fill),
+    env: Object.fromEntries(Object.entries(env).map(([name, text]) => [name, fill(text)])),
+    ...(stdin !== undefined && { stdin: fill(stdin) }),
+  };
+}
+
+function copyOf(nodesFolder: string, node: NodeId): string {
+  return join(nodesFolder, node, 'copy');
+}

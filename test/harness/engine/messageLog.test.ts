@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { messagesIn } from '../../../harness/engine/messageLog.ts';
+
+describe('messages that a run has kept', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ordeal-messages-'));
+  after(() => rmSync(folder, { recursive: true }));
+
+  it('are found by their time and their text, also where the last line lacks its end', () => {
+    const file = join(folder, 'messages.jsonl');
+    const lineAt = (timeNs: number): string =>
+      `{"timeNs":${timeNs},"from":"n1","to":"n2","sentNs":1,"fate":"arrived","message":{"body":{"is":${timeNs % 2}}}}`;
+    writeFileSync(file, `${[1, 2, 3, 4, 5].map(lineAt).join('\n')}\n${lineAt(6).slice(0, 40)}`);
+    const find = messagesIn(file);
+    const times = (isWanted: (line: string) => boolean): number[] | undefined =>
+      find?.(2, 9, isWanted).map(({ timeNs }) => timeNs);
+    assert.deepEqual(
+      times(() => true),
+      [2, 3, 4, 5],
+    );
+    assert.deepEqual(
+      times((line) => line.includes('"is":1')),
+      [3, 5],
+    );
+  });
+
+  it('are unknown where nothing was written down', () => {
+    assert.equal(messagesIn(join(folder, 'nothing')), undefined);
+  });
+});

@@ -1,0 +1,113 @@
+/** What a run injects and runs: the usual faults, or those that somebody names; workloads that the options allow. */
+import assert from 'node:assert/strict';
+import type { PlanFlags } from '../../../harness/cli/jepsen/planFlags.ts';
+import { planRun, type Plan } from '../../../harness/engine/plan.ts';
+import type { ApiOverrides } from '../../../harness/contract/submission.ts';
+import { runDefaults } from '../../../harness/run/repro.ts';
+
+const ofOthers: PlanFlags = {
+  set: [],
+  network: 'links',
+  seed: 1,
+  timeLimit: runDefaults.timeLimitSeconds,
+  faultInterval: runDefaults.faultIntervalSeconds,
+  concurrency: runDefaults.concurrency,
+};
+
+const flags: PlanFlags = { ...ofOthers, model: 'quorum' };
+
+const faultsOf = (more: Partial<PlanFlags>): readonly string[] =>
+  planRun({ ...flags, ...more }).config.faults;
+
+describe('the faults of a run', () => {
+  it('are the usual ones, unless somebody chooses', () => {
+    assert.deepEqual(faultsOf({}), ['partition', 'kill', 'pause']);
+    assert.deepEqual(faultsOf({ model: 'crdt', set: ['durable=off'] }), ['partition', 'pause']);
+    assert.deepEqual(faultsOf({ faults: 'none' }), []);
+  });
+
+  it('are all that the model survives with these options', () => {
+    const survived = ['partition', 'kill', 'pause', 'stop', 'restart-all', 'slow', 'flaky', 'clock', 'disk'];
+    assert.deepEqual(faultsOf({ faults: 'all' }), survived);
+    assert.deepEqual(
+      faultsOf({ faults: 'all', set: ['timestamps=wall'] }),
+      survived.filter((fault) => fault !== 'clock'),
+    );
+    assert(faultsOf({ faults: 'all', model: 'raft' }).includes('membership'));
+  });
+
+  it('may be more than the model survives, if somebody names them', () => {
+    assert.deepEqual(faultsOf({ faults: 'clock, disk,clock', set: ['timestamps=wall'] }), ['clock', 'disk']);
+    assert.throws(() => faultsOf({ faults: 'clocks' }), /clock/);
+  });
+
+  it('are refused where they need members that can be changed, and there are none', () => {
+    const changing = { faults: 'kill,membership,rejoin-empty' };
+    assert.throws(
+      () => faultsOf(changing),
+      /membership, rejoin-empty cannot be injected: the members of quorum are fixed/,
+    );
+    assert.throws(
+      () => faultsOf({ ...changing, model: 'raft', set: ['proxy=on'] }),
+      /behind proxies members/,
+    );
+    assert.equal(faultsOf({ ...changing, model: 'raft' }).length, 3);
+  });
+});
+
+describe('the workload of a run', () => {
+  it('is the first one that shows something with these options', () => {
+    const workloadOf = (type: string): string =>
+      planRun({ ...flags, model: 'crdt', set: [`type=${type}`] }).config.workload;
+    assert.deepEqual(['g-counter', 'or-set', 'lww-register'].map(workloadOf), ['counter', 'set', 'register']);
+  });
+});
+
+describe('a workload that the model does not serve with these options', () => {
+  it('is refused with the options that stand in the way', () => {
+    const refused = (more: Partial<PlanFlags>, message: RegExp): void =>
+      assert.throws(() => planRun({ ...flags, ...more }), message);
+    refused(
+      { model: 'raft', set: ['machine=sql', 'transport=grpc'] },
+      /register needs read and write; raft with machine=sql transport=grpc does not do that, but with machine=kv, or with transport=http it does$/,
+    );
+    refused(
+      { model: 'crdt', set: ['type=g-set', 'transport=grpc'], workload: 'counter' },
+      /crdt with type=g-set transport=grpc does not do that$/,
+    );
+  });
+});
+
+describe('a program of others', () => {
+  const planOf = (api: ApiOverrides, workload?: string): Plan => {
+    const manifest = { name: 'log', model: 'raft', run: ['node', 'log.js'], api };
+    return planRun(
+      { ...ofOthers, ...(workload && { workload }), faults: 'none' },
+      { folder: '/log', manifest },
+    );
+  };
+
+  it('is that of the only thing which the program does', () => {
+    const none = { read: null, write: null, cas: null, delete: null, txn: null };
+    const asked = { method: 'POST', body: { by: '{owner}' } } as const;
+    const acquire = { ...asked, path: '/lock/{key}' };
+    const release = { ...asked, path: '/unlock/{key}' };
+    const enqueue = { method: 'POST', path: '/{key}', body: { item: '{value}' } } as const;
+    const dequeue = { method: 'DELETE', path: '/{key}', result: 'item' } as const;
+    assert.equal(planOf({ operations: { ...none, acquire, release } }).config.workload, 'lock');
+    assert.equal(planOf({ operations: { ...none, enqueue, dequeue } }).config.workload, 'queue');
+  });
+
+  it('runs workloads that its API serves, though that of its model does not', () => {
+    const log: ApiOverrides = {
+      operations: {
+        send: { method: 'POST', path: '/{key}', body: { message: '{message}' }, result: 'offset' },
+        poll: { method: 'GET', path: '/{key}?from={offset}', result: 'messages' },
+        commit: { method: 'PUT', path: '/{key}/read', body: { offset: '{offset}' } },
+        committed: { method: 'GET', path: '/{key}/read', result: 'offset' },
+      },
+    };
+    assert.equal(planOf(log, 'kafka').profile.operations.send?.path, '/{key}');
+    assert.throws(() => planOf({}, 'kafka'), /it needs send and poll and commit and committed/);
+  });
+});

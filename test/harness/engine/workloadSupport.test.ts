@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import {
+  whyNot,
+  workloadLines,
+  workloadsOf,
+  workloadTable,
+} from '../../../harness/engine/workloadSupport.ts';
+import type { Workload } from '../../../harness/generator/workload.ts';
+import { models } from '../../../nodes/index.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { workloadNamed, workloads } from '../../../workloads/index.ts';
+import { inventory } from '../../../workloads/inventory.ts';
+import { register } from '../../../workloads/register.ts';
+
+describe('the table of models and workloads', () => {
+  const rows = workloadTable(models);
+
+  it('has all that a model is made for, and whatever else its API serves', () => {
+    const served = Object.fromEntries(
+      models.map((model) => [model.name, workloadsOf(model).map(({ name }) => name)]),
+    );
+    // Programs of others do these.
+    const others = ['kafka', 'echo', 'unique-ids'];
+    const all = workloads.map(({ name }) => name).filter((name) => !others.includes(name));
+    assert.deepEqual(served, {
+      raft: all,
+      'leader-follower': all,
+      quorum: ['register', 'session'],
+      eventual: ['register', 'deletion', 'session', 'inventory'],
+      crdt: ['counter', 'set', 'register', 'inventory'],
+      causal: ['register', 'session'],
+    });
+  });
+
+  it('has a row for every workload that a model runs, and each judges something', () => {
+    assert.equal(rows.length, models.flatMap((model) => workloadsOf(model)).length);
+    for (const { model, workload, judged } of rows) assert(judged.length > 0, `${model}, ${workload}`);
+  });
+
+  it('has no place for names that mean nothing', () => {
+    for (const { name, workloads: made, unsuited = {} } of models)
+      for (const workload of [...made, ...Object.keys(unsuited)])
+        assert(workloadNamed(workload), `${name}: ${workload}`);
+  });
+
+  it('runs a workload that is new, unless its needs or its claim stand in the way', () => {
+    const quorum = models.find(({ name }) => name === 'quorum') as NodeModel;
+    const mine: Workload = { ...register, name: 'mine' };
+    assert.equal(whyNot(quorum, mine), null);
+    assert.equal(
+      whyNot(quorum, { ...mine, needs: [['read', 'cas'], ['txn']] }),
+      'it needs read and cas, or txn, and quorum does not do that',
+    );
+    assert.equal(
+      whyNot(quorum, { ...mine, checker: () => null, always: [] }),
+      'it shows nothing of what quorum claims',
+    );
+    const causal = models.find(({ name }) => name === 'causal') as NodeModel;
+    assert.match(whyNot(causal, { ...mine, name: 'deletion' }) ?? '', /nothing is seen of causality/);
+  });
+
+  it('leaves out what would blame a right model: registers cannot sell at one stroke', () => {
+    const [quorum, raft, eventual] = ['quorum', 'raft', 'eventual'].map((one) =>
+      models.find(({ name }) => name === one),
+    ) as [NodeModel, NodeModel, NodeModel];
+    assert.match(whyNot(quorum, inventory) ?? '', /the same unit twice/);
+    assert.deepEqual([whyNot(raft, inventory), whyNot(eventual, inventory)], [null, null]);
+  });
+
+  it('says what stands for a claim that a workload cannot judge as such', () => {
+    const judgedOn = (name: string): readonly string[] | undefined =>
+      rows.find(({ model, workload }) => model === 'raft' && workload === name)?.judged;
+    assert.deepEqual(judgedOn('inventory'), ['never-oversold']);
+    assert.deepEqual(judgedOn('leader'), ['leader-terms']);
+    assert.deepEqual(judgedOn('list-append'), ['strict-serializable']);
+    assert(judgedOn('register')?.includes('linearizable'));
+  });
+
+  it('is printed in columns', () => {
+    const row = { model: 'm', workload: 'w', claims: [], judged: ['a', 'b'] };
+    assert.deepEqual(workloadLines([row, { ...row, model: 'model', judged: [] }]), [
+      '  m      w  a, b',
+      '  model  w',
+    ]);
+  });
+});

@@ -1,0 +1,283 @@
+import assert from 'node:assert/strict';
+import { readingOf } from '../../../harness/run/preflight/reading.ts';
+import { overGrpc } from '../../../harness/client/profiles/grpc.ts';
+import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
+import { toWire } from '../../../harness/client/profile.ts';
+import type { Action } from '../../../harness/contract/action.ts';
+import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
+import type { Op } from '../../../harness/contract/event.ts';
+import type { Command, Run, WireOutcome } from '../../../harness/contract/world.ts';
+import { Preflight } from '../../../harness/run/preflight/preflight.ts';
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
+
+type Answer = (request: WireRequest, node: NodeId, atMs: number) => WireOutcome;
+
+const nodes = [1, 2, 3].map(nodeId);
+const stepMs = 50;
+
+const says = (status: number, text: string): WireOutcome => {
+  let body: Json | undefined;
+  try {
+    body = JSON.parse(text) as Json;
+  } catch {
+    body = undefined;
+  }
+  return { kind: 'answer', status, body, ...((status !== 200 || body === undefined) && { raw: { text } }) };
+};
+const missing = says(404, '<h1>Not Found</h1>');
+
+/** Clients write and read a key at each node in turn, for so long. When the look ended that, and what it found. */
+function look(
+  answer: Answer,
+  {
+    forMs = 3000,
+    profile = keyValueProfile,
+    printed = '',
+    readyMs = 20_000,
+    exitedMs = [],
+    asked: all = nodes,
+  }: {
+    forMs?: number;
+    profile?: ApiProfile;
+    printed?: string;
+    readyMs?: number;
+    exitedMs?: readonly number[];
+    asked?: readonly NodeId[];
+  } = {},
+): { endedMs: number | null; found: Record<string, string>; nobodyAnswers?: string } {
+  const actions: Action[] = [];
+  let interrupted = false;
+  let next: readonly Command[] = [];
+  const run: Run = {
+    on: ({ kind }) => {
+      interrupted ||= kind === 'interrupt';
+      return kind === 'wake' ? next : [];
+    },
+  };
+  const preflight = new Preflight({
+    run,
+    profile,
+    entrances: nodes,
+    actionOf: ({ index }) => actions[index] as Action,
+    printed: () => printed,
+    readyMs,
+  });
+  for (let round = 0; round * stepMs < forMs; round++) {
+    const atMs = round * stepMs;
+    for (const [at, node] of nodes.entries())
+      if (exitedMs[at] === atMs)
+        preflight.on({ kind: 'exited', node, why: 'exited with code 1' }, atMs * 1e6);
+    for (const node of all)
+      for (const action of [
+        { kind: 'write', key: node, value: round },
+        { kind: 'read', key: node },
+        { kind: 'cas', key: node, from: 1, to: 2 },
+      ] as const) {
+        const index = actions.push(action) - 1;
+        const request = toWire(profile, action);
+        const op: Op = { index, timeNs: 0, process: 0, type: 'invoke', f: action.kind, value: null, node };
+        next = [
+          { kind: 'record', op },
+          { kind: 'send', id: index, node, request, timeoutMs: 1000 },
+        ];
+        const sent = preflight.on({ kind: 'wake' }, atMs * 1e6).filter((command) => command.kind === 'send');
+        for (const { id, request: asked, node: whom } of sent)
+          for (const more of preflight.on(
+            { kind: 'outcome', id, outcome: answer(asked, whom, atMs) },
+            atMs * 1e6,
+          ))
+            if (more.kind === 'send')
+              preflight.on(
+                { kind: 'outcome', id: more.id, outcome: answer(more.request, more.node, atMs) },
+                atMs * 1e6,
+              );
+        if (!interrupted) continue;
+        const { nobodyAnswers } = preflight;
+        return { endedMs: atMs, found: whys(preflight), ...(nobodyAnswers && { nobodyAnswers }) };
+      }
+  }
+  return { endedMs: null, found: whys(preflight) };
+}
+
+function whys({ misunderstandings }: Preflight): Record<string, string> {
+  return Object.fromEntries(misunderstandings.map(({ action, reading }) => [action.kind, reading.why]));
+}
+
+/** A store that answers as it should, but for what `odd` answers instead. */
+const store = (odd: Answer | ((...asked: Parameters<Answer>) => WireOutcome | null)): Answer => {
+  const values = new Map<string, Json>();
+  return (request, node, atMs) => {
+    const instead = odd(request, node, atMs);
+    if (instead !== null) return instead;
+    const { path, body } = request;
+    if (path === '/put') {
+      const { key, value } = body as { readonly key: string; readonly value: Json };
+      values.set(key, value);
+      return says(200, '{}');
+    }
+    const value = path.startsWith('/get/') ? values.get(path.slice(5)) : undefined;
+    return value === undefined ? missing : says(200, JSON.stringify({ value }));
+  };
+};
+const reads = ({ path }: WireRequest): boolean => path.startsWith('/get/');
+const writes = ({ path }: WireRequest): boolean => path === '/put';
+
+describe('the first look at a program', () => {
+  it('lets a store be that answers, whatever it lacks besides reads and writes', () => {
+    assert.deepEqual(look(store(() => null)), { endedMs: null, found: {} });
+  });
+
+  it('ends the run after a second where a route, method, body, status or result is another one', () => {
+    const cases: readonly [
+      string,
+      Answer | ((...asked: Parameters<Answer>) => WireOutcome | null),
+      RegExp,
+    ][] = [
+      ['write', (asked) => (writes(asked) ? missing : null), /no such route/],
+      ['read', (asked) => (reads(asked) ? missing : null), /no such route/],
+      ['write', (asked) => (writes(asked) ? says(405, '') : null), /does not take POST/],
+      ['write', (asked) => (writes(asked) ? says(422, '{"detail":[]}') : null), /body/],
+      ['write', (asked) => (writes(asked) ? says(202, '{}') : null), /202 is no success/],
+      ['read', (asked) => (reads(asked) ? says(200, '{"valor":0}') : null), /result/],
+      ['read', (asked) => (reads(asked) ? says(200, '<b>5</b>') : null), /JSON object/],
+      ['write', (asked) => (writes(asked) ? { kind: 'broken', why: 'not an HTTP answer' } : null), /HTTP/],
+    ];
+    for (const [kind, odd, why] of cases) {
+      const { endedMs, found } = look(store(odd));
+      assert.match(found[kind] ?? '', why, `${kind} ${String(why)}`);
+      assert.ok(endedMs !== null && endedMs <= 1200, `${kind} ended after ${endedMs} ms`);
+    }
+  });
+
+  it('ends it also where a directed test asks one node alone', () => {
+    const { endedMs, found } = look(() => missing, { asked: nodes.slice(0, 1) });
+    assert.notEqual(endedMs, null);
+    assert.match(found['write'] ?? '', /route/);
+  });
+
+  it('knows a route that is missing although the answer is JSON, and a store that forgets all although it is not', () => {
+    const generic = says(404, '{"detail":"Not Found"}');
+    assert.match(
+      look(store((asked) => (writes(asked) ? null : generic))).found['read'] ?? '',
+      /no such route/,
+    );
+    const forgetful = store((asked) => (reads(asked) ? says(404, '{"error":"no such key"}') : null));
+    assert.deepEqual(look(forgetful), { endedMs: null, found: {} });
+  });
+
+  it('takes any path that submission.json may say', () => {
+    const { read, ...others } = keyValueProfile.operations;
+    const operations = { ...others, ...(read && { read: { ...read, path: '/100%/{key}' } }) };
+    const { found } = look(
+      store(() => null),
+      { profile: { ...keyValueProfile, operations } },
+    );
+    assert.match(found['read'] ?? '', /no such route/);
+  });
+
+  it('waits for who is busy, elects a leader, or has a good reason', () => {
+    for (const reason of [
+      says(503, '{"error":"electing"}'),
+      says(500, 'oops'),
+      says(400, '{"error":"no leader yet"}'),
+      says(403, '{"error":"este nodo no es el líder"}'),
+      says(200, '{"error":"try again"}'),
+      { kind: 'timeout' },
+      { kind: 'refused' },
+      { kind: 'broken', why: 'ECONNRESET' },
+    ] as const)
+      assert.deepEqual(
+        look(store((_, __, atMs) => (atMs < 2500 ? reason : null))),
+        { endedMs: null, found: {} },
+        JSON.stringify(reason),
+      );
+  });
+
+  it('ends the run where nobody has ever answered, once the time to get ready is over', () => {
+    const mute: Answer = () => ({ kind: 'timeout' });
+    assert.deepEqual(look(mute, { readyMs: 2000 }), { endedMs: 2000, found: {}, nobodyAnswers: 'mute' });
+    const slow = store((_, __, atMs) => (atMs < 1900 ? { kind: 'timeout' } : null));
+    assert.equal(look(slow, { readyMs: 2000 }).endedMs, null);
+  });
+
+  it('ends the run once all nodes have ended by themselves, unless they had done what they were asked', () => {
+    const exitedMs = [100, 150, 400];
+    const crashing: Answer = (asked) => (writes(asked) ? { kind: 'broken', why: 'ECONNRESET' } : missing);
+    const { endedMs, nobodyAnswers } = look(crashing, { exitedMs });
+    assert.deepEqual([endedMs, nobodyAnswers], [400, 'ended']);
+    assert.equal(look(crashing, { exitedMs: exitedMs.slice(1) }).nobodyAnswers, undefined, 'one is left');
+    assert.equal(
+      look(
+        store(() => null),
+        { exitedMs },
+      ).endedMs,
+      null,
+    );
+  });
+
+  it('asks all: followers may send writes away, or not even have a route for them', () => {
+    const leads = (node: NodeId): boolean => node === nodes[0];
+    for (const refusal of [says(403, '{}'), missing]) {
+      const rightAtLeader = store((asked, node) => (writes(asked) && !leads(node) ? refusal : null));
+      assert.deepEqual(look(rightAtLeader), { endedMs: null, found: {} });
+    }
+    const wrongAtLeader = store((asked, node) =>
+      writes(asked) ? (leads(node) ? says(422, '{}') : says(403, '{}')) : null,
+    );
+    assert.deepEqual(Object.keys(look(wrongAtLeader).found), ['write', 'read']);
+    const busyLeader = store((asked, node) =>
+      writes(asked) ? (leads(node) ? says(503, '{}') : missing) : null,
+    );
+    assert.equal(look(busyLeader).endedMs, null);
+  });
+
+  it('believes a program that prints which member it misses', () => {
+    const failing = store((asked) => (writes(asked) ? says(500, 'Internal Server Error') : null));
+    assert.equal(look(failing).endedMs, null);
+    assert.equal(look(failing, { printed: "KeyError: 'key'" }).endedMs, null, 'the body has that one');
+    assert.match(look(failing, { printed: "KeyError: 'clave'" }).found['write'] ?? '', /has no 'clave'/);
+  });
+
+  it('lets a program say that it did not do it: followers may not be there yet', () => {
+    const profile = { ...keyValueProfile, isOwnProto: true };
+    const unconfirmed: Answer = () => ({ kind: 'answer', status: 200, body: { ok: false, value: '' } });
+    assert.deepEqual(look(unconfirmed, { profile }), { endedMs: null, found: {} });
+  });
+
+  it('names a status that may be a success', () => {
+    const done = store((asked) => (writes(asked) ? says(200, '{"status":"HECHO"}') : null));
+    assert.match(look(done).found['write'] ?? '', /"HECHO" is no success, unless submission.json says so/);
+  });
+
+  it('tells nobody to take a refusal for a success', () => {
+    const action = { kind: 'write', key: 'k', value: 1 } as const;
+    const asked = { node: nodeId(1), action, request: toWire(keyValueProfile, action), written: [] };
+    const mendOf = (status: string): unknown => {
+      const reading = readingOf(
+        asked,
+        keyValueProfile,
+        { kind: 'answer', status: 200, body: { status } },
+        () => '',
+      );
+      return reading.kind === 'misfit' ? reading.mend : reading.kind;
+    };
+    assert.deepEqual(mendOf('stored'), { answers: { ok: { status: 'stored' } } });
+    assert.deepEqual(mendOf('Guardado'), { answers: { ok: { status: 'Guardado' } } });
+    for (const status of ['aborted', 'conflict', 'busy', 'queued']) assert.equal(mendOf(status), undefined);
+  });
+
+  it('over gRPC takes UNIMPLEMENTED for a missing method, and NOT_FOUND for a missing key', () => {
+    const profile = overGrpc(keyValueProfile);
+    const answering =
+      (status: number): Answer =>
+      () => ({ kind: 'answer', status, body: { error: 'x' } });
+    assert.deepEqual(Object.keys(look(answering(405), { profile }).found), ['write', 'read']);
+    assert.deepEqual(look(answering(503), { profile }), { endedMs: null, found: {} });
+    assert.equal(
+      look((asked) => answering(asked.path.endsWith('Read') ? 404 : 503)(asked, nodeId(1), 0), { profile })
+        .endedMs,
+      null,
+    );
+  });
+});

@@ -1,0 +1,77 @@
+/**
+ * Runs in a world of its own: three nodes that dial each other's addresses, cut off and healed. `directMain.ts FOLDER`
+ * fails where they reach whom they should not, or do not reach whom they should.
+ */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { openLink } from '../../../../harness/contract/world.ts';
+import { DirectNetwork } from '../../../../harness/runtime/netns/directNetwork.ts';
+import { nodeId, nodeNumber, type NodeId } from '../../../../nodes/kernel/ids.ts';
+import { eventually } from '../../../eventually.ts';
+import { diallingNode } from './diallingNode.ts';
+
+const [folder = ''] = process.argv.slice(2);
+const nodes = [nodeId(1), nodeId(2), nodeId(3)];
+const [n1, n2, n3] = nodes as [NodeId, NodeId, NodeId];
+/** All have the same. */
+const port = 6379;
+const network = new DirectNetwork();
+await network.add(new Map(nodes.map((node) => [node, port])));
+const programOf = diallingNode(folder, '0.0.0.0');
+const children = nodes.map((node) => {
+  const place = { node, number: nodeNumber(node), port, host: '', peers: [], dataDirectory: folder };
+  const [program = '', ...args] = [...network.enter(node), ...programOf(place).command];
+  return spawn(program, args, { stdio: 'inherit' });
+});
+
+const ask = async (node: NodeId, path: string): Promise<string> =>
+  (await fetch(`http://${network.hostOf(node)}:${port}${path}`)).text();
+for (const node of nodes)
+  await eventually(`${node} listens`, () =>
+    ask(node, '/').then(
+      () => true,
+      () => false,
+    ),
+  );
+
+/** Pairs that cannot talk: one that says nothing is cut off. */
+async function silent(): Promise<string[]> {
+  const pairs = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => ({ from, to })));
+  const said = await Promise.all(
+    pairs.map(async ({ from, to }) => {
+      const answer = await ask(from, `/dial/${network.hostOf(to)}/${port}`);
+      return answer === `${to} asked from ${network.hostOf(from)}` ? [] : [`${from}→${to} ${answer}`];
+    }),
+  );
+  return said.flat();
+}
+
+/** What was slow on a busy machine is no cut, and is asked again. */
+async function expectSilent(...pairs: readonly string[]): Promise<void> {
+  let found: readonly string[] = [];
+  await eventually(
+    () => `silence of ${pairs.join()}, but of ${found.join()}`,
+    async () => (found = await silent()).join() === pairs.join(),
+  );
+}
+
+await expectSilent();
+const cut = { ...openLink, mode: 'hold' as const };
+await network.set([
+  { from: n1, to: n2, rule: cut },
+  { from: n2, to: n1, rule: cut },
+]);
+await expectSilent('n1→n2 timeout', 'n2→n1 timeout');
+assert.notEqual((await network.traffic())[0]?.dropped, 0);
+await network.set([
+  { from: n1, to: n2, rule: openLink },
+  { from: n2, to: n1, rule: openLink },
+  { from: n3, to: n1, rule: cut },
+]);
+// What n3 sends is lost: what it asks, and what it answers.
+await expectSilent('n1→n3 timeout', 'n3→n1 timeout');
+await network.set([{ from: n3, to: n1, rule: openLink }]);
+await expectSilent();
+process.stdout.write('"as expected"');
+for (const child of children) child.kill('SIGKILL');
+network.close();

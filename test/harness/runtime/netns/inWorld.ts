@@ -1,0 +1,12 @@
+/** Runs a program of this folder in a world of its own; answers with what it prints, which is JSON. */
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { worldCommand } from '../../../../harness/runtime/netns/world.ts';
+
+export async function inWorld(file: string, ...args: readonly string[]): Promise<unknown> {
+  const main = fileURLToPath(new URL(file, import.meta.url));
+  const [program = '', ...rest] = worldCommand([process.execPath, '--import', 'tsx', main, ...args]);
+  const { stdout } = await promisify(execFile)(program, rest);
+  return JSON.parse(stdout);
+}

@@ -1,0 +1,39 @@
+/**
+ * Runs in a world of its own, with three nodes: `linkedMain.ts FOLDER PORT`. Nodes dial what this program has opened itself, and
+ * PORT, which the test has opened outside. Prints what each of them got, as JSON.
+ */
+import { createServer } from 'node:http';
+import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
+import { startCluster } from '../../../../harness/runtime/process/processCluster.ts';
+import { LinkedNetwork } from '../../../../harness/runtime/netns/linkedNetwork.ts';
+import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { openLink } from '../../../../harness/contract/world.ts';
+import { diallingNode } from './diallingNode.ts';
+
+const [folder = '', outside = ''] = process.argv.slice(2);
+const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
+const server = createServer((_, response) => response.end('the harness'));
+const own = await listenOnFreePort(server);
+const network = new LinkedNetwork();
+const cluster = await startCluster({ nodes: 3, folder, seed: 1, program: diallingNode(folder), network });
+
+const ask = async (path: string): Promise<string> => (await fetch(`${cluster.url(n1)}${path}`)).text();
+const dial = (port: number | string, host = '127.0.0.1'): Promise<string> => ask(`/dial/${host}/${port}`);
+const link = (from: typeof n1, to: typeof n1): string => new URL(cluster.linkUrl(from, to)).port;
+
+const found = {
+  'itself, for a client': await ask('/'),
+  'its link': await dial(link(n1, n2)),
+  'the port of a peer': await dial(cluster.place(n3).port),
+  'a link of another node': await dial(link(n2, n3)),
+  'the address of a peer': await dial(cluster.place(n2).port, '10.77.0.2'),
+  'the harness': await dial(own),
+  'the harness, at its address': await dial(own, '10.77.0.254'),
+  'the machine': await dial(outside),
+};
+const rule = { ...openLink, mode: 'refuse' as const };
+await cluster.perform([{ kind: 'link', from: n1, to: n2, rule }]);
+const cut = { 'its link, cut': await dial(link(n1, n2)), 'another link': await dial(link(n1, n3)) };
+process.stdout.write(JSON.stringify({ ...found, ...cut }));
+await cluster.close();
+server.close();

@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict';
+import { createServer, type Server } from 'node:http';
+import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { inWorld } from './inWorld.ts';
+import { needsNamespaces } from './needsNamespaces.ts';
+
+describe('a node in a network of its own', () => {
+  const folder = temporaryFolder();
+  let outside: Server;
+  let asked = 0;
+
+  before(function () {
+    needsNamespaces(this);
+    outside = createServer((_, response) => response.end(`${asked++}`));
+  });
+  after(() => outside?.close());
+
+  it('reaches its own links, which can be cut, and nothing else', async () => {
+    const port = await listenOnFreePort(outside);
+    assert.deepEqual(await inWorld('linkedMain.ts', folder(), String(port)), {
+      'itself, for a client': 'n1 asked from 127.0.0.1',
+      'its link': 'n2 asked from 127.0.0.1',
+      'the port of a peer': 'n3 asked from 127.0.0.1',
+      'a link of another node': 'ECONNREFUSED',
+      'the address of a peer': 'ENETUNREACH',
+      'the harness': 'ECONNREFUSED',
+      'the harness, at its address': 'ECONNREFUSED',
+      'the machine': 'ECONNREFUSED',
+      'its link, cut': 'ECONNREFUSED',
+      'another link': 'n3 asked from 127.0.0.1',
+    });
+    assert.equal(asked, 0);
+  });
+});

@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
+import { portHint, portTrouble, WrongPort } from '../../../../harness/runtime/process/portTrouble.ts';
+
+const complaint = 'OSError: [Errno 98] Address already in use';
+
+describe('a node that cannot have its port', () => {
+  it('is told that somebody else listens there', async () => {
+    const server = createServer();
+    const port = await listenOnFreePort(server);
+    assert.equal(portTrouble(complaint, port), 'taken');
+    assert.equal(portTrouble('no such file', port), 'none');
+    server.close();
+  });
+
+  it('is told that its old connections are in the way, and what to do', async () => {
+    // Who ends a connection first keeps it for a minute.
+    const server = createServer((socket) => socket.end());
+    const port = await listenOnFreePort(server);
+    const socket = connect({ host: '127.0.0.1', port });
+    socket.resume();
+    await once(socket, 'close');
+    server.close();
+    await once(server, 'close');
+    const trouble = portTrouble(complaint, port);
+    assert.equal(trouble, 'old-connections');
+    const text = portHint(trouble, port) ?? '';
+    assert.match(text, /TIME_WAIT.*no other program has it/);
+    assert.match(text, /SO_REUSEADDR/);
+  });
+
+  it('is told that it may be another port', () => {
+    // Free ports may have old connections of other tests; nothing here ever uses the first one.
+    assert.equal(portTrouble(complaint, 1), 'another-port');
+  });
+});
+
+describe('a program that listens elsewhere', () => {
+  const readyMs = 20_000;
+  const [nowhere, elsewhere] = [(): readonly number[] => [], (): readonly number[] => [8080]];
+
+  it('has some seconds to come to its own port, and then no more of its time', () => {
+    const wrongPort = new WrongPort(5001, readyMs);
+    assert.equal(wrongPort.isCertain(0, nowhere), false);
+    assert.equal(wrongPort.isCertain(6_000, elsewhere), false);
+    assert.equal(wrongPort.isCertain(10_000, elsewhere), false);
+    assert.equal(wrongPort.isCertain(11_000, elsewhere), true);
+  });
+
+  it('has all of it once it listens on its own, too', () => {
+    const wrongPort = new WrongPort(5001, readyMs);
+    assert.equal(wrongPort.isCertain(0, elsewhere), false);
+    assert.equal(
+      wrongPort.isCertain(6_000, () => [8080, 5001]),
+      false,
+    );
+  });
+
+  it('has all of it while it listens nowhere, again', () => {
+    const wrongPort = new WrongPort(5001, readyMs);
+    assert.equal(wrongPort.isCertain(0, elsewhere), false);
+    assert.equal(wrongPort.isCertain(4_000, nowhere), false);
+    assert.equal(wrongPort.isCertain(6_000, elsewhere), false);
+  });
+});

@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { freePort, listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
+import {
+  accepts,
+  complaintIn,
+  describeNeverReady,
+  leadsToItself,
+  type NeverReady,
+} from '../../../../harness/runtime/process/readiness.ts';
+import { nodeId } from '../../../../nodes/kernel/ids.ts';
+
+const host = '127.0.0.1';
+
+describe('whether somebody listens on a port', () => {
+  it('is so while a server does', async () => {
+    const server = createServer((socket) => socket.destroy());
+    const port = await listenOnFreePort(server);
+    assert.equal(await accepts({ host, port }), true);
+    await new Promise((resolve) => server.close(resolve));
+    assert.equal(await accepts({ host, port }), false);
+  });
+
+  it('is not shown by a connection to itself', async () => {
+    const port = await freePort();
+    const socket = connect({ host, port, localPort: port });
+    await once(socket, 'connect');
+    assert.equal(leadsToItself(socket), true);
+    socket.destroy();
+  });
+});
+
+describe('what a program said before it ended', () => {
+  it('is its complaint, not what interpreters add', () => {
+    const node = 'x.mjs:1\n\nError: boom\n    at Server.emit\n    code: 5\n}\n\nNode.js v20.20.2';
+    const python = 'Traceback (most recent call last):\n  File "x.py", line 1\nKeyError: 5';
+    const go = 'panic: boom\n\ngoroutine 1 [running]:\nmain.main()\n\t/x.go:5\nexit status 2';
+    assert.deepEqual([node, python, go, 'out of paper', ''].map(complaintIn), [
+      'Error: boom',
+      'KeyError: 5',
+      'panic: boom',
+      'out of paper',
+      '',
+    ]);
+  });
+});
+
+describe('a program on another port than its own', () => {
+  const failure: NeverReady = {
+    place: { node: nodeId(1), number: 1, host, port: 5001, dataDirectory: '/', peers: [] },
+    program: { command: ['node', 'x.mjs', '8080'] },
+    exit: null,
+    printed: { text: '', file: 'stderr.log' },
+    portTrouble: 'none',
+    listensOn: [8080],
+    readyMs: 20_000,
+  };
+
+  it('is not blamed where nothing told it', () => {
+    assert.match(describeNeverReady(failure), /nothing tells it its port: "run" needs \{port\}/);
+    const crashed = { ...failure, listensOn: [], portTrouble: 'another-port' } as const;
+    assert.match(describeNeverReady(crashed), /nothing tells it its port/);
+    for (const program of [
+      { command: ['node', 'x.mjs', '--port=5001'] },
+      { command: ['node', 'x.mjs'], env: { PORT: '5001' } },
+      { command: ['node', 'x.mjs'], stdin: '5001\n' },
+    ])
+      assert.match(describeNeverReady({ ...failure, program }), /listens on port 8080 instead/);
+  });
+});

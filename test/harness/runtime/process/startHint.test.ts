@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { listeningPorts } from '../../../../harness/runtime/process/portTrouble.ts';
+import { startHint, type Unready } from '../../../../harness/runtime/process/startHint.ts';
+import { spawnHint } from '../../../../harness/runtime/process/spawnHint.ts';
+import { nodeId } from '../../../../nodes/kernel/ids.ts';
+
+const place = { node: nodeId(1), number: 1, host: '127.0.0.1', port: 5001, dataDirectory: '/', peers: [] };
+const failed = (how: Partial<Unready>): string =>
+  startHint({
+    place,
+    exit: null,
+    printed: { text: '', file: '' },
+    portTrouble: 'none',
+    listensOn: [],
+    ...how,
+  });
+const crashed = (text: string): string =>
+  failed({
+    exit: {
+      node: place.node,
+      code: 1,
+      signal: null,
+      broken: null,
+      processId: 1,
+      isUnexpected: true,
+      stderrTail: text,
+    },
+    printed: { text, file: '' },
+  });
+
+describe('what to do about a program that does not start', () => {
+  it('says why it cannot be started at all', () => {
+    assert.match(spawnHint('no-such-program'), /installed and on the PATH/);
+    assert.match(spawnHint('test'), /is a folder/);
+    assert.match(spawnHint('./no-such-program'), /there is no file/);
+    assert.match(spawnHint('node', 'spawn node EMFILE'), /ulimit -n/);
+    assert.match(spawnHint('package.json'), /chmod \+x package.json/);
+  });
+
+  it('names a package that is not installed', () => {
+    assert.match(crashed("Error: Cannot find module 'express'\nRequire stack:"), /'express'.*npm install/);
+    assert.match(crashed("ModuleNotFoundError: No module named 'flask'"), /'flask'.*pip/);
+    assert.match(crashed("/usr/bin/env: 'python3\\r': No such file"), /as on Windows.*"python3"/);
+    assert.match(crashed("Error: Cannot find module './lib/store.js'"), /by hand/, 'that is no package');
+  });
+
+  it('names the file that "run" has wrong', () => {
+    const python = "python3: can't open file '/runs/n1/copy/nodes.py': [Errno 2] No such file or directory";
+    const node = "Error: Cannot find module '/runs/n1/copy/nodes.mjs'\n  code: 'MODULE_NOT_FOUND',\n";
+    assert.match(crashed(python), /there is no file nodes\.py .*"run"/);
+    assert.match(crashed(`${node}  requireStack: []\n}`), /there is no file nodes\.mjs .*"run"/);
+    assert.match(crashed(`${node}  requireStack: ['/runs/n1/copy/x.js']\n}`), /by hand/);
+  });
+
+  it('names the port on which it listens instead', async () => {
+    assert.match(failed({ listensOn: [3000] }), /listens on port 3000 instead/);
+    assert.match(failed({ listensOn: [5001] }), /listens on port 5001, but not on 127\.0\.0\.1/);
+    assert.match(failed({}), /nothing listens/);
+    const program =
+      'require("net").createServer().listen(0, "127.0.0.1", function () { console.log(this.address().port) })';
+    const child = spawn('node', ['-e', program], { detached: true });
+    const [port] = (await once(child.stdout, 'data')) as readonly unknown[];
+    assert.deepEqual(listeningPorts(child.pid ?? 0), [Number(port)]);
+    child.kill('SIGKILL');
+  });
+});

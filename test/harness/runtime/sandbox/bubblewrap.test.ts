@@ -1,0 +1,85 @@
+/** Programs in a sandbox reach for files that these tests have made, and for no others. */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Bubblewrap, limitsOfNodes } from '../../../../harness/runtime/sandbox/bubblewrap.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { needsSandbox } from './needsSandbox.ts';
+
+describe('a program in a sandbox', () => {
+  const folder = temporaryFolder();
+  before(function () {
+    needsSandbox(this);
+  });
+
+  function place(name: string, text = 'secret'): string {
+    const file = join(folder(), name);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, text);
+    return file;
+  }
+
+  /** What a shell prints that runs in run/n1/copy, with a home of ours. */
+  function said(script: string): string {
+    const [home, copy, data] = ['home', 'run/n1/copy', 'run/n1/data'].map((name) => join(folder(), name));
+    assert.ok(home !== undefined && copy !== undefined && data !== undefined);
+    for (const made of [home, copy, data]) mkdirSync(made, { recursive: true });
+    const env = { PATH: `${join(home, '.cargo/bin')}:/usr/bin:/bin` };
+    const sandbox = new Bubblewrap(join(folder(), 'run'), { env, home, hidden: [home] }, limitsOfNodes);
+    const command = ['sh', '-c', script];
+    const writable = [copy, data];
+    const [program = '', ...args] = [
+      ...sandbox.enter({ command, workingDirectory: copy, writable, readable: [join(folder(), 'run/n1')] }),
+      ...command,
+    ];
+    return execFileSync(program, args, { encoding: 'utf8', env, stdio: ['ignore', 'pipe', 'pipe'] });
+  }
+
+  it('reads and writes its own folders, and what it was shown only reads', () => {
+    const log = place('run/n1/stdout.log', 'printed');
+    const script = `pwd; cat ${log}; echo kept >../data/kept; (echo more >>${log}) 2>/dev/null || echo ' read-only'`;
+    assert.equal(said(script), `${join(folder(), 'run/n1/copy')}\nprinted read-only\n`);
+    assert.equal(readFileSync(join(folder(), 'run/n1/data/kept'), 'utf8'), 'kept\n');
+    assert.equal(readFileSync(log, 'utf8'), 'printed');
+  });
+
+  it('finds nothing of other nodes, of results, or of the home of the caller', () => {
+    const hidden = ['run/n2/data/journal', 'run/results.json', 'home/notes', 'home/.cargo/credentials.toml'];
+    const shown = place('home/.cargo/bin/tool', 'a tool');
+    const files = hidden.map((name) => place(name));
+    assert.equal(said(`cat ${[shown, ...files].join(' ')} 2>/dev/null || true`), 'a tool');
+  });
+
+  it('finds nothing of a project that lies among the programs of the system, but its packages', () => {
+    const machine = { env: { PATH: '/usr/bin' }, home: '/root', hidden: ['/usr/src/course', '/usr'] };
+    const copy = '/usr/src/course/runs/1/nodes/n1/copy';
+    const words = new Bubblewrap(folder(), machine, limitsOfNodes)
+      .enter({ command: ['node'], workingDirectory: copy, writable: [copy], readable: [dirname(copy)] })
+      .join(' ');
+    const order = [
+      '--ro-bind /usr /usr',
+      '--tmpfs /usr/src/course',
+      `--ro-bind ${dirname(copy)}`,
+      `--bind ${copy}`,
+    ];
+    const places = order.map((part) => words.indexOf(part));
+    assert.ok(!places.includes(-1), words);
+    assert.deepEqual(
+      places,
+      places.toSorted((one, other) => one - other),
+    );
+    assert.ok(!words.includes('--tmpfs /usr '));
+  });
+
+  it('is what the kernel ends first where memory runs out', () => {
+    assert.equal(said('cat /proc/self/oom_score_adj'), '1000\n');
+  });
+
+  it('has temporary files and processes of its own', () => {
+    const name = `ordeal-${process.pid}`;
+    const script = `echo text >/tmp/${name}; cat /tmp/${name}; kill -0 ${process.pid} 2>/dev/null || echo nobody; id -un`;
+    assert.equal(said(script), 'text\nnobody\nnode\n');
+    assert.ok(!existsSync(`/tmp/${name}`));
+  });
+});

@@ -1,0 +1,92 @@
+/** Networks with names in the simulator: how long messages travel there. */
+import assert from 'node:assert/strict';
+import type { Legs, NetworkLatency } from '../../../../harness/contract/latency.ts';
+import { openLink } from '../../../../harness/contract/world.ts';
+import { networkNamed } from '../../../../harness/latency/networks.ts';
+import { SimCluster } from '../../../../harness/runtime/sim/cluster.ts';
+import { SimNetwork } from '../../../../harness/runtime/sim/network.ts';
+import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
+import { models } from '../../../../nodes/index.ts';
+import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { defaultOptions } from '../../../../nodes/kernel/options.ts';
+import { createPrng } from '../../../../nodes/kernel/prng.ts';
+
+const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
+
+/** Sends so many messages in turn to n2 and n3, one each millisecond; when and in which order those to n2 arrive. */
+function travelsOf(travel: NetworkLatency, count: number, isDisturbed = false): readonly [number, number][] {
+  const scheduler = new Scheduler();
+  const travels: [number, number][] = [];
+  const network = new SimNetwork(scheduler, { ...calm.network, travel }, createPrng(1), (_, to, sentUs) => {
+    if (to === n2) travels.push([sentUs as number, scheduler.nowUs - (sentUs as number)]);
+  });
+  if (isDisturbed) network.setRule(n1, n3, { ...openLink, jitterMs: 10, duplicateRatio: 0.5 });
+  for (let at = 0; at < count; at++)
+    scheduler.at(at * 1000, () => {
+      network.send(n1, n2, scheduler.nowUs);
+      network.send(n1, n3, scheduler.nowUs);
+    });
+  while (scheduler.step());
+  return travels;
+}
+
+/** Messages that store take 50 ms, all others 1 ms. */
+const slowWrites: NetworkLatency = (() => {
+  const legs: Legs = { write: { kind: 'constant', ms: 50 }, other: { kind: 'constant', ms: 1 } };
+  return { name: 'slow-writes', places: ['here'], between: { here: { here: legs } } };
+})();
+
+/** How long a client waits for the answer to its write, in ms; the cluster has had a second to find a leader. */
+function writeMs(model: string, path: string): number {
+  const found = models.find(({ name }) => name === model);
+  assert(found);
+  const scheduler = new Scheduler();
+  const setup = { nodes: [n1, n2, n3], options: defaultOptions(found), bug: null, flaw: null };
+  const personality = { ...calm, network: { ...calm.network, travel: slowWrites } };
+  const cluster = new SimCluster(
+    { ...setup, model: found, personality, scheduler, prng: createPrng(1) },
+    {
+      stepping: () => undefined,
+      released: () => undefined,
+      probe: () => undefined,
+      failed: (_node, error) => assert.fail(String(error)),
+    },
+  );
+  cluster.startAll();
+  scheduler.runUntil(3_000_000);
+  let endUs = 0;
+  for (const node of [n1, n2, n3])
+    cluster.ask(node, { method: 'POST', path, body: { key: 'x', value: 1 } }, 1000, (outcome) => {
+      if (outcome.kind === 'answer' && outcome.status === 200) endUs ||= scheduler.nowUs;
+    });
+  scheduler.runUntil(5_000_000);
+  assert(endUs > 0, 'nobody answered the write');
+  return (endUs - 3_000_000) / 1000;
+}
+
+describe('a named network in the simulator', () => {
+  it('has messages travel for as long as it says, whichever left first', () => {
+    assert(travelsOf(networkNamed('5ms'), 100).every(([, us]) => us === 5000));
+    const heavy = travelsOf(networkNamed('lnkd-disk'), 5000);
+    const sorted = heavy.map(([, us]) => us).sort((a, b) => a - b);
+    assert(Math.abs((sorted[2500] ?? 0) - 252) < 5, String(sorted[2500]));
+    assert(heavy.some(([sentUs], at) => sentUs < (heavy[at - 1]?.[0] ?? 0)));
+  });
+
+  it('draws the same for a link, whatever happens on another one', () => {
+    const travel = networkNamed('lnkd-disk');
+    assert.deepEqual(travelsOf(travel, 200, true), travelsOf(travel, 200));
+  });
+
+  it('knows the messages that ask to store something', () => {
+    for (const [model, path, least, most] of [
+      ['raft', '/put', 51, 58],
+      ['leader-follower', '/put', 51, 58],
+      ['quorum', '/client_write', 53, 62],
+    ] as const) {
+      const ms = writeMs(model, path);
+      assert(ms >= least && ms <= most, `${model}: ${ms} ms`);
+    }
+  });
+});

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict';
+import { openLink } from '../../../../harness/contract/world.ts';
+import { RealTime } from '../../../../harness/runtime/process/links/realTime.ts';
+import { Switchboard } from '../../../../harness/runtime/switchboard/switchboard.ts';
+import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { eventually } from '../../../eventually.ts';
+
+interface Told {
+  readonly src: string;
+  readonly body: JsonObject;
+}
+
+describe('the switchboard', () => {
+  const [n1, n2] = [nodeId(1), nodeId(2)];
+  let told: Record<string, string[]> = {};
+  let time = new RealTime(false);
+  let board = new Switchboard({ prng: createPrng(1), time, latency: null });
+  const seat = (node: typeof n1): void => {
+    told[node] = [];
+    board.seat(node, (line) => (told[node]?.push(line) ?? 0) > 0);
+  };
+  const last = (node: string): Told => JSON.parse(told[node]?.at(-1) ?? '{}') as Told;
+  /** Answers `init` as a node does. */
+  const begin = async (node: typeof n1): Promise<void> => {
+    const asked = board.ask(node, { type: 'init' }, 10_000);
+    const { src, body } = JSON.parse(told[node]?.find((line) => line.includes('"init"')) ?? '{}') as Told;
+    board.hear(node, JSON.stringify({ src: node, dest: src, body: { in_reply_to: body['msg_id'] ?? null } }));
+    await asked;
+  };
+
+  beforeEach(async () => {
+    told = {};
+    time = new RealTime(false);
+    board = new Switchboard({ prng: createPrng(1), time, latency: null });
+    seat(n1);
+    seat(n2);
+    await begin(n1);
+  });
+  afterEach(() => time.stop());
+
+  it('lets a node read its init first, and what came before it then', async () => {
+    board.hear(n1, '{"src":"n1","dest":"n2","body":{"type":"hello"}}');
+    await new Promise((resolve) => setTimeout(resolve, 5));
+    assert.deepEqual(told[n2], []);
+    await begin(n2);
+    await eventually('the greeting', () => last(n2).body['type'] === 'hello');
+  });
+
+  it('passes lines on as they were printed', async () => {
+    await begin(n2);
+    const line = '{"dest":"n2","src":"c7","id":9,"body":{"id":9007199254740993,"one":1.0}}';
+    board.hear(n1, line);
+    await eventually('the line', () => told[n2]?.at(-1) === line);
+  });
+
+  it('hears the next line after a bad one, and tells the first of each kind', () => {
+    for (const line of ['hello', 'again', '{"dest":"n9","body":{}}', '{"body":{}}', '{"dest":"n2"}'])
+      board.hear(n1, line);
+    const { problems } = board.report();
+    assert.deepEqual(
+      Object.values(problems).map(({ count, first }) => [count, first]),
+      [
+        [2, 'n1 printed hello'],
+        [1, 'n1 printed {"dest":"n9","body":{}}'],
+        [1, 'n1 printed {"body":{}}'],
+        [1, 'n1 printed {"dest":"n2"}'],
+      ],
+    );
+  });
+
+  it('answers requests with the number 0, and no messages without one', () => {
+    board.hear(n1, '{"dest":"lin-kv","body":{"type":"write","key":1,"value":12345678901234567890}}');
+    board.hear(n1, '{"dest":"lin-kv","body":{"type":"read","key":1,"msg_id":0}}');
+    assert.match(told[n1]?.at(-1) ?? '', /"value":12345678901234567890,"in_reply_to":0/);
+    assert.equal(told[n1]?.length, 2);
+  });
+
+  it('cuts nodes off from each other, and from no service', async () => {
+    await begin(n2);
+    board.setRule(n1, n2, { ...openLink, mode: 'hold' });
+    const before = told[n2]?.length;
+    board.hear(n1, '{"dest":"n2","body":{"type":"late"}}');
+    board.hear(n1, '{"dest":"lin-tso","body":{"type":"ts","msg_id":3}}');
+    assert.equal(last(n1).body['type'], 'ts_ok');
+    await eventually('the cut', () => board.report().traffic[0]?.held === 1);
+    assert.equal(told[n2]?.length, before);
+    board.setRule(n1, n2, openLink);
+    await eventually('what was held', () => last(n2).body['type'] === 'late');
+  });
+
+  it('gives up on answers that do not come, and at once on a node that has ended', async () => {
+    assert.equal(await board.ask(n1, { type: 'read' }, 5), null);
+    board.seat(n1, () => null);
+    void board.ask(n1, { type: 'init' }, 5);
+    assert.equal(await board.ask(n1, { type: 'read' }, 60_000), 'refused');
+  });
+
+  it('knows an answer by its number, as a string too, and tells of one without', async () => {
+    const asked = board.ask(n1, { type: 'read' }, 60_000);
+    const id = JSON.stringify(last(n1).body['msg_id']);
+    board.hear(n1, '{"dest":"c1","body":{"type":"read_ok"}}');
+    board.hear(n1, `{"dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
+    assert.deepEqual(await asked, { type: 'read_ok', in_reply_to: id });
+    assert.deepEqual(Object.keys(board.report().problems), ['it is for a client, and has no "in_reply_to"']);
+  });
+
+  it('knows a storm', async () => {
+    await begin(n2);
+    const count = 50_000;
+    for (let said = 0; said < count; said++) board.hear(n1, '{"dest":"n2","body":{"type":"again"}}');
+    assert.deepEqual(
+      Object.entries(board.report().problems).map(([what, problem]) => [/storm/.test(what), problem.count]),
+      [[true, count]],
+    );
+  });
+
+  it('keeps what nodes say to those that start later', () => {
+    const n3 = nodeId(3);
+    void board.ask(n2, { type: 'init', node_ids: [n1, n2, n3] }, 5);
+    board.hear(n2, '{"dest":"n3","body":{"type":"early"}}');
+    const read: string[] = [];
+    board.seat(n3, (line) => read.push(line) > 0);
+    void board.ask(n3, { type: 'init' }, 5);
+    assert.deepEqual(
+      read.map((line) => (JSON.parse(line) as { body: { type: string } }).body.type),
+      ['init', 'early'],
+    );
+  });
+});

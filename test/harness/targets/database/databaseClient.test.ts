@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict';
+import type { Database, DatabaseNode } from '../../../../harness/targets/database/database.ts';
+import { DatabaseClient } from '../../../../harness/targets/database/databaseClient.ts';
+import { NotApplied, Refused } from '../../../../harness/targets/database/refusals.ts';
+import type { WireOutcome } from '../../../../harness/contract/world.ts';
+
+interface Line {
+  readonly number: number;
+  isClosed: boolean;
+  isBroken: boolean;
+}
+
+const never = new Promise<never>(() => undefined);
+const addresses = ['10.0.0.1', '10.0.0.2'];
+const nodes = addresses.map((address, at): DatabaseNode => ({
+  number: at + 1,
+  address,
+  port: 1,
+  folder: '',
+  addresses,
+  options: {},
+  clients: 1,
+  program: () => '',
+  run: () => Promise.resolve(),
+}));
+
+describe('the client of a database', () => {
+  let lines: Line[] = [];
+  let connecting: () => Promise<void> = () => Promise.resolve();
+  let write: () => Promise<void> = () => Promise.resolve();
+  const database: Database<Line> = {
+    name: 'toy',
+    summary: '',
+    programs: [],
+    port: 1,
+    nodesDefault: 2,
+    workloads: [],
+    claim: () => ({ guarantees: [], because: '' }),
+    command: () => [],
+    connect: async () => {
+      await connecting();
+      const line = { number: lines.length + 1, isClosed: false, isBroken: false };
+      lines.push(line);
+      return line;
+    },
+    close: (line) => (line.isClosed = true),
+    isOpen: (line) => !line.isBroken,
+    status: () => Promise.resolve({ isReady: false, leader: '10.0.0.2', term: 4 }),
+    operations: {
+      read: (line, { key }) => Promise.resolve([line.number, key]),
+      write: () => write(),
+    },
+  };
+  let client = new DatabaseClient(database, nodes);
+  const ask = (path: string, body = {}, timeoutMs = 10_000): Promise<WireOutcome> =>
+    client.send({ host: '10.0.0.1', port: 1 }, { method: 'POST', path, body }, timeoutMs);
+  const outcomeOf = (error: Error): Promise<WireOutcome> => {
+    write = () => Promise.reject(error);
+    return ask('/write');
+  };
+
+  beforeEach(() => {
+    lines = [];
+    connecting = () => Promise.resolve();
+    client = new DatabaseClient(database, nodes);
+  });
+
+  it('answers with the result, and uses a connection again', async () => {
+    const answer = { kind: 'answer', status: 200 };
+    assert.deepEqual(await ask('/read', { key: 'k' }), { ...answer, body: { result: [1, 'k'] } });
+    assert.deepEqual(await ask('/read', { key: 'l' }), { ...answer, body: { result: [1, 'l'] } });
+  });
+
+  it('leaves open what an error does not deny, and throws the connection away', async () => {
+    assert.deepEqual(await outcomeOf(new Error('reset')), { kind: 'broken', why: 'reset' });
+    assert.deepEqual(
+      lines.map(({ isClosed }) => isClosed),
+      [true],
+    );
+  });
+
+  it('says what has not happened, and whom to ask instead', async () => {
+    const unavailable = { kind: 'answer', status: 503 };
+    assert.deepEqual(await outcomeOf(new NotApplied('it is a replica', '10.0.0.2')), {
+      ...unavailable,
+      body: { error: 'it is a replica', code: 11, leader: 'n2' },
+    });
+    assert.deepEqual(await outcomeOf(new Refused('taken')), {
+      kind: 'answer',
+      status: 409,
+      body: { error: 'taken', code: 22 },
+    });
+    // As somebody says it who imports nothing.
+    const plain = Object.assign(new Error('no leader'), { applied: false });
+    assert.deepEqual(await outcomeOf(plain), { ...unavailable, body: { error: 'no leader', code: 11 } });
+    assert.equal(lines.length, 1, 'the connection was good');
+  });
+
+  it('gives up late answers, with their connection', async () => {
+    write = () => never;
+    assert.deepEqual(await ask('/write', {}, 5), { kind: 'timeout' });
+    assert.equal(lines[0]?.isClosed, true);
+  });
+
+  it('has sent nothing where it was never connected', async () => {
+    connecting = () => Promise.reject(new Error('ECONNREFUSED'));
+    assert.deepEqual(await ask('/write'), { kind: 'refused' });
+    let connect: () => void = () => undefined;
+    connecting = () => new Promise((resolve) => (connect = resolve));
+    assert.deepEqual(await ask('/write', {}, 5), { kind: 'refused' });
+    connect();
+    await new Promise((resolve) => setImmediate(resolve));
+    assert.equal(lines[0]?.isClosed, true, 'who is connected too late is sent away');
+  });
+
+  it('leaves a connection alone that has ended meanwhile', async () => {
+    await ask('/read');
+    (lines[0] as Line).isBroken = true;
+    await ask('/read');
+    assert.equal(lines.length, 2);
+  });
+
+  it('tells who leads, and who has no place yet', async () => {
+    const get = (path: string): Promise<WireOutcome> =>
+      client.send({ host: '10.0.0.1', port: 1 }, { method: 'GET', path }, 10_000);
+    assert.deepEqual(await get('/leader'), { kind: 'answer', status: 200, body: { leader: 'n2', term: 4 } });
+    const ready = await get('/ready');
+    assert.equal(ready.kind === 'answer' && ready.status, 503);
+  });
+});

@@ -1,0 +1,115 @@
+import assert from 'node:assert/strict';
+import { createServer, type Server } from 'node:http';
+import type { WireOutcome } from '../../../../harness/contract/world.ts';
+import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
+import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
+import { DatabaseClient } from '../../../../harness/targets/database/databaseClient.ts';
+import type { Connection } from '../../../../harness/targets/database/etcd/connection.ts';
+import { etcd } from '../../../../harness/targets/database/etcd/index.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { eventually } from '../../../eventually.ts';
+
+const encoded = (text: string): string => Buffer.from(text).toString('base64');
+const found = (...values: readonly Json[]): JsonObject => ({
+  responses: values.map((value) => ({
+    response_range: { kvs: [{ value: encoded(JSON.stringify(value)), mod_revision: '7' }] },
+  })),
+});
+const done: JsonObject = { succeeded: true, header: { revision: '9' } };
+const failure: JsonObject = { error: 'etcdserver: request timed out', code: 14 };
+const append: JsonObject = { txn: [['append', 'l', 2]] };
+
+/** The first of them has a server; nobody listens at the second. */
+const addresses = ['127.0.0.1', '127.0.0.2'] as const;
+
+describe('the client of etcd', () => {
+  let server: Server;
+  let nodes: readonly DatabaseNode[];
+  let client: DatabaseClient<Connection>;
+  /** What the server answers, request after request; the last one again and again. */
+  let answers: readonly JsonObject[];
+  let asked: { readonly path: string; readonly body: JsonObject }[];
+
+  beforeEach(async () => {
+    server = createServer((request, response) => {
+      let text = '';
+      request.on('data', (chunk: Buffer) => (text += chunk.toString()));
+      request.on('end', () => {
+        const answer = answers[Math.min(asked.length, answers.length - 1)] ?? {};
+        asked.push({ path: request.url ?? '', body: JSON.parse(text) as JsonObject });
+        response.writeHead('error' in answer ? 503 : 200).end(JSON.stringify(answer));
+      });
+    });
+    const port = await listenOnFreePort(server);
+    nodes = addresses.map((address, at) => ({
+      number: at + 1,
+      address,
+      port,
+      folder: '',
+      addresses,
+      options: { reads: 'linearizable', ttl: 1 },
+      clients: 1,
+      program: (name) => name,
+      run: () => Promise.resolve(),
+    }));
+    client = new DatabaseClient(etcd, nodes);
+  });
+  afterEach(() => {
+    client.close();
+    server.close();
+    server.closeAllConnections();
+  });
+
+  async function ask(kind: string, body: JsonObject, host: string = addresses[0]): Promise<WireOutcome> {
+    const port = nodes[0]?.port ?? 0;
+    return client.send({ host, port }, { method: 'POST', path: `/${kind}`, body }, 10_000);
+  }
+  /** The status that the operation ends with; that it may have happened is `broken`. */
+  async function endOf(kind: string, body: JsonObject, given: readonly JsonObject[]): Promise<unknown> {
+    [answers, asked] = [given, []];
+    const outcome = await ask(kind, body);
+    return outcome.kind === 'answer' ? outcome.status : outcome.kind;
+  }
+
+  it('promises no mutual exclusion to those who use leases as locks', () => {
+    const options = { reads: 'linearizable', ttl: 10 };
+    assert.deepEqual(etcd.claim(options, 'lock').guarantees, []);
+    assert.deepEqual(etcd.claim(options, 'register').guarantees, ['linearizable', 'strict-serializable']);
+  });
+
+  it('changes what it has read only if nobody else did', async () => {
+    assert.equal(await endOf('txn', append, [found([1]), done]), 200);
+    const { compare, success } = asked[1]?.body ?? {};
+    assert.deepEqual(compare, [{ key: encoded('l'), target: 'MOD', mod_revision: '7' }]);
+    const [change] = success as readonly JsonObject[];
+    assert.equal(fieldsOf(change?.['request_put'])['value'], encoded('[1,2]'));
+    assert.equal(await endOf('txn', append, [found([1]), {}]), 409);
+  });
+
+  it('knows that nothing happened as long as it only reads, and no longer', async () => {
+    assert.equal(await endOf('txn', append, [failure]), 503);
+    assert.equal(await endOf('txn', append, [found([1]), failure]), 'broken');
+    assert.equal(await endOf('transfer', { from: 'a', to: 'b', amount: 3 }, [found(2, 9)]), 409);
+    assert.equal(await endOf('cas', { key: 'k', from: 1, to: 2 }, [{}]), 409);
+    const unreached = await ask('write', { key: 'k', value: 1 }, addresses[1]);
+    assert.equal(unreached.kind === 'answer' && unreached.status, 503);
+  });
+
+  it('renews the lease of a lock until it has asked for its release', async () => {
+    const lock = { key: 'm', owner: 'c1' };
+    const granted = { ID: '5', TTL: '3' };
+    assert.equal(await endOf('acquire', lock, [granted, done, { result: granted }]), 200);
+    const renewals = (): number => asked.filter(({ path }) => path === '/v3/lease/keepalive').length;
+    // Nobody hears of that, so it holds the lock still.
+    await ask('release', lock, addresses[1]);
+    await eventually('renewals', () => renewals() > 0);
+    assert.equal(await endOf('release', lock, [granted]), 200);
+    assert.deepEqual(asked.at(-1), { path: '/v3/lease/revoke', body: { ID: '5' } });
+  });
+
+  it('starts servers that know each other', () => {
+    const command = etcd.command(nodes[1] as DatabaseNode);
+    assert.ok(command.includes('--name=n2'));
+    assert.ok(command.includes('--initial-cluster=n1=http://127.0.0.1:2380,n2=http://127.0.0.2:2380'));
+  });
+});

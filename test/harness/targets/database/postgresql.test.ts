@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import { EventEmitter } from 'node:events';
+import type { Client } from 'pg';
+import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
+import { Connection } from '../../../../harness/targets/database/postgresql/connection.ts';
+import { type NotApplied, Refused } from '../../../../harness/targets/database/refusals.ts';
+
+/** Answers every statement alike: with the name of a command, or an error of this SQLSTATE. */
+class Server extends EventEmitter {
+  command = 'COMMIT';
+  code: string | null = null;
+  warning: string | null = null;
+
+  query(statement: string): Promise<unknown> {
+    if (this.warning !== null) this.emit('notice', { severity: 'WARNING', message: this.warning });
+    if (this.code !== null && !statement.includes('pg_is_in_recovery'))
+      return Promise.reject(Object.assign(new Error(`SQLSTATE ${this.code}`), { code: this.code }));
+    return Promise.resolve({ command: this.command, rows: [{ leader: '10.0.0.2' }] });
+  }
+}
+
+describe('a commit of PostgreSQL', () => {
+  let server = new Server();
+  let connection = new Connection(server as unknown as Client);
+  const isOpen = (error: Error): boolean => !('applied' in error);
+
+  beforeEach(() => {
+    server = new Server();
+    connection = new Connection(server as unknown as Client);
+  });
+
+  it('has happened when it is answered as one', () => connection.commit());
+
+  it('has not happened after an error in its transaction, or a conflict', async () => {
+    server.command = 'ROLLBACK';
+    await assert.rejects(connection.commit(), Refused);
+    for (server.code of ['40001', '40P01']) await assert.rejects(connection.commit(), Refused);
+  });
+
+  it('may have happened when the server is shut down, or nobody knows', async () => {
+    for (server.code of ['57P01', '40003', '']) await assert.rejects(connection.commit(), isOpen);
+  });
+
+  it('may be lost when the wait for the standby was cancelled', async () => {
+    server.warning = 'canceling wait for synchronous replication due to user request';
+    await assert.rejects(connection.commit(), isOpen);
+  });
+
+  it('is never tried at a standby, which says who leads', async () => {
+    server.code = '25006';
+    const node = { options: { isolation: 'read-committed' } } as unknown as DatabaseNode;
+    await assert.rejects(connection.begin(node), (error: NotApplied) => error.leader === '10.0.0.2');
+  });
+});

@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { systemOf } from '../../../../harness/targets/database/asSystem.ts';
+import type { Database, DatabaseNode } from '../../../../harness/targets/database/database.ts';
+import type { Connection } from '../../../../harness/targets/database/redis/connection.ts';
+import { databaseOf } from '../../../../harness/targets/database/index.ts';
+import { operations } from '../../../../harness/targets/database/redis/operations.ts';
+import { Refused } from '../../../../harness/targets/database/refusals.ts';
+
+describe('a write of Redis that waits for replicas', () => {
+  const node = { options: { wait: 1 } } as unknown as DatabaseNode;
+  /** A primary without replicas, where scripts answer this. */
+  const connectionTo = (answer: number): Connection =>
+    ({ server: { eval: () => Promise.resolve(answer), wait: () => Promise.resolve(0) } }) as never;
+  const cas = (answer: number): Promise<unknown> =>
+    operations.cas?.(connectionTo(answer), { kind: 'cas', key: 'k', from: 1, to: 2 }, node) ??
+    Promise.resolve();
+
+  it('may be lost where they do not have it', async () => {
+    await assert.rejects(cas(1), (error: Error) => !('applied' in error));
+  });
+
+  it('has certainly not happened where it was refused', async () => {
+    await assert.rejects(cas(0), Refused);
+  });
+
+  it('needs as many as there are', () => {
+    const system = systemOf(databaseOf('redis') as Database, 'netns');
+    const sized = (wait: number): unknown => system.sized?.({ wait, minReplicas: 0 }, 3);
+    assert.deepEqual(sized(2), { wait: 2, minReplicas: 0 });
+    assert.throws(() => sized(3), /cannot have 3 replicas: give --nodes 4 or more/);
+  });
+});

@@ -1,0 +1,79 @@
+import assert from 'node:assert/strict';
+import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
+import { NotApplied, Refused } from '../../../../harness/targets/database/refusals.ts';
+import { operations, type SqlConnection } from '../../../../harness/targets/database/sql.ts';
+
+const node = {} as DatabaseNode;
+
+/** Keeps values, and what was asked of it; `fails` says where it throws what. */
+function connection(
+  fails: Readonly<Record<string, Error>> = {},
+): SqlConnection & { readonly asked: string[] } {
+  const held = new Map<string, Json>([['a', 5]]);
+  const asked: string[] = [];
+  const step = <T>(name: string, result: T): Promise<T> => {
+    asked.push(name);
+    return fails[name] === undefined ? Promise.resolve(result) : Promise.reject(fails[name]);
+  };
+  return {
+    asked,
+    begin: () => step('begin', undefined),
+    read: (key) => step('read', held.get(key) ?? null),
+    write: (key, value) => step('write', void held.set(key, value)),
+    append: (key, element) =>
+      step('append', void held.set(key, [...((held.get(key) ?? []) as Json[]), element])),
+    commit: () => step('commit', undefined),
+    rollback: () => step('rollback', undefined),
+    isConflict: ({ message }: Error) => message === 'deadlock',
+  };
+}
+
+describe('what is asked of relational databases', () => {
+  const { txn, transfer, balances } = operations;
+  assert(txn && transfer && balances);
+  const write = { kind: 'txn', txn: [['w', 'a', 1]] } as const;
+
+  it('answers a transaction with what its reads saw', async () => {
+    const micros = [
+      ['r', 'a', null],
+      ['w', 'a', 6],
+      ['append', 'l', 1],
+      ['r', 'a', null],
+      ['r', 'l', null],
+      ['r', 'b', null],
+    ];
+    assert.deepEqual(await txn(connection(), { kind: 'txn', txn: micros }, node), [
+      ['r', 'a', 5],
+      ['w', 'a', 6],
+      ['append', 'l', 1],
+      ['r', 'a', 6],
+      ['r', 'l', [1]],
+      ['r', 'b', null],
+    ]);
+  });
+
+  it('moves money that is there', async () => {
+    const bank = connection();
+    await transfer(bank, { kind: 'transfer', from: 'a', to: 'b', amount: 3 }, node);
+    const accounts = ['a', 'b'];
+    assert.deepEqual(await balances(bank, { kind: 'balances', accounts }, node), { a: 2, b: 3 });
+    await assert.rejects(transfer(bank, { kind: 'transfer', from: 'a', to: 'b', amount: 3 }, node), Refused);
+    assert.equal(bank.asked.at(-1), 'rollback');
+  });
+
+  it('knows that nothing has happened where nothing was committed', async () => {
+    const outcomes = [
+      [{ begin: new NotApplied('it is a standby', '10.0.0.2') }, NotApplied],
+      [{ write: new Error('connection lost') }, NotApplied],
+      [{ write: new Error('deadlock') }, Refused],
+      [{ commit: new Refused('rolled back') }, Refused],
+    ] as const;
+    for (const [fails, kind] of outcomes) await assert.rejects(txn(connection(fails), write, node), kind);
+  });
+
+  it('leaves open what a commit has come to that was not answered', async () => {
+    const asked = txn(connection({ commit: new Error('connection lost') }), write, node);
+    await assert.rejects(asked, (error) => !('applied' in (error as Error)));
+  });
+});

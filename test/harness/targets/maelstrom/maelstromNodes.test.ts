@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict';
+import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
+import { attemptOutcome, type AttemptOutcome } from '../../../../harness/client/outcome.ts';
+import { toWire } from '../../../../harness/client/profile.ts';
+import type { Action } from '../../../../harness/contract/action.ts';
+import type { SupervisorClient } from '../../../../harness/runtime/process/supervisorClient.ts';
+import { profileOf } from '../../../../harness/targets/maelstrom/asSystem.ts';
+import { dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
+import { MaelstromNodes } from '../../../../harness/targets/maelstrom/maelstromNodes.ts';
+
+describe('what a node for Maelstrom answers', () => {
+  /** What a client makes of an answer to this action. */
+  async function outcomeOf(workload: string, action: Action, answer: Json): Promise<AttemptOutcome> {
+    const dialect = dialects.find(({ name }) => name === workload);
+    assert.ok(dialect);
+    const supervisor = { order: () => Promise.resolve(answer) } as unknown as SupervisorClient;
+    const nodes = new MaelstromNodes(supervisor, dialect, '');
+    const profile = profileOf(dialect);
+    const outcome = await nodes.send({ host: 'n1', port: 0 }, toWire(profile, action), 1);
+    return attemptOutcome(profile, action, outcome);
+  }
+
+  const read: Action = { kind: 'elements', key: 'k' };
+
+  it('is the result that the workload asks for', async () => {
+    const answer = { type: 'read_ok', messages: [2, 1, 2] };
+    assert.deepEqual(await outcomeOf('broadcast', read, answer), { kind: 'ok', result: [2, 1] });
+  });
+
+  for (const [answer, error] of [
+    [{ type: 'ok' }, '500 an answer of type "ok", not "read_ok"'],
+    [{ type: 'read_ok', value: [1] }, '500 read_ok with "messages": absent'],
+    [{ type: 'read_ok', messages: 7 }, '500 read_ok with "messages": 7'],
+    [{ type: 'error', text: 'oh' }, '500 error with code null: oh'],
+    [{ type: 'error', code: 1001 }, '500 error with code 1001'],
+    [null, 'timeout'],
+  ] as const)
+    it(`is unclear: ${JSON.stringify(answer)}`, async () => {
+      assert.deepEqual(await outcomeOf('broadcast', read, answer), { kind: 'unclear', error });
+    });
+
+  it('is unclear where the result has another form', async () => {
+    const offset = { type: 'send_ok', offset: '3' };
+    assert.deepEqual(await outcomeOf('kafka', { kind: 'send', key: 'k1', message: 1 }, offset), {
+      kind: 'unclear',
+      error: '200 without the result, but "3"',
+    });
+  });
+
+  it('says nothing of data where another node was not found, or its own process has ended', async () => {
+    const notFound = { type: 'error', code: 1, text: 'no leader' };
+    const outcomes = [await outcomeOf('lin-kv', { kind: 'read', key: 'k1' }, notFound)];
+    outcomes.push(await outcomeOf('lin-kv', { kind: 'read', key: 'k1' }, 'refused'));
+    assert.deepEqual(
+      outcomes.map((outcome) => fieldsOf(outcome as unknown as Json)['error']),
+      ['503 node-not-found: no leader', 'connection refused'],
+    );
+  });
+
+  it('is never asked for with another value than a number', async () => {
+    const dialect = dialects.find(({ name }) => name === 'lin-kv');
+    assert.ok(dialect);
+    const asked: unknown[] = [];
+    const order = ({ body }: { readonly body: Json }): Promise<null> => {
+      asked.push(body);
+      return Promise.resolve(null);
+    };
+    const nodes = new MaelstromNodes({ order } as unknown as SupervisorClient, dialect, '');
+    const action = { kind: 'cas', key: 'k3', from: null, to: 1 } as const;
+    await nodes.send({ host: 'n0', port: 0 }, toWire(profileOf(dialect), action), 1);
+    assert.deepEqual(asked, [{ type: 'cas', key: 3, from: 0, to: 1 }]);
+  });
+
+  it('is a key without a value', async () => {
+    const missing = { type: 'error', code: 20, text: 'no k1' };
+    assert.deepEqual(await outcomeOf('lin-kv', { kind: 'read', key: 'k1' }, missing), {
+      kind: 'ok',
+      result: null,
+    });
+  });
+});

@@ -1,0 +1,301 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { UsageError } from '../../../../harness/contract/exit.ts';
+import { manifestProblems, readSubmission } from '../../../../harness/targets/submission/manifest.ts';
+import { models } from '../../../../nodes/index.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import type { Manifest } from '../../../../harness/contract/submission.ts';
+
+describe('submission.json', () => {
+  const folder = temporaryFolder();
+  const needed = { name: 'team-7', model: 'eventual', run: ['./node', '{port}'] };
+
+  const refusalOf = (manifest: unknown): string => {
+    const text = typeof manifest === 'string' ? manifest : JSON.stringify(manifest);
+    writeFileSync(join(folder(), 'submission.json'), text);
+    return refusal(folder());
+  };
+  const refusal = (path: string): string => {
+    try {
+      readSubmission(path, models);
+    } catch (error) {
+      assert.ok(error instanceof UsageError, String(error));
+      return error.message;
+    }
+    return assert.fail('nothing was refused');
+  };
+
+  it('needs a name, a model and a command', () => {
+    writeFileSync(join(folder(), 'submission.json'), JSON.stringify(needed));
+    const { manifest, folder: where } = readSubmission(folder(), models);
+    assert.deepEqual(manifest, needed);
+    assert.equal(where, folder());
+    for (const name of ['name', 'model', 'run']) {
+      assert.match(refusalOf({ ...needed, [name]: undefined }), new RegExp(`it lacks '${name}'`));
+    }
+  });
+
+  it('of a program for Maelstrom has no rubric, and says what to do instead', () => {
+    assert.match(refusalOf({ name: 'gossip', transport: 'Maelstrom' }), /npm run jepsen -- --submission \//);
+  });
+
+  it('where it is missing, the message has an example and what was found', () => {
+    mkdirSync(join(folder(), 'src'));
+    writeFileSync(join(folder(), 'main.py'), '');
+    assert.match(refusal(folder()), /has no submission\.json; found: main\.py, src\n.*\n.*"team-7"/);
+    assert.match(refusal(join(folder(), 'nowhere')), /there is no folder .*nowhere/);
+    assert.match(refusal(join(folder(), 'main.py')), /there is no folder .*main\.py/);
+  });
+
+  it('shows an example, and every problem at once', () => {
+    const message = refusalOf({
+      ...needed,
+      run: ['./node', '{prt}'],
+      env: { PEERS: '{peerPort}', ORDEAL_CLUSTER: 'mine', ORDEAL_NODE: 'n9' },
+      stdin: '{x}',
+      options: { syncInteval: 1, resolve: 'mine' },
+      ports: [5001],
+      api: { operations: { reed: null, cas: { path: '/c/{ky}' }, read: { path: '/r/{key}' } } },
+    });
+    for (const part of [
+      'no option "syncInteval"; did you mean "syncInterval"?',
+      'option "resolve" must be one of lww, siblings, not "mine"',
+      'run has an unknown placeholder {prt}; did you mean {port}?',
+      'env.PEERS has an unknown placeholder {peerPort}; did you mean {peerPorts}?',
+      'stdin has an unknown placeholder {x}; there are {id} {index}',
+      'ports has 1 ports, but there are 3 nodes',
+      'env.ORDEAL_NODE cannot be set',
+      'env.ORDEAL_CLUSTER cannot be set: the harness recognises its processes by it',
+      'api.operations.reed is not a kind of operation; did you mean read?',
+      'api.operations.cas has no method',
+      'api.operations.cas has an unknown placeholder {ky}; did you mean key?',
+      'an example:',
+    ])
+      assert.ok(message.includes(part), `${part} in\n${message}`);
+    assert.doesNotMatch(message, /operations\.read /);
+  });
+
+  it('refuses operations that do not say what they are about, or where their results are', () => {
+    const problemsOf = (model: string, operations: object): string =>
+      refusalOf({ ...needed, model, api: { operations } });
+    const unsaid = problemsOf('eventual', {
+      raed: { path: '/r/{key}' },
+      read: { path: '/value', result: null },
+      write: { path: '/put/{key}', body: { value: 1 } },
+      enqueue: { method: 'POST', path: '/queue' },
+    });
+    for (const part of [
+      'api.operations.raed is not a kind of operation; did you mean read?',
+      'api.operations.read has {key} neither in its path nor in its body, so every key would be the same',
+      'api.operations.read does not say where its answer holds the result',
+      'api.operations.write has {value} neither',
+      'api.operations.enqueue has {key} neither',
+      'api.operations.enqueue has {value} neither',
+    ])
+      assert.ok(unsaid.includes(part), `${part} in\n${unsaid}`);
+    assert.doesNotMatch(unsaid, /write says \{key\}/);
+    const good = [
+      { model: 'eventual', operations: { write: { body: { '{key}': '{value}' } } } },
+      { model: 'raft', operations: { transfer: { body: { txn: ['{from}', '{to}', '{-amount}'] } } } },
+      { model: 'raft', operations: { balances: { body: { of: ['{each accounts}', '{each}'] } } } },
+      {
+        model: 'raft',
+        operations: { balances: { method: 'GET', path: '/balances', body: null, result: '' } },
+      },
+      { model: 'crdt', operations: { count: { path: '/total' }, increment: { body: { by: '{amount}' } } } },
+      { model: 'crdt', options: { type: 'or-set' }, operations: { elements: { path: '/sets/{key}' } } },
+    ];
+    for (const { model, operations, options = {} } of good) {
+      const manifest = { ...needed, model, options, api: { operations } } as unknown as Manifest;
+      assert.deepEqual(manifestProblems(manifest, models), []);
+    }
+  });
+
+  it('names the nearest model, and what would be wrong with it', () => {
+    const message = refusalOf({ ...needed, model: 'quorums', options: { s: 1 }, run: ['x', '{option.q}'] });
+    assert.match(
+      message,
+      /did you mean "quorum"\?[^]*quorum has no option "s"[^]*unknown placeholder \{option\.q\}/,
+    );
+    const strange = refusalOf({ ...needed, model: 'my own', run: ['{option.r}', '{prt}'] });
+    assert.match(strange, /there are raft, /);
+    assert.match(strange, /\{prt\}/);
+    assert.doesNotMatch(strange, /option\.r/);
+  });
+
+  it('says what is wrong inside although something else has another form', () => {
+    const message = refusalOf({
+      ...needed,
+      durabel: false,
+      nodes: '3',
+      deduplicates: 'False',
+      run: 'python3 node.py --port {port}',
+      env: { PORT: '{prot}' },
+      options: { resolve: 'mine' },
+    });
+    for (const part of [
+      "has an unknown property 'durabel'; did you mean 'durable'?",
+      'nodes must be a whole number: 3, without quotes',
+      'deduplicates must be true or false: false, without quotes',
+      'run must be a list: ["python3","node.py","--port","{port}"]',
+      'env.PORT has an unknown placeholder {prot}; did you mean {port}?',
+      'option "resolve" must be one of lww, siblings',
+    ])
+      assert.ok(message.includes(part), `${part} in\n${message}`);
+  });
+
+  it('names what people write that is no JSON, with its place, and reads on', () => {
+    const message = refusalOf(`{
+  // our team
+  "name": "team # 7, // it is",
+  "model": "eventaul", # python
+  "run": ["./node", "{port}",], /* the
+  command */
+}`);
+    for (const part of [
+      'line 2, column 3: JSON has no comments',
+      'line 4, column 24: JSON has no comments',
+      'line 5, column 29: no comma belongs after the last one',
+      'line 5, column 31: no comma belongs after the last one',
+      'line 5, column 33: JSON has no comments',
+      'did you mean "eventual"?',
+    ])
+      assert.ok(message.includes(part), `${part} in\n${message}`);
+    for (const [text, what] of [
+      [`{ 'name': "x" }`, 'line 1, column 3: names and texts stand in straight double quotes'],
+      ['{ “name”: "x" }', 'names and texts stand in straight double quotes'],
+      ['{ name: "x" }', 'column 3: name has to stand in double quotes'],
+      ['{\n"name": "x"\n"run": [] }', 'line 3, column 1: a comma or a colon is missing before this'],
+      ['{ "durable": False }', 'JSON writes true, false and null'],
+      ['{ "name": "x\n" }', 'column 11: this text has no end on its line'],
+      ['{ "name": "x" } }', 'column 17: "}" does not belong here'],
+      ['{ "name": "x\ty" }', 'column 11: this text holds a tab'],
+      ['{ "run": ["a]", "b" }', 'column 21: a ] is missing before this'],
+      ['{ "env": { "A": "b" ] }', 'column 21: a } is missing before this'],
+    ] as const)
+      assert.ok(refusalOf(text).includes(what), `${what} in\n${refusalOf(text)}`);
+  });
+
+  it('is found by another spelling, in the only folder inside, or by its own path', () => {
+    const text = JSON.stringify(needed);
+    const inner = join(folder(), 'team-7');
+    mkdirSync(inner);
+    writeFileSync(join(inner, 'Submission.JSON'), Buffer.from(`\uFEFF${text}`, 'utf16le'));
+    for (const path of [folder(), inner, join(inner, 'Submission.JSON')])
+      assert.deepEqual(readSubmission(path, models), { folder: inner, manifest: needed });
+    mkdirSync(join(folder(), 'team-8'));
+    writeFileSync(join(folder(), 'team-8', 'submission.json'), text);
+    assert.match(refusal(folder()), /several of its folders have one: .* --submission \S+team-7/);
+    writeFileSync(join(folder(), 'submission.jsn'), text);
+    const other = join(folder(), 'other');
+    mkdirSync(other);
+    writeFileSync(join(other, 'submision.json'), text);
+    assert.match(refusal(other), /is it submision\.json\? Then call it submission\.json/);
+  });
+
+  describe('with a protocol of its own', () => {
+    const proto = `syntax = "proto3"; package node;
+      service Proxy { rpc Leer(Lectura) returns (Respuesta); rpc Escribir(Escritura) returns (Respuesta);
+        rpc Seguir(Lectura) returns (stream Respuesta); }
+      message Lectura { string clave = 1; int32 numero = 2; } message Escritura { string clave = 1; string valor = 2; }
+      message Respuesta { bool ok = 1; string valor = 2; }`;
+    const read = { path: '/node.Proxy/Leer', body: { clave: '{key}' }, result: 'valor' };
+    const write = { path: '/node.Proxy/Escribir', body: { clave: '{key}', valor: '{value}' } };
+    const spoken = { ...needed, proto: 'node.proto', api: { operations: { read, write } } };
+    beforeEach(() => writeFileSync(join(folder(), 'node.proto'), proto));
+
+    it('maps operations to its methods', () => {
+      const answers = { nothing: { ok: false } };
+      for (const right of [
+        spoken,
+        { ...spoken, api: { operations: { read: { ...read, answers }, write } } },
+      ]) {
+        writeFileSync(join(folder(), 'submission.json'), JSON.stringify(right));
+        assert.deepEqual(readSubmission(folder(), models).manifest, right);
+      }
+    });
+
+    it('names every method and field that is not there, and what cannot be carried', () => {
+      const message = refusalOf({
+        ...spoken,
+        options: { x: 1 },
+        api: {
+          operations: {
+            read: { ...read, path: '/Proxy/Leer' },
+            write: { ...write, body: { clabe: '{key}', valor: '{value}' }, answers: { ok: { oc: true } } },
+            dequeue: { ...read, body: { numero: '{key}' }, result: 'ok', statuses: { ok: [200] } },
+            enqueue: { ...write, path: '/node.Proxy/Seguir' },
+          },
+          leader: { method: 'GET', path: '/leader' },
+        },
+      });
+      for (const part of [
+        'no option "x"',
+        'read.path: there is no method /Proxy/Leer (did you mean /node.Proxy/Leer?); there are /node.Proxy/Leer, /node',
+        'write.body: Escritura has no field clabe (did you mean clave?); it has clave, valor',
+        'write: Respuesta has no field oc (did you mean ok?); it has ok, valor',
+        'dequeue.body: numero is int32, and cannot hold k1',
+        'dequeue.result: ok is bool, which cannot hold what was written',
+        'dequeue.statuses: these are of http',
+        'enqueue.path: /node.Proxy/Seguir is a stream',
+        'api.leader applies to http',
+      ])
+        assert.ok(message.includes(part), `${part} in ${message}`);
+    });
+
+    it('needs the file, grpc, and something to ask', () => {
+      for (const [wrong, word] of [
+        [{ ...spoken, proto: 'nodo.proto' }, 'proto: there is no file nodo.proto'],
+        [{ ...spoken, proto: 'node.txt' }, 'proto must match'],
+        [{ ...spoken, transport: 'http' }, 'leave out "transport": "http"'],
+        [
+          { ...spoken, api: undefined },
+          'api maps no operation to a method of node.proto, which has /node.Proxy/Leer',
+        ],
+        [{ ...spoken, api: 'escribir' }, 'with a .proto it maps operations to methods'],
+        [
+          { ...needed, transport: 'grpc', api: { operations: { read } } },
+          '"proto" names a protocol of its own',
+        ],
+      ] as const)
+        assert.ok(refusalOf(wrong).includes(word), `${word} in ${refusalOf(wrong)}`);
+    });
+  });
+
+  it('may name another API than that of its model', () => {
+    const storage = { ...needed, model: 'leader-follower' };
+    const nearly = { profile: 'escribir', operations: { read: { path: '/valor/{key}' } } };
+    for (const api of ['escribir', 'quorum', nearly] as const)
+      assert.deepEqual(manifestProblems({ ...storage, api }, models), []);
+    assert.match(
+      refusalOf({ ...storage, api: 'escriber' }),
+      /api escriber is unknown; did you mean escribir\?/,
+    );
+  });
+
+  it('refuses what has another form, and keeps its temper', () => {
+    for (const [wrong, word] of [
+      ['{"name": ', 'line 1, column 10: the file ends too early'],
+      ['', 'the file is empty'],
+      [[], 'must be an object'],
+      [null, 'must be an object'],
+      [{ ...needed, run: 'python3 node.py' }, 'run must be a list'],
+      [{ ...needed, run: [] }, 'run must not be empty'],
+      [{ ...needed, run: [1] }, 'run.0 must be a string'],
+      [{ ...needed, nodes: 0 }, 'nodes must be at least 1'],
+      [{ ...needed, nodes: 1.5 }, 'nodes must be a whole number'],
+      [{ ...needed, readySeconds: '5' }, 'readySeconds must be a number'],
+      [{ ...needed, transport: 'tcp' }, 'transport must be one of'],
+      [{ ...needed, durable: 'no' }, 'durable must be true or false'],
+      [{ ...needed, ports: [5001, 5001, 5002] }, 'ports must not have the same item twice'],
+      [{ ...needed, env: { 'A B': '' } }, 'property name'],
+      [{ ...needed, name: 'a\nb' }, 'name must match'],
+      [{ ...needed, rum: 1 }, "unknown property 'rum'"],
+      [{ ...needed, api: { operations: { read: { path: 'no slash' } } } }, 'path must match'],
+      [{ ...needed, leader: {} }, "leader lacks 'run'"],
+    ] as const)
+      assert.ok(refusalOf(wrong).includes(word), `${word} in ${refusalOf(wrong)}`);
+    assert.match(refusalOf('x'.repeat(2 ** 20 + 1)), /1048577 bytes/);
+  });
+});

@@ -1,0 +1,128 @@
+import assert from 'node:assert/strict';
+import {
+  appendFileSync,
+  chmodSync,
+  constants,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { SharedPackages } from '../../../../harness/targets/submission/sharedPackages.ts';
+import { copyFolder } from '../../../../harness/targets/submission/workingCopies.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+const large = 'x'.repeat(100_000);
+const library = 'node_modules/library/bundle.js';
+
+function clones(file: string): boolean {
+  try {
+    copyFileSync(file, `${file}.clone`, constants.COPYFILE_FICLONE_FORCE);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+describe('packages in working copies', () => {
+  const folder = temporaryFolder();
+  const at = (...names: string[]): string => join(folder(), ...names);
+  const runs = (): string => at('runs');
+
+  /** Copies for two nodes of a run; `isOurs`: as after a build. */
+  function copies(run: string, isOurs = false): readonly [string, string] {
+    const packages = new SharedPackages(runs(), isOurs);
+    const nodes = [at('runs', run, 'n1'), at('runs', run, 'n2')] as const;
+    for (const node of nodes) copyFolder(at('program'), node, [runs()], packages);
+    return nodes;
+  }
+  /** As root does, for whom nothing is read-only. */
+  function force(file: string): void {
+    chmodSync(file, 0o644);
+    appendFileSync(file, 'written');
+  }
+  const text = (copy: string, name: string): string => readFileSync(join(copy, name), 'utf8');
+  /** Whether two files take the room of one; file systems that clone do that without showing it. */
+  const isOne = (a: string, b: string): boolean => statSync(a).ino === statSync(b).ino || clones(a);
+
+  beforeEach(() => {
+    mkdirSync(at('program', 'node_modules', 'library'), { recursive: true });
+    writeFileSync(at('program', library), large);
+    writeFileSync(at('program', 'node_modules', 'library', 'index.js'), 'small');
+    writeFileSync(at('program', 'data.txt'), large);
+  });
+
+  it('take the room of one copy, over all nodes and runs', () => {
+    const [first, second] = copies('a');
+    const [later] = copies('b');
+    assert.equal(text(first, library), large);
+    assert.ok(isOne(join(first, library), join(second, library)));
+    assert.ok(isOne(join(first, library), join(later, library)));
+  });
+
+  it('take the room of what a build has made, and none that outlives the run', () => {
+    const [first, second] = copies('a', true);
+    assert.ok(isOne(join(first, library), join(second, library)));
+    assert.ok(isOne(join(first, library), at('program', library)));
+    assert.ok(!existsSync(at('runs', '.packages')));
+  });
+
+  it('are the node’s own where a program may write: what is small, new, no code, generated, or no package', () => {
+    const data = 'node_modules/library/words.db';
+    const generated = 'node_modules/.pnpm/client/node_modules/.prisma/index.js';
+    mkdirSync(dirname(at('program', generated)), { recursive: true });
+    writeFileSync(at('program', generated), large);
+    writeFileSync(at('program', data), large, { mode: 0o755 });
+    const [first, second] = copies('a');
+    for (const name of [
+      'data.txt',
+      data,
+      generated,
+      'node_modules/library/index.js',
+      'node_modules/library/new.js',
+    ])
+      appendFileSync(join(first, name), 'written');
+    assert.equal(text(second, 'data.txt'), large);
+    assert.equal(text(second, data), large);
+    assert.equal(text(second, generated), large);
+    assert.equal(text(second, 'node_modules/library/index.js'), 'small');
+    assert.deepEqual(readdirSync(join(second, 'node_modules/library')).sort(), [
+      'bundle.js',
+      'index.js',
+      'words.db',
+    ]);
+    assert.equal(text(at('program'), 'data.txt'), large);
+  });
+
+  it('never change the submission, and are shared no more once a program has written to them', () => {
+    const [first] = copies('a');
+    force(join(first, library));
+    assert.equal(text(at('program'), library), large);
+    const [next, other] = copies('b');
+    assert.equal(text(next, library), large);
+    force(join(next, library));
+    assert.equal(text(other, library), large);
+  });
+
+  it('are those of today when the submission has changed', () => {
+    copies('a');
+    writeFileSync(at('program', library), large.replaceAll('x', 'y'));
+    assert.equal(text(copies('b')[0], library), large.replaceAll('x', 'y'));
+  });
+
+  it('are gone soon after the runs that had them', () => {
+    copies('a');
+    rmSync(at('runs', 'a'), { recursive: true });
+    const kept = (): string[] => readdirSync(runs()).flatMap((name) => readdirSync(at('runs', name)));
+    const before = kept();
+    new SharedPackages(runs(), false);
+    assert.deepEqual(kept(), before);
+    new SharedPackages(runs(), false, Date.now() + 7_200_000);
+    assert.deepEqual(kept(), []);
+  });
+});

@@ -1,8 +1,0 @@
-/** For tests that only run where programs can be put in a sandbox. */
-import { whyNoSandbox } from '../../../../harness/worlds/netns/machine.ts';
-import { needs } from '../../../programs.ts';
-
-export function needsSandbox(context: Mocha.Context): void {
-  const why = whyNoSandbox();
-  needs(context, why === null ? [] : [`bubblewrap; ${why}`]);
-}
