@@ -5,7 +5,7 @@ import { History } from '../../history/columns/history.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
 import { VersionsBehind } from '../staleness/versions.ts';
 import { judgeLoad, worstOf } from './judging.ts';
-import { isDisturbed } from './machineWatch.ts';
+import { isDisturbed } from '../../runtime/process/machineWatch.ts';
 import { runLoad, type LoadOutcome } from './runLoad.ts';
 import { withFreshCluster, type Place } from './freshCluster.ts';
 import type { System } from '../system.ts';

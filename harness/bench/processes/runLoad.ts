@@ -8,7 +8,7 @@ import { RunTimes } from '../load/operationTimes.ts';
 import { LoadRun, type LoadOptions } from '../load/loadRun.ts';
 import type { Probed } from '../staleness/results.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
-import { MachineWatch, type MachineState } from './machineWatch.ts';
+import { MachineWatch, type MachineState } from '../../runtime/process/machineWatch.ts';
 import { unfinished } from './freshCluster.ts';
 
 export interface LoadOnCluster {

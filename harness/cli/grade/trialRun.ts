@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { MachineWatch } from '../../bench/processes/machineWatch.ts';
+import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import type { Op } from '../../contract/event.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Trial } from '../../contract/grading.ts';

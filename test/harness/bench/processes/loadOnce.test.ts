@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { bestOf, type LoadOnce } from '../../../../harness/bench/processes/loadOnce.ts';
-import { isDisturbed } from '../../../../harness/bench/processes/machineWatch.ts';
+import { isDisturbed } from '../../../../harness/runtime/process/machineWatch.ts';
 import { OperationTimes } from '../../../../harness/bench/load/operationTimes.ts';
 
 describe('a run is disturbed', () => {
