@@ -8,13 +8,13 @@ import { stats } from '../checkers/stats.ts';
 import type { Workload } from '../generator/workload.ts';
 import { specNamed } from '../specs/index.ts';
 import { implies, measuresOf } from '../verdict/levels.ts';
-import type { Question } from '../verdict/question.ts';
+import type { CheckPlan } from '../verdict/checkPlan.ts';
 import { claimCheckers } from './claimCheckers.ts';
 
 export type JudgingWorkload = Pick<Workload, 'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'spec'>;
 
 /** `asked`: the level to judge instead of the claim. */
-export function claimQuestion(workload: JudgingWorkload, claim: Claim, asked: Guarantee | null): Question {
+export function claimQuestion(workload: JudgingWorkload, claim: Claim, asked: Guarantee | null): CheckPlan {
   const { levels, entailed } = claimCheckers(workload, claim, asked);
   const spec = specNamed(workload.spec);
   // Where one copy answers for all, no history shows that replicas agree: that is judged only if it is named.

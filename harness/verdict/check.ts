@@ -13,7 +13,7 @@ import { nodeBudget } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
 import { judgeHistory } from './judgeHistory.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
-import { questionOfRecorded, type Question } from './question.ts';
+import { recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
 import type { LevelsFound } from './strongest.ts';
 import { refuseOtherCompletions } from '../history/columns/completions.ts';
@@ -85,13 +85,13 @@ export function check(input: HistoryInput, options: CheckOptions): CheckResult {
   const recorded = inUsualWords(historyOf(input, readingOf(options)), [subject.spec]);
   const history = withElementsOfRows(inUsualAnswers(recorded, subject.spec), subject.spec);
   refuseUnfit(history, subject.spec);
-  const question = questionOfRecorded(subject, levels, options.checkers);
-  refuseNamesakes(question, options.checkers);
+  const plan = recordedCheckPlan(subject, levels, options.checkers);
+  refuseNamesakes(plan, options.checkers);
   const {
     valid,
     levels: found,
     checkers,
-  } = judgeHistory(history, question, {
+  } = judgeHistory(history, plan, {
     budget: budgetOf(options),
     strongest: options.guarantee === 'strongest' ? 'asked' : 'never',
   });
@@ -190,7 +190,7 @@ function refuseNoCheckers(further: unknown = []): void {
 
 /** Verdicts go by the names of their checkers: one that is called as another would not be asked at all. */
 function refuseNamesakes(
-  { levels, always, measures }: Question,
+  { levels, always, measures }: CheckPlan,
   further: CheckOptions['checkers'] = [],
 ): void {
   const names = [...levels, ...[...always, ...measures].map(({ name }) => name)];

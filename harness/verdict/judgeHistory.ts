@@ -8,7 +8,7 @@ import { atMost, shareOf } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
 import { withMinimal, type MinimalOptions } from './minimal.ts';
 import { runOnce } from './run.ts';
-import type { Question } from './question.ts';
+import type { CheckPlan } from './checkPlan.ts';
 import { findStrongest, levelsIn, type LevelsFound } from './strongest.ts';
 import { undecided, type Validity, type Verdict, worst } from '../contract/verdict.ts';
 
@@ -63,21 +63,21 @@ const furtherPart = 0.02;
 const measuresPart = 0.02;
 
 /** A violation costs its explanation; without one nothing more is done than was asked. */
-export function judgeHistory(history: History, question: Question, effort: Effort): Judgement {
-  const { checkerOf } = question;
+export function judgeHistory(history: History, plan: CheckPlan, effort: Effort): Judgement {
+  const { checkerOf } = plan;
   const { budget } = effort;
-  const run = runOnce(history, question.holdsIfAllFailed);
+  const run = runOnce(history, plan.holdsIfAllFailed);
   // Cheap ones first: a search that uses the whole budget up must not hide what they find.
-  const always = question.always.map((checker) => ({
+  const always = plan.always.map((checker) => ({
     name: checker.name,
     checker,
     verdict: run(checker, budget),
   }));
   const forAsked = effort.strongest === 'asked' ? shareOf(budget, askedPart) : budget;
-  const first = question.levels.map((level, at) => {
+  const first = plan.levels.map((level, at) => {
     const checker = checkerOf(level);
-    const share = shareOf(forAsked, 1 / (question.levels.length - at));
-    const verdict = checker ? run(checker, share) : undecided(question.whyNot(level));
+    const share = shareOf(forAsked, 1 / (plan.levels.length - at));
+    const verdict = checker ? run(checker, share) : undecided(plan.whyNot(level));
     return { name: level, checker, verdict };
   });
   // Some levels are also checks that belong to an object.
@@ -99,23 +99,22 @@ export function judgeHistory(history: History, question: Question, effort: Effor
     return by === undefined ? one : { name: one.name, checker: checkerOf(by.level), verdict: by.verdict };
   });
   const isMeasured = effort.measured === 'always' || (effort.measured !== 'never' && isViolated);
-  const measured = (isMeasured ? question.measures : []).map((checker) => ({
+  const measured = (isMeasured ? plan.measures : []).map((checker) => ({
     name: checker.name,
     checker,
     verdict: run(checker, shareOf(budget, measuresPart)),
   }));
   const deciding = [...asked, ...always];
-  const isSettled =
-    question.isSettledByLevels === true && asked.every(({ verdict }) => verdict.valid === true);
+  const isSettled = plan.isSettledByLevels === true && asked.every(({ verdict }) => verdict.valid === true);
   const explained = explainer(history, {
-    observers: question.observers,
+    observers: plan.observers,
     ...(effort.minimisedMax !== undefined && { minimisedMax: effort.minimisedMax }),
   });
   const spare = shareOf(budget, furtherPart);
   return {
     valid: worst([
       ...deciding.map(({ verdict }) => (isSettled && verdict.valid === 'unknown' ? true : verdict.valid)),
-      ...(question.nothing === undefined ? [] : (['unknown'] as const)),
+      ...(plan.nothing === undefined ? [] : (['unknown'] as const)),
     ]),
     levels,
     checkers: new Map([

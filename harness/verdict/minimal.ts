@@ -91,7 +91,7 @@ function chosenOf(anomalies: readonly Anomaly[], numberMax: number): ReadonlySet
   return new Set([...new Set([...firsts, ...open])].slice(0, numberMax));
 }
 
-interface Question {
+interface MinimiserInput {
   readonly history: History;
   readonly checker: Checker;
   readonly anomaly: Anomaly;
@@ -112,18 +112,18 @@ interface Part {
 const noRow = -1;
 
 class Minimiser {
-  private readonly question: Question;
+  private readonly input: MinimiserInput;
   private checksLeft = checksMax;
   private rowsLeft = rowsCheckedMax;
 
-  constructor(question: Question) {
-    this.question = question;
+  constructor(input: MinimiserInput) {
+    this.input = input;
   }
 
   /** The events of the minimal sub-history, ascending; undefined when the reason was not found again in any part. */
   result(): number[] | undefined {
     const blamed = this.blamed();
-    const { history, anomaly } = this.question;
+    const { history, anomaly } = this.input;
     const namedRows = new Set(rowsOf(history, new Set(anomaly.ops)));
     let other: Part | undefined;
     for (const rows of this.beginnings()) {
@@ -141,7 +141,7 @@ class Minimiser {
 
   /** The last operation that the anomaly names, but for those that left what the others saw. */
   private blamed(): number {
-    const { history, anomaly, sources } = this.question;
+    const { history, anomaly, sources } = this.input;
     const named = rowsOf(history, new Set(anomaly.ops));
     return named.findLast((row) => !sources.closure(without(named, row)).includes(row)) ?? noRow;
   }
@@ -151,7 +151,7 @@ class Minimiser {
    * last everything, for what shows only by what came later (an element that was missed, and not lost).
    */
   private *beginnings(): Generator<readonly number[]> {
-    const { history, anomaly, sources } = this.question;
+    const { history, anomaly, sources } = this.input;
     const last = anomaly.ops.at(-1) ?? history.length - 1;
     yield sources.closure(rowsOf(history, new Set(anomaly.ops)));
     const { start, key, length } = history.operations;
@@ -165,7 +165,7 @@ class Minimiser {
 
   private reduced({ excerpt, rows: all, culprit, named }: Part): readonly number[] {
     const { key, process } = excerpt.history.operations;
-    const sources = sourcesIn(excerpt.history, this.question.sources.observers);
+    const sources = sourcesIn(excerpt.history, this.input.sources.observers);
     const fails = (rows: readonly number[], before: number): boolean | undefined => {
       if (culprit !== noRow && !rows.includes(culprit)) return false;
       const isWrong = this.fails(excerpt, rows, before);
@@ -202,7 +202,7 @@ class Minimiser {
     rows: readonly number[],
     before: number = Infinity,
   ): boolean | undefined {
-    const { checker, anomaly, budget } = this.question;
+    const { checker, anomaly, budget } = this.input;
     if (this.checksLeft === 0 || rows.length > this.rowsLeft || !budget.spend(rows.length + 1))
       return undefined;
     this.rowsLeft -= rows.length;

@@ -2,7 +2,7 @@
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import { deadlineBudget } from '../../checkers/budget.ts';
 import { judgeHistory } from '../../verdict/judgeHistory.ts';
-import { questionOf } from '../../verdict/question.ts';
+import { checkPlanOf } from '../../verdict/checkPlan.ts';
 import type { History } from '../../history/columns/history.ts';
 import { specNamed } from '../../specs/index.ts';
 import type { Work } from './benchCase.ts';
@@ -18,7 +18,7 @@ export function judge(level: Guarantee, spec: string, history: History): Verdict
   const budget = deadlineBudget(() => performance.now(), budgetMs);
   const effort = { budget, strongest: 'never', measured: 'never', minimisedMax: 0 } as const;
   // The level alone: what is checked beside it would blur the figure.
-  const question = { ...questionOf({ spec: found }, [level]), always: [] };
+  const question = { ...checkPlanOf({ spec: found }, [level]), always: [] };
   const verdict = judgeHistory(history, question, effort).checkers.get(level);
   if (!verdict) throw new RangeError(`${spec} histories were not judged for ${level}`);
   return verdict;

@@ -9,7 +9,7 @@ import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { unproved } from '../../verdict/question.ts';
+import { inconclusive } from '../../verdict/checkPlan.ts';
 import { readCheckInput, type CheckInput } from './input.ts';
 import { judgeInput, type Judged, type JudgeOptions } from './judge.ts';
 import { verdictOn } from './secondLook.ts';
@@ -20,13 +20,13 @@ import { comparesTimes, timelessQuestion } from './timelessQuestion.ts';
  * Throws UsageError where levels are asked that compare them, and nothing else is wrong.
  */
 export function judgeClocksApart(input: CheckInput, options: JudgeOptions): Judged | undefined {
-  const { file, history, spec, question, hasClocks } = input;
+  const { file, history, spec, plan, hasClocks } = input;
   const early = hasClocks === true ? readBeforeWritten(history, spec) : undefined;
   if (early === undefined) return undefined;
   const { initial, spec: named } = options;
-  if (!question.levels.some(comparesTimes)) {
+  if (!plan.levels.some(comparesTimes)) {
     const subject = { spec, ...(initial === undefined ? {} : { initial }) };
-    return judgeInput({ ...input, question: timelessQuestion(subject, question.levels) }, options);
+    return judgeInput({ ...input, plan: timelessQuestion(subject, plan.levels) }, options);
   }
   if (named !== undefined || verdictOn(history, spec, initial, 'sequential') !== true) return undefined;
   throw new UsageError(
@@ -47,10 +47,7 @@ export function judgeBothOrders(
   if (judgeInput(sorted, options).row.valid !== !valid) return undefined;
   const right = valid ? input : sorted;
   const reason = `it is ${valid ? 'right' : 'wrong'} in the order of the file, and ${valid ? 'wrong' : 'right'} sorted by time; say --sort file or --sort time`;
-  return judgeInput(
-    { ...right, warnings: input.warnings, question: unproved(right.question, reason) },
-    options,
-  );
+  return judgeInput({ ...right, warnings: input.warnings, plan: inconclusive(right.plan, reason) }, options);
 }
 
 /** The first read of a value that others began to write only after it had ended. O(operations). */

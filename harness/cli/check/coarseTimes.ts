@@ -3,7 +3,7 @@
  * only if it does not rest on an order that somebody had to choose.
  */
 import type { History } from '../../history/columns/history.ts';
-import { unproved, type Question } from '../../verdict/question.ts';
+import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { comparesTimes } from './timelessQuestion.ts';
 
 const reason = 'some operations begin at the very time at which others end, and finer times would decide it';
@@ -24,7 +24,7 @@ export function isProved({ events }: History, indices: readonly number[]): boole
   );
 }
 
-/** The same question of a history with less order than there was: that a level holds there proves nothing. */
-export function looserQuestion(question: Question): Question {
-  return unproved(question, reason, comparesTimes);
+/** The same plan of a history with less order than there was: that a level holds there proves nothing. */
+export function looserQuestion(plan: CheckPlan): CheckPlan {
+  return inconclusive(plan, reason, comparesTimes);
 }

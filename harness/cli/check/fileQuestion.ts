@@ -10,7 +10,7 @@ import type { Workload } from '../../generator/workload.ts';
 import { claimQuestion } from '../../run/claimQuestion.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { checkerOf, defaultLevels } from '../../verdict/levels.ts';
-import { questionOf, questionOfRecorded, type Question } from '../../verdict/question.ts';
+import { checkPlanOf, recordedCheckPlan, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { modelOf } from '../../targets/submission/asModel.ts';
 import type { CheckFlags } from './flags.ts';
 
@@ -51,7 +51,7 @@ export function fileQuestion(
   flags: CheckFlags,
   spec: SequentialSpec,
   isOfFinalReads: boolean,
-): Question {
+): CheckPlan {
   const isAsRecorded = flags.spec === undefined && flags.initial === undefined;
   const own = run !== undefined && isAsRecorded ? questionOfRun(run, flags, spec) : undefined;
   return own ?? (isOfFinalReads ? questionOfFinalReads(flags, spec) : questionOfFile(run, flags, spec));
@@ -62,10 +62,10 @@ function questionOfRun(
   { workload, claim, guarantee }: StoredRun,
   flags: CheckFlags,
   spec: SequentialSpec,
-): Question | undefined {
+): CheckPlan | undefined {
   const asked = flags.guarantee === 'strongest' ? defaultLevels(spec)[0] : flags.guarantee;
-  const question = claimQuestion(workload, claim, asked ?? guarantee);
-  return asked === undefined || question.checkerOf(asked) !== null ? question : undefined;
+  const plan = claimQuestion(workload, claim, asked ?? guarantee);
+  return asked === undefined || plan.checkerOf(asked) !== null ? plan : undefined;
 }
 
 /** Whether the objects held a level: the one that the flags name, else what was claimed, else the strongest of the spec. */
@@ -73,22 +73,22 @@ function questionOfFile(
   run: StoredRun | undefined,
   { guarantee, initial, spec: named }: CheckFlags,
   spec: SequentialSpec,
-): Question {
+): CheckPlan {
   const subject = { spec, ...(initial === undefined ? {} : { initial }) };
   const asked = guarantee ?? run?.guarantee;
   if (asked && asked !== 'strongest') refuseUndecidable(asked, spec);
   const usual = run?.claim.guarantees ?? defaultLevels(spec);
   const levels = asked === 'strongest' ? defaultLevels(spec) : asked ? [asked] : usual;
   // Of a history of failures alone, a spec that was not named is a guess.
-  const question = run === undefined ? questionOfRecorded(subject, levels) : questionOf(subject, levels);
-  return { ...question, holdsIfAllFailed: run === undefined && named !== undefined };
+  const plan = run === undefined ? recordedCheckPlan(subject, levels) : checkPlanOf(subject, levels);
+  return { ...plan, holdsIfAllFailed: run === undefined && named !== undefined };
 }
 
 /** Each final read has to show all that was added. */
-function questionOfFinalReads({ initial }: CheckFlags, spec: SequentialSpec): Question {
+function questionOfFinalReads({ initial }: CheckFlags, spec: SequentialSpec): CheckPlan {
   const start = initial === undefined ? {} : { initial };
   const bounds = counterBounds(spec, { ...start, scope: 'global' });
-  return questionOf({ spec, ...start }, ['no-lost-writes'], [bounds]);
+  return checkPlanOf({ spec, ...start }, ['no-lost-writes'], [bounds]);
 }
 
 /** Throws UsageError for a level that no checker decides for these objects. */

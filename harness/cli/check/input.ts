@@ -20,7 +20,7 @@ import { specs, whyNotInitial } from '../../specs/index.ts';
 import { queue } from '../../specs/queue.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { stack } from '../../specs/stack.ts';
-import type { Question } from '../../verdict/question.ts';
+import type { CheckPlan } from '../../verdict/checkPlan.ts';
 import { choose } from '../../contract/choice.ts';
 import { fileQuestion, refuseUndecidable, runOf } from './fileQuestion.ts';
 import type { CheckFlags } from './flags.ts';
@@ -39,7 +39,7 @@ export interface CheckInput {
   readonly looser?: () => History;
   readonly warnings: readonly string[];
   readonly spec: SequentialSpec;
-  readonly question: Question;
+  readonly plan: CheckPlan;
   /** Set where its times are no nanoseconds, and say only what came first. */
   readonly hasOwnUnit?: boolean;
   /** Set where each client looked at a clock of its own, or may have. */
@@ -108,7 +108,7 @@ export function readCheckInput(path: string, flags: CheckFlags, onBytes?: OnByte
       ...(final === undefined ? [] : [`${path}: ${finalReadsJudged}`]),
     ],
     spec,
-    question: fileQuestion(run, flags, spec, final !== undefined),
+    plan: fileQuestion(run, flags, spec, final !== undefined),
     isStartKnown: (run !== undefined && flags.spec === undefined) || flags.initial !== undefined,
     ...(untold === undefined ? {} : { untold }),
     hasOwnUnit,
@@ -139,7 +139,7 @@ function timeless(
     history,
     spec,
     warnings: [...warnings, ...choice],
-    question: timelessQuestion(subject, [isAsked ? guarantee : usual]),
+    plan: timelessQuestion(subject, [isAsked ? guarantee : usual]),
     isStartKnown: initial !== undefined,
     ...(untold === undefined ? {} : { untold }),
   };
@@ -163,7 +163,7 @@ const rowsRead = 'reads answer rows, of which the field that was added is judged
 /** The levels that ask nothing of the order in which things happened. */
 const withoutOrder: readonly CheckFlags['guarantee'][] = ['convergence', 'no-lost-writes'];
 
-/** Whether a guess may be wrong, is a question for whoever recorded the history. */
+/** Whether a guess may be wrong, is a plan for whoever recorded the history. */
 function refuseDoubtful(file: string, history: History, spec: SequentialSpec, known: Circumstances): void {
   const doubt = doubtOf(history, spec, known);
   if (doubt === undefined) return;

@@ -5,7 +5,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { deadlineBudget, shareOf } from '../../checkers/budget.ts';
 import type { Budget } from '../../checkers/checker.ts';
 import { judgeHistory, type Effort, type Judgement } from '../../verdict/judgeHistory.ts';
-import { questionOf, unproved } from '../../verdict/question.ts';
+import { checkPlanOf, inconclusive } from '../../verdict/checkPlan.ts';
 import type { CheckFlags } from './flags.ts';
 import type { CheckInput } from './input.ts';
 import { isProved, looserQuestion } from './coarseTimes.ts';
@@ -70,19 +70,19 @@ export function judgeInput(given: CheckInput, options: JudgeOptions): Judged {
   const judged = judgeAsOrdered(input, options);
   const { looser, ...rest } = input;
   const { valid, anomalies } = judged.row;
-  if (looser === undefined || valid !== false || !input.question.levels.some(comparesTimes)) return judged;
+  if (looser === undefined || valid !== false || !input.plan.levels.some(comparesTimes)) return judged;
   if (anomalies.some(({ ops, minimal = ops }) => isProved(input.history, minimal))) return judged;
-  return judgeAsOrdered({ ...rest, history: looser(), question: looserQuestion(input.question) }, options);
+  return judgeAsOrdered({ ...rest, history: looser(), plan: looserQuestion(input.plan) }, options);
 }
 
 /** What `--initial` names, and nobody wrote, is there after deletions, too. */
 function asNamed(input: CheckInput, initial: Json = null): CheckInput {
-  const { history, spec, question } = input;
+  const { history, spec, plan } = input;
   if (initial === null || !standsForNothing(history, spec, initial)) return input;
   return {
     ...input,
     history: readAsNothing(history, initial, spec),
-    question: questionOf({ spec }, question.levels),
+    plan: checkPlanOf({ spec }, plan.levels),
   };
 }
 
@@ -125,8 +125,8 @@ function judgeInDoubt(input: CheckInput, options: JudgeOptions, budget: Budget):
   if (found.judgement.valid !== false || input.isOfRun === true) return found;
   const open = reopened(input.history, input.spec);
   if (open === undefined) return found;
-  const question = unproved(input.question, open.reason);
-  const again = judgeFromAnyStart({ ...input, history: open.history, question }, options, budget);
+  const plan = inconclusive(input.plan, open.reason);
+  const again = judgeFromAnyStart({ ...input, history: open.history, plan }, options, budget);
   // Where there is no time left for a second look, the first one counts.
   const isRight = [...again.judgement.checkers.values()].some(({ reason }) => reason === open.reason);
   return again.judgement.valid === 'unknown' && isRight ? again : found;
@@ -137,7 +137,7 @@ function judgeInDoubt(input: CheckInput, options: JudgeOptions, budget: Budget):
  * of that is not called wrong.
  */
 function judgeFromAnyStart(input: CheckInput, options: JudgeOptions, budget: Budget): FromStart {
-  const { file, format, history, question, spec, isStartKnown, untold } = input;
+  const { file, format, history, plan, spec, isStartKnown, untold } = input;
   const unasked: Effort['strongest'] = options.isBrief ? 'never' : 'when-open';
   const strongest = options.guarantee === 'strongest' ? 'asked' : unasked;
   const measured = options.isMeasured ? 'when-violated' : 'never';
@@ -146,9 +146,9 @@ function judgeFromAnyStart(input: CheckInput, options: JudgeOptions, budget: Bud
   const mayBeZero = format.leavesStartOpen === true && isRegister(input);
   const mayBeNothing = untold !== undefined && meansNothing(untold);
   const isOpen = !isStartKnown && (mayBeZero || mayBeNothing);
-  // An explanation must not use up what the second question needs.
+  // An explanation must not use up what the second plan needs.
   const first = isOpen ? shareOf(budget, partFromNil) : budget;
-  const judgement = judgeHistory(history, question, { ...effort, budget: first });
+  const judgement = judgeHistory(history, plan, { ...effort, budget: first });
   const asking = untold === undefined ? [] : [`${file}: ${askingFor(untold, spec)}`];
   if (!isOpen || judgement.valid !== false) return { judgement, warnings: asking };
   return (
@@ -159,13 +159,9 @@ function judgeFromAnyStart(input: CheckInput, options: JudgeOptions, budget: Bud
 }
 
 /** Undecided, if the history is right where reads that answered this value found nothing. */
-function ifNothing(
-  { history, question, spec }: CheckInput,
-  untold: Json,
-  effort: Effort,
-): FromStart | undefined {
+function ifNothing({ history, plan, spec }: CheckInput, untold: Json, effort: Effort): FromStart | undefined {
   const orElse = spec.accesses === undefined ? '' : ', or else --initial null';
-  const asked = unproved(question, `${askingFor(untold, spec)}${orElse}`);
+  const asked = inconclusive(plan, `${askingFor(untold, spec)}${orElse}`);
   const judgement = judgeHistory(readAsNothing(history, untold, spec), asked, effort);
   return judgement.valid === false ? undefined : { judgement, warnings: [] };
 }
@@ -175,11 +171,11 @@ function ifNothing(
  * explained from where it makes more sense.
  */
 function fromZero(
-  { file, history, question, spec }: CheckInput,
+  { file, history, plan, spec }: CheckInput,
   fromNil: Judgement,
   effort: Effort,
 ): FromStart | undefined {
-  const judgement = judgeHistory(history, questionOf({ spec, initial: 0 }, question.levels), effort);
+  const judgement = judgeHistory(history, checkPlanOf({ spec, initial: 0 }, plan.levels), effort);
   if (!explainsMore(judgement, fromNil)) return undefined;
   const how = startAtZero.get(judgement.valid);
   return {
@@ -210,7 +206,7 @@ function isRegister({ spec }: CheckInput): boolean {
 }
 
 function rowOf(
-  { file, format, history, spec, question }: CheckInput,
+  { file, format, history, spec, plan }: CheckInput,
   { valid, checkers, deciding, levels: found }: Judgement,
   milliseconds: number,
   warnings: readonly string[],
@@ -229,14 +225,14 @@ function rowOf(
       verdict.anomalies.map((anomaly) => ({ checker: name, ...anomaly })),
     ),
     reasons: [
-      ...(question.nothing === undefined ? [] : [question.nothing]),
+      ...(plan.nothing === undefined ? [] : [plan.nothing]),
       ...verdicts.flatMap(({ name, verdict }) =>
         verdict.valid === 'unknown' ? [`${name}: ${verdict.reason ?? 'undecided, without a reason'}`] : [],
       ),
     ],
     format: format.name,
     spec: spec.name,
-    guarantee: { judged: question.levels, held, violated, undecided, strongestHeld },
+    guarantee: { judged: plan.levels, held, violated, undecided, strongestHeld },
     warnings,
   };
 }

@@ -34,10 +34,10 @@ export function refuseLeftovers(input: CheckInput): void {
 }
 
 /** Where transactions are right if a value that none of them wrote was in all rows at first. */
-function refuseRows({ file, history, spec, question, untold }: CheckInput): void {
+function refuseRows({ file, history, spec, plan, untold }: CheckInput): void {
   if (untold === undefined) return;
   const fromThere = readFromStart(history, untold);
-  if (question.levels.every((level) => verdictOn(fromThere, spec, null, level) === true))
+  if (plan.levels.every((level) => verdictOn(fromThere, spec, null, level) === true))
     throw new UsageError(`${file}: ${askingFor(untold, spec)}, or else --initial null`);
 }
 

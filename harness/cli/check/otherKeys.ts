@@ -3,7 +3,7 @@
  * does not is undecided; so is what is right only if several runs are one.
  */
 import { isOfRuns, otherErrors, otherKeys } from '../../history/formats/otherKeys.ts';
-import { unproved } from '../../verdict/question.ts';
+import { inconclusive } from '../../verdict/checkPlan.ts';
 import { readCheckInput, type CheckInput } from './input.ts';
 import { judgeBothOrders, judgeClocksApart } from './clocks.ts';
 import { judgeInput, type Judged, type JudgeOptions } from './judge.ts';
@@ -33,10 +33,10 @@ export function judgeAnyKeys(input: CheckInput, options: JudgeOptions): Judged {
     const columns = { ...options.columns, ...column };
     const other = orNothing(() => readCheckInput(file, { ...options, spec: spec.name, columns }));
     if (other === undefined) continue;
-    const again = judgeInput({ ...other, question: unproved(other.question, reason) }, options);
+    const again = judgeInput({ ...other, plan: inconclusive(other.plan, reason) }, options);
     if (!valid && again.row.valid !== false) return again;
     if (valid && again.row.valid === false)
-      return judgeInput({ ...input, question: unproved(input.question, reason) }, options);
+      return judgeInput({ ...input, plan: inconclusive(input.plan, reason) }, options);
   }
   return judged;
 }

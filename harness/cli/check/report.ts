@@ -73,11 +73,11 @@ function reasonsOf({ row, input, judgement, isStrongestAsked }: Judged): readonl
 
 /** As the run itself told it. A history from elsewhere does not say what was done to which node. */
 function whatHappened(
-  { isOfRun = false, history, question }: CheckInput,
+  { isOfRun = false, history, plan }: CheckInput,
   { valid, checkers, levels }: Judgement,
 ): readonly string[] {
   if (!isOfRun || valid !== false) return [];
-  const guarantee = { claimed: question.levels, judged: question.levels, violated: levels.violated };
+  const guarantee = { claimed: plan.levels, judged: plan.levels, violated: levels.violated };
   const results = { valid, checkers: Object.fromEntries(checkers), guarantee };
   const explanation = explainRun(en, [...history.ops()], results);
   return explanation === undefined ? [] : explanationLines(explanation);

@@ -4,7 +4,7 @@
  */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import { defaultLevels, type Subject } from '../../verdict/levels.ts';
-import { questionOf, type Question } from '../../verdict/question.ts';
+import { checkPlanOf, type CheckPlan } from '../../verdict/checkPlan.ts';
 
 const ofTimes: ReadonlySet<Guarantee> = new Set([
   'strict-serializable',
@@ -27,15 +27,15 @@ export function timelessLevel({ spec }: Subject): Guarantee {
   return defaultLevels(spec).includes('strict-serializable') ? 'serializable' : 'sequential';
 }
 
-export function timelessQuestion(subject: Subject, levels: readonly Guarantee[]): Question {
-  const question = questionOf(subject, levels);
+export function timelessQuestion(subject: Subject, levels: readonly Guarantee[]): CheckPlan {
+  const plan = checkPlanOf(subject, levels);
   return {
-    ...question,
-    checkerOf: (level) => (comparesTimes(level) ? null : question.checkerOf(level)),
+    ...plan,
+    checkerOf: (level) => (comparesTimes(level) ? null : plan.checkerOf(level)),
     whyNot: (level) =>
       comparesTimes(level)
         ? 'the file does not say when operations were invoked; levels that need no such times are judged'
-        : question.whyNot(level),
+        : plan.whyNot(level),
     // They too take the order of the events for that of time.
     always: [],
     measures: [],

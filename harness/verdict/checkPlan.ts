@@ -1,4 +1,4 @@
-/** What is asked of a history: by commands, the library and benchmarks alike. */
+/** Which checkers to run on a history. The commands, the library and the benchmarks all build such a plan. */
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import { undecided } from '../contract/verdict.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -8,38 +8,38 @@ import { boundedCounter, counter, summingCounter } from '../specs/counter.ts';
 import { set } from '../specs/set.ts';
 import { checkerOf, measuresOf, objectCheckers, type Subject } from './levels.ts';
 
-export interface Question {
-  /** The levels that the history should have held. */
+export interface CheckPlan {
+  /** The guarantees to check. */
   readonly levels: readonly Guarantee[];
   readonly checkerOf: (level: Guarantee) => Checker | null;
   /** Why a level without a checker cannot be decided. */
   readonly whyNot: (level: Guarantee) => string;
-  /** Checks that decide whatever the levels are; cheap ones. */
+  /** Cheap checks that count towards the verdict whichever levels are requested. */
   readonly always: readonly Checker[];
-  /** Measurements; they decide nothing. */
+  /** Measurements, which do not affect the verdict. */
   readonly measures: readonly Checker[];
   /** The operations that change nothing. */
   readonly observers: readonly string[];
   /**
-   * Whether a history in which every operation certainly failed holds what is asked, as Knossos has it. Else nothing is
-   * proved there.
+   * Whether a history in which every operation definitely failed is valid, as in Knossos. Otherwise its verdict is
+   * unknown.
    */
   readonly holdsIfAllFailed?: boolean;
   /**
-   * Whether the levels settle what checks that always apply leave open: a queue that was never emptied is linearizable all
-   * the same, while a run has to show where its elements are.
+   * Whether valid levels outweigh an unknown result from `always`. A recorded queue that was never drained can still be
+   * linearizable, whereas a run must account for every element.
    */
   readonly isSettledByLevels?: boolean;
-  /** Why nothing is asked at all: then the verdict is unknown at best. */
+  /** Why there is nothing to check. The verdict is then unknown at best. */
   readonly nothing?: string;
 }
 
-/** Whether a history of these objects held the levels; `further` checkers decide as well. */
-export function questionOf(
+/** The plan for checking these levels. `further` checkers also count towards the verdict. */
+export function checkPlanOf(
   subject: Subject,
   levels: readonly Guarantee[],
   further: readonly Checker[] = [],
-): Question {
+): CheckPlan {
   const { spec } = subject;
   return {
     levels,
@@ -54,31 +54,31 @@ export function questionOf(
   };
 }
 
-/** The question to a history that was recorded elsewhere, of which nobody knows whether all was read in the end. */
-export function questionOfRecorded(
+/** The plan for a history recorded by another tool, which may have no final reads. */
+export function recordedCheckPlan(
   subject: Subject,
   levels: readonly Guarantee[],
   further: readonly Checker[] = [],
-): Question {
+): CheckPlan {
   const { spec } = subject;
   const isSummed = [counter, boundedCounter, summingCounter].some(({ name }) => name === spec.name);
   return {
-    ...questionOf(subject, levels, further),
+    ...checkPlanOf(subject, levels, further),
     isSettledByLevels:
       (isSummed || isQueue(spec) || spec.name === set.name) && levels.includes('linearizable'),
   };
 }
 
-/** The same question where something was assumed: that one of these levels holds there proves nothing, for this reason. */
-export function unproved(
-  question: Question,
+/** The same plan under an assumption: a valid result for a selected level becomes unknown, with this reason. */
+export function inconclusive(
+  plan: CheckPlan,
   reason: string,
   isMeant: (level: Guarantee) => boolean = () => true,
-): Question {
+): CheckPlan {
   return {
-    ...question,
+    ...plan,
     checkerOf: (level) => {
-      const checker = question.checkerOf(level);
+      const checker = plan.checkerOf(level);
       if (checker === null || !isMeant(level)) return checker;
       return {
         ...checker,
