@@ -11,7 +11,7 @@ import { commandNamed } from '../harness/cli/commands.ts';
 import { planDatabase } from '../harness/targets/database/target.ts';
 import type { PlanFlags } from '../harness/cli/jepsen/planFlags.ts';
 import { planRun } from '../harness/engine/plan.ts';
-import { campaignOf, type SimFlags } from '../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../harness/engine/sim/campaign.ts';
 import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
 import { databases } from '../harness/targets/database/index.ts';
@@ -141,7 +141,7 @@ function problemIn(command: Command, args: readonly string[]): string | null {
       else if (lackingFor(system).length === 0)
         planDatabase(system, { ...command.opts<PlanFlags>(), network: 'netns' });
     }
-    if (name === 'sim') campaignOf(command.opts<SimFlags>());
+    if (name === 'sim') campaignOf(command.opts<CampaignOptions>());
     return null;
   } catch (error) {
     return error instanceof Error ? error.message : String(error);

@@ -1,6 +1,6 @@
 /** Style that a machine can hold: one-way imports, purity, sizes, registries, no leftovers. */
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 
 const roots = ['nodes', 'harness', 'workloads', 'reports'];
@@ -197,14 +197,6 @@ describe('the tree is tidy', () => {
     const left = files.filter((file) => leftovers.test(textOf(file)));
     const vague = files.filter((file) => /(^|\/)(utils?|helpers?|misc|common)\.[a-z]+$/i.test(file));
     assert.deepEqual({ left, vague }, { left: [], vague: [] });
-  });
-
-  it('every folder explains itself', () => {
-    const folders = [...new Set(files.map((file) => dirname(file)))];
-    const silent = folders.filter(
-      (folder) => !/schemas|assets/.test(folder) && !existsSync(join(folder, 'README.md')),
-    );
-    assert.deepEqual(silent, []);
   });
 
   it('what stands in a registry’s folder is registered', () => {

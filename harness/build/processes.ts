@@ -3,7 +3,7 @@
  * in a checkout each is compiled when a source has changed.
  */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compiled, sourceFolders } from './compiled.js';
 import { kept } from './kept.js';
@@ -31,18 +31,18 @@ export const jobFlags: readonly string[] = [
 
 /** The file of a job of the simulator. Compiled by itself it is a tenth faster than as a part of the command line. */
 export function simJobProgram(): Promise<string> {
-  return jobProgram('simMain');
+  return jobProgram('harness/engine/sim/simMain');
 }
 
 /** The file of a job that measures in virtual time. */
 export function benchJobProgram(): Promise<string> {
-  return jobProgram('benchSimMain');
+  return jobProgram('harness/cli/benchSimMain');
 }
 
-async function jobProgram(name: string): Promise<string> {
-  const entries = [`harness/cli/${name}.ts`];
+async function jobProgram(entry: string): Promise<string> {
+  const entries = [`${entry}.ts`];
   const compile = (): Promise<string> => compiled({ entries, folders: sourceFolders, format: 'cjs' });
-  return packed(`${name}.cjs`) ?? join(await compile(), `harness/cli/${name}.cjs`);
+  return packed(`${basename(entry)}.cjs`) ?? join(await compile(), `${entry}.cjs`);
 }
 
 /** A file of the package; undefined in a checkout. */

@@ -31,7 +31,10 @@ export async function bundlePrograms(folder: string): Promise<void> {
   const common = { ...settingsFor('cjs'), absWorkingDir: root, outdir: folder, metafile: true as const };
   const commands = await build({
     ...common,
-    entryPoints: ['main', 'checkMain', 'simMain', 'benchSimMain'].map((name) => `harness/cli/${name}.ts`),
+    entryPoints: ['cli/main', 'cli/checkMain', 'engine/sim/simMain', 'cli/benchSimMain'].map(
+      (name) => `harness/${name}.ts`,
+    ),
+    entryNames: '[name]',
     // Nothing is compiled any more.
     external: ['esbuild', './processBundle.ts'],
     define: { 'import.meta.url': 'ownUrl' },

@@ -1,6 +1,6 @@
 /** What nodes say to each other in simulated runs: of every model, with its workloads and options, in every profile. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../harness/cli/sim/plan.ts';
+import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../harness/runtime/sim/trial.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { Effects, Protocol } from '../../nodes/kernel/protocol.ts';

@@ -1,25 +1,23 @@
-/** `npm run cluster`: a cluster to play with by hand. Prints curl lines, then takes commands on stdin. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/** `ordeal cluster`: starts a reference cluster, prints example requests, and reads console commands from stdin. */
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Command } from 'commander';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import { rosterOf, seatOf } from '../../../nodes/kernel/roster.ts';
 import { transportOf } from '../../../nodes/kernel/transport.ts';
 import { legible } from '../../../reports/data/text.ts';
-import { processProgram } from '../../build/processes.ts';
-import { networkForms, networkNamed } from '../../latency/networks.ts';
-import { ClusterConsole, type ConsoleService } from '../../runtime/process/console.ts';
+import { networkForms } from '../../latency/networks.ts';
 import { helpText } from '../../runtime/process/consoleLine.ts';
-import { startCluster, type ProcessCluster } from '../../runtime/process/processCluster.ts';
-import { referenceProgram } from '../../targets/reference/program.ts';
-import { clientProfileOf } from '../../client/profiles/index.ts';
+import { exampleRequests } from '../../targets/reference/exampleRequests.ts';
+import {
+  withInteractiveCluster,
+  type InteractiveCluster,
+  type InteractiveOptions,
+} from '../../targets/reference/interactiveCluster.ts';
 import { wholeNumber } from '../flagValues.ts';
-import { callLines } from './callLines.ts';
 import { addModelFlags, chosenModel, sizedFor, type ModelFlags } from '../modelFlags.ts';
-import { clientOf } from '../../runtime/process/clientFor.ts';
+import { spelled } from '../spelling.ts';
+import { untilSignal } from './untilSignal.ts';
 
 interface Flags extends ModelFlags {
   readonly nodes?: number;
@@ -41,52 +39,23 @@ export function clusterCommand(): Command {
       `how long messages travel between nodes: ${networkForms} (default: no delay)`,
     )
     .addHelpText('after', `\nExample:\n  npm run cluster -- --model raft --nodes 3\n\nConsole:\n${helpText}`)
-    .action((flags: Flags) => playWith(flags));
+    .action((flags: Flags) => runCluster(flags));
 }
 
-async function playWith(flags: Flags): Promise<void> {
+async function runCluster(flags: Flags): Promise<void> {
   const { model, options, bug } = chosenModel(flags);
-  const nodes = flags.nodes ?? model.nodesDefault;
-  const config = { nodes, options: sizedFor(model, options, nodes), seed: 1, bug };
-  const latency = flags.latency === undefined ? undefined : networkNamed(flags.latency);
-  // Before there is anything to take away: a signal while the cluster starts leaves nothing behind, either.
-  const signalled = new Promise<void>((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => resolve());
-  });
-  const folder = mkdtempSync(join(tmpdir(), 'ordeal-cluster-'));
-  const { all, fronts } = rosterOf(model, config.options, nodes);
-  try {
-    const program = await processProgram('node');
-    const cluster = await startCluster({
-      nodes: all.length,
-      program: referenceProgram({ program, model, config }),
-      folder,
-      seed: config.seed,
-      ...(latency !== undefined && { latency }),
-      ...(flags.basePort !== undefined && { basePort: flags.basePort }),
-    });
-    try {
-      print(introduction(model, config, cluster, folder));
-      const profile = clientProfileOf(model, config.options);
-      // Proxies know those nodes that there were at their start.
-      const membership = fronts.length > 0 ? undefined : model.membership;
-      const client = await clientOf(config);
-      await converse(cluster, { profile, membership, entrances: fronts, client }, signalled);
-    } finally {
-      await cluster.close();
-    }
-  } finally {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  }
+  const { nodes = model.nodesDefault, basePort, latency } = flags;
+  const settings = { model, nodes, options: sizedFor(model, options, nodes), bug, basePort, latency };
+  await untilSignal((stopped) =>
+    withInteractiveCluster(settings, (started) => {
+      print(introduction(settings, started));
+      return readCommands(started, stopped);
+    }),
+  );
 }
 
-/** Takes lines until `quit`, the end of the input, or a signal. Fails when the cluster does. */
-async function converse(
-  cluster: ProcessCluster,
-  service: ConsoleService,
-  signalled: Promise<void>,
-): Promise<void> {
-  const console = new ClusterConsole(cluster, service);
+/** Runs until `quit`, the end of the input or a signal. Rejects if the cluster fails. */
+async function readCommands({ cluster, console }: InteractiveCluster, stopped: Promise<void>): Promise<void> {
   const input = createInterface({
     input: process.stdin,
     output: process.stdout,
@@ -97,7 +66,7 @@ async function converse(
     if (process.stdin.isTTY) input.prompt();
   };
   const ended = new Promise<void>((resolve, reject) => {
-    void signalled.then(resolve);
+    void stopped.then(resolve);
     input.once('SIGINT', () => resolve());
     cluster.watch({
       onExited: (node, why) => {
@@ -107,29 +76,26 @@ async function converse(
       onFailed: reject,
     });
   });
-  const talk = async (): Promise<void> => {
+  const loop = async (): Promise<void> => {
     prompt();
     for await (const line of input) {
-      const said = await console.run(line);
-      if (said === null) return;
-      if (said !== '') print(said);
+      const output = await console.run(line);
+      if (output === null) return;
+      if (output !== '') print(output);
       prompt();
     }
   };
   try {
-    await Promise.race([talk(), ended]);
+    await Promise.race([loop(), ended]);
   } finally {
     input.close();
     process.stdin.destroy();
-    console.close();
   }
 }
 
 function introduction(
-  model: NodeModel,
-  { options, nodes }: { readonly options: OptionValues; readonly nodes: number },
-  cluster: ProcessCluster,
-  folder: string,
+  { model, options, nodes }: InteractiveOptions,
+  { cluster, folder }: InteractiveCluster,
 ): string {
   const roster = rosterOf(model, options, nodes);
   const { fronts, entrances } = roster;
@@ -143,7 +109,9 @@ function introduction(
     ...cluster.nodes.map((node) => `  ${node}  ${cluster.url(node)}`),
     `what they print: ${join(folder, 'nodes')}/<node>/stderr.log (removed at the end)`,
     `try, in another terminal${hint}:`,
-    ...callLines(seat.model, seat.options, cluster.endpoint(entrance).port).map((line) => `  ${line}`),
+    ...exampleRequests(seat.model, seat.options, cluster.endpoint(entrance).port).map(
+      (line) => `  ${spelled(line)}`,
+    ),
     "or here; 'help' lists the commands, 'quit' ends the cluster:",
   ].join('\n');
 }

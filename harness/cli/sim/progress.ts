@@ -1,44 +1,27 @@
-/** How far a campaign is: one line that is repainted on a terminal, else one line every ten seconds. On stderr. */
+/** The progress of a campaign on stderr: one repainted line on a terminal, otherwise a line every ten seconds. */
+import { plural } from '../../../reports/data/format.ts';
+import type { SimOptions, SimProgress } from '../../engine/sim/simulate.ts';
 
-export interface Progress {
-  readonly done: number;
-  readonly total: number;
-  readonly failures: number;
+const clearLine = '\r\x1b[K';
+
+export function progressPrinter({ profile, bug }: SimOptions): (progress: SimProgress) => void {
+  const { isTTY } = process.stderr;
+  let printedMs = 0;
+  return ({ model, workload, seeds: { first, count }, done, failures, elapsedMs }) => {
+    if (done === 0) {
+      const range = count === 1 ? `seed ${first}` : `seeds ${first} to ${first + count - 1}`;
+      const profiles = profile === undefined ? 'all profiles' : `profile ${profile}`;
+      process.stderr.write(`${model}, ${workload}: ${range}, ${profiles}${bug ? `, bug ${bug}` : ''}\n`);
+    } else if (elapsedMs - printedMs >= (isTTY ? 100 : 10_000)) {
+      printedMs = elapsedMs;
+      const perMinute = Math.round((done / elapsedMs) * 60_000);
+      const leftSeconds = Math.ceil(((count - done) * elapsedMs) / done / 1000);
+      const line = `${done}/${count} seeds, ${plural(failures, 'failure')}, ${perMinute} seeds/min, ${leftSeconds} s left`;
+      process.stderr.write(isTTY ? `${clearLine}${line}` : `${line}\n`);
+    }
+  };
 }
 
-const repaintMs = 100;
-const lineMs = 10_000;
-
-export class SimProgress {
-  private readonly startedMs: number;
-  private lastMs: number;
-  private readonly isTerminal = process.stderr.isTTY;
-
-  constructor() {
-    this.startedMs = performance.now();
-    this.lastMs = this.startedMs;
-  }
-
-  get elapsedMs(): number {
-    return performance.now() - this.startedMs;
-  }
-
-  show(progress: Progress): void {
-    const nowMs = performance.now();
-    if (nowMs - this.lastMs < (this.isTerminal ? repaintMs : lineMs)) return;
-    this.lastMs = nowMs;
-    process.stderr.write(this.isTerminal ? `\r\x1b[K${this.line(progress)}` : `${this.line(progress)}\n`);
-  }
-
-  /** Takes the line away again. */
-  clear(): void {
-    if (this.isTerminal) process.stderr.write('\r\x1b[K');
-  }
-
-  private line({ done, total, failures }: Progress): string {
-    const perMinute = Math.round((done / this.elapsedMs) * 60_000);
-    const leftSeconds = done === 0 ? '?' : Math.ceil(((total - done) * this.elapsedMs) / done / 1000);
-    const found = `${failures} ${failures === 1 ? 'failure' : 'failures'}`;
-    return `${done}/${total} seeds, ${found}, ${perMinute} seeds/min, ${leftSeconds} s left`;
-  }
+export function clearProgress(): void {
+  if (process.stderr.isTTY) process.stderr.write(clearLine);
 }

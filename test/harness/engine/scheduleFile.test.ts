@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { planRun } from '../../../harness/engine/plan.ts';
 import { readSchedule } from '../../../harness/engine/scheduleFile.ts';
-import { campaignOf, simReproLine } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf, simReproLine } from '../../../harness/engine/sim/campaign.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { reproLine, runDefaults } from '../../../harness/run/repro.ts';
 import { planTrial } from '../../../harness/runtime/sim/trial.ts';

@@ -3,7 +3,7 @@
  * the profile and the options that reveal it; the very runs that found it are clean without it.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type SimFlags } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../harness/runtime/sim/trial.ts';
 import { rulesOf } from '../../../nodes/causal/bugs.ts';
 import { causal } from '../../../nodes/causal/model.ts';
@@ -58,7 +58,7 @@ const hunts: readonly Hunt[] = [
 const seedsMax = 40;
 const ofClients = ['ccv', 'convergence', 'no-lost-writes', 'only-written'];
 
-function run(flags: SimFlags, seed: number, withInvariants: boolean): Trial {
+function run(flags: CampaignOptions, seed: number, withInvariants: boolean): Trial {
   const campaign = campaignOf(flags);
   return runTrial(
     withInvariants ? campaign : { ...campaign, model: { ...campaign.model, invariants: [] } },
@@ -68,7 +68,7 @@ function run(flags: SimFlags, seed: number, withInvariants: boolean): Trial {
 
 function hunt({ bug, profile, set = [], isBusy = false }: Hunt, found: readonly string[]): void {
   const withInvariants = found !== ofClients;
-  const flags: SimFlags = {
+  const flags: CampaignOptions = {
     model: 'causal',
     workload: 'session',
     set,
@@ -103,7 +103,13 @@ describe('planted bugs of causal, in the simulator', () => {
 
   it('are not needed to break what is not claimed: one total order that all sessions agree on', () => {
     for (const guarantee of ['linearizable', 'sequential', 'cm'] as const) {
-      const flags: SimFlags = { model: 'causal', set: [], profile: 'partition', timeLimit: 8, guarantee };
+      const flags: CampaignOptions = {
+        model: 'causal',
+        set: [],
+        profile: 'partition',
+        timeLimit: 8,
+        guarantee,
+      };
       const seeds = Array.from({ length: seedsMax }, (_, at) => at + 1);
       assert(
         seeds.some((seed) => run(flags, seed, true).kind === guarantee),

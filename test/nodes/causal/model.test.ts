@@ -1,6 +1,6 @@
 /** What the model says of itself, and what its simulated clusters live through. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../../harness/runtime/sim/trial.ts';
 import { causal } from '../../../nodes/causal/model.ts';
 import { models } from '../../../nodes/index.ts';

@@ -3,7 +3,7 @@
  * alone; and the run that found it is clean without it.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type SimFlags } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../harness/runtime/sim/trial.ts';
 import { crdt } from '../../../nodes/crdt/model.ts';
 
@@ -99,7 +99,10 @@ const hunts: readonly Hunt[] = [
 
 const seedsMax = 60;
 
-function flagsOf({ bug, type, workload, sync = 'state', profile }: Hunt, isPlanted: boolean): SimFlags {
+function flagsOf(
+  { bug, type, workload, sync = 'state', profile }: Hunt,
+  isPlanted: boolean,
+): CampaignOptions {
   return {
     model: 'crdt',
     set: [`type=${type}`, `sync=${sync}`],

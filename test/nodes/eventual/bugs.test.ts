@@ -1,6 +1,6 @@
 /** The planted bugs are found in the simulator, each within a few seeds; without them the same seeds are clean. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../../harness/runtime/sim/trial.ts';
 import { bugSpecs, rulesOf } from '../../../nodes/eventual/bugs.ts';
 import { Turmoil } from './turmoil.ts';

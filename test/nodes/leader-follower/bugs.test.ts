@@ -3,13 +3,13 @@
  * And what is not claimed breaks.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type SimFlags } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Campaign, type Trial } from '../../../harness/runtime/sim/trial.ts';
 import { leaderFollower } from '../../../nodes/leader-follower/model.ts';
 
 const failover = 'failover=highest-log';
 
-function campaign(flags: Partial<SimFlags>): Campaign {
+function campaign(flags: Partial<CampaignOptions>): Campaign {
   return campaignOf({ model: 'leader-follower', set: [], timeLimit: 5, ...flags });
 }
 
@@ -23,7 +23,7 @@ function firstFailure(what: Campaign, seeds: number): Trial | null {
 }
 
 const found: Readonly<
-  Record<string, { readonly flags: Partial<SimFlags>; readonly kinds: readonly string[] }>
+  Record<string, { readonly flags: Partial<CampaignOptions>; readonly kinds: readonly string[] }>
 > = {
   'no-fencing': { flags: { set: [failover] }, kinds: ['one-leader-per-epoch'] },
   'promise-not-persisted': { flags: { set: [failover], profile: 'crash' }, kinds: ['epochs-never-decrease'] },
@@ -88,7 +88,7 @@ describe('what leader-follower does not claim', function () {
       'no-lost-writes',
       { set: [failover, 'ack=1'], nodes: 5, workload: 'append', profile: 'partition', timeLimit: 8 },
     ],
-  ] as [string, Partial<SimFlags>][]) {
+  ] as [string, Partial<CampaignOptions>][]) {
     it(`breaks: ${guarantee} with ${flags.set?.join(', ') ?? ''}`, () => {
       assert.equal(firstFailure(campaign({ ...flags, guarantee }), 10)?.kind, guarantee);
     });

@@ -3,11 +3,11 @@
  * breaks, and each planted bug is found within a few seeds, of which the one that found it is clean without the bug.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type SimFlags } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Campaign, type Trial } from '../../../harness/runtime/sim/trial.ts';
 import { proxy } from '../../../nodes/proxy/model.ts';
 
-function campaign(flags: Partial<SimFlags>): Campaign {
+function campaign(flags: Partial<CampaignOptions>): Campaign {
   return campaignOf({ model: 'raft', timeLimit: 4, ...flags, set: ['proxy=on', ...(flags.set ?? [])] });
 }
 
@@ -21,7 +21,7 @@ function firstFailure(what: Campaign, seeds: number): Trial | null {
 
 const failover = 'failover=highest-log';
 const found: Readonly<
-  Record<string, readonly (Partial<SimFlags> & { readonly kinds: readonly string[] })[]>
+  Record<string, readonly (Partial<CampaignOptions> & { readonly kinds: readonly string[] })[]>
 > = {
   'retries-unsafe': [
     { workload: 'append', kinds: ['linearizable'] },

@@ -1,6 +1,6 @@
 /** Proxies in a cluster: what serves clients goes on when one of them dies, simulated and on real sockets. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { planTrial, simulatePlan, judgePlan } from '../../../harness/runtime/sim/trial.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import { models } from '../../../nodes/index.ts';

@@ -3,7 +3,7 @@
  * by the anomaly that they are known for; judged against their own claim, the same runs are clean.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type SimFlags } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../harness/runtime/sim/trial.ts';
 
 interface Anomaly {
@@ -97,7 +97,7 @@ describe('what quorum does not claim, in the simulator', () => {
     explanation,
     claimsNothing,
   } of anomalies) {
-    const flags: SimFlags = { model: 'quorum', set, profile, nodes, timeLimit: 8 };
+    const flags: CampaignOptions = { model: 'quorum', set, profile, nodes, timeLimit: 8 };
     const judged = (seed: number, level?: string): Trial =>
       runTrial(campaignOf({ ...flags, ...(level !== undefined && { guarantee: level }) }), seed);
 

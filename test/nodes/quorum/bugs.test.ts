@@ -3,7 +3,7 @@
  * the very run that found it is clean without it.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type SimFlags } from '../../../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../harness/runtime/sim/trial.ts';
 import { quorum } from '../../../nodes/quorum/model.ts';
 
@@ -44,13 +44,13 @@ const hunts: readonly Hunt[] = [
 
 const seedsMax = 40;
 
-function run(flags: SimFlags, seed: number): Trial {
+function run(flags: CampaignOptions, seed: number): Trial {
   return runTrial(campaignOf(flags), seed);
 }
 
 describe('planted bugs of quorum, in the simulator', () => {
   for (const { bug, profile, set = [], nodes, seed: first = 1, found } of hunts) {
-    const flags: SimFlags = {
+    const flags: CampaignOptions = {
       model: 'quorum',
       set,
       profile,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { campaignSummary } from '../../../../harness/cli/sim/summary.ts';
+import { simResultOf } from '../../../../harness/engine/sim/result.ts';
 
 describe('the summary of a campaign', () => {
   const summary = {
@@ -16,9 +17,7 @@ describe('the summary of a campaign', () => {
   const flags = { set: [], seeds: 1, timeLimit: 8 };
 
   const told = (more: object): string =>
-    stripVTControlCharacters(
-      campaignSummary({ summary: { ...summary, ...more }, seedsPerMinute: 29, flags }),
-    );
+    stripVTControlCharacters(campaignSummary(simResultOf({ ...summary, ...more }, 29, flags)));
 
   it('begins with the verdict on all seeds, and then its proofs', () => {
     const clean = '✓ no violation found in 1 seed\n  1 seed, 1,331 operations, 29 seeds/min\nhash a1\n';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
-import { campaignOf } from '../../../../harness/cli/sim/plan.ts';
+import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../../../harness/runtime/sim/trial.ts';
 
 function freeze(value: unknown): void {

@@ -1,6 +1,6 @@
 /** Members that come and go at random: a correct raft stays clean, one that changes too much at once is found. */
 import assert from 'node:assert/strict';
-import { campaignOf, type SimFlags } from '../../../../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
 import {
   planTrial,
   profileOf,
@@ -9,9 +9,9 @@ import {
   type Trial,
 } from '../../../../harness/runtime/sim/trial.ts';
 
-const members: SimFlags = { model: 'raft', set: [], profile: 'members', timeLimit: 8 };
+const members: CampaignOptions = { model: 'raft', set: [], profile: 'members', timeLimit: 8 };
 
-function trials(flags: Partial<SimFlags>, seeds: readonly number[]): readonly Trial[] {
+function trials(flags: Partial<CampaignOptions>, seeds: readonly number[]): readonly Trial[] {
   const campaign = campaignOf({ ...members, ...flags });
   return seeds.map((seed) => runTrial(campaign, seed));
 }

@@ -3,7 +3,7 @@
  * changes a protocol, a draw or a text that stands in histories on purpose says so in the commit, with the new hash.
  */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../../harness/cli/sim/plan.ts';
+import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
 import { Tally } from '../../../../harness/runtime/sim/summary.ts';
 import { runTrial } from '../../../../harness/runtime/sim/trial.ts';
 

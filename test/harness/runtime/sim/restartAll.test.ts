@@ -1,9 +1,9 @@
 /** What only the disks remember: the fault `restart-all` finds a store that forgets, and leaves a correct one clean. */
 import assert from 'node:assert/strict';
-import { campaignOf, type SimFlags } from '../../../../harness/cli/sim/plan.ts';
+import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../../harness/runtime/sim/trial.ts';
 
-function trials(flags: Partial<SimFlags>, seeds: readonly number[]): readonly Trial[] {
+function trials(flags: Partial<CampaignOptions>, seeds: readonly number[]): readonly Trial[] {
   const campaign = campaignOf({ model: 'raft', set: [], timeLimit: 3, faults: 'restart-all', ...flags });
   return seeds.map((seed) => runTrial(campaign, seed));
 }

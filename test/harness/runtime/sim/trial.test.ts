@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
-import { campaignOf, simReproLine, type SimFlags } from '../../../../harness/cli/sim/plan.ts';
+import { campaignOf, simReproLine, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { simProfiles } from '../../../../harness/runtime/sim/profiles.ts';
 import { Tally } from '../../../../harness/runtime/sim/summary.ts';
@@ -12,7 +12,7 @@ import {
   type Trial,
 } from '../../../../harness/runtime/sim/trial.ts';
 
-const flags: SimFlags = { model: 'raft', set: [], timeLimit: 3 };
+const flags: CampaignOptions = { model: 'raft', set: [], timeLimit: 3 };
 const campaign = campaignOf(flags);
 const seeds = [1, 2, 3, 4, 5];
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { campaignOf } from '../../../../harness/cli/sim/plan.ts';
+import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
 import { processProgram } from '../../../../harness/build/processes.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { runTrial } from '../../../../harness/runtime/sim/trial.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { curlLines } from '../../../../harness/cli/cluster/curlLines.ts';
+import { curlLines } from '../../../../harness/targets/reference/exampleRequests.ts';
 import { models } from '../../../../nodes/index.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 

@@ -1,13 +1,15 @@
-/** From the flags of `npm run sim` to a campaign, and from a failed trial back to the line that repeats it. */
+/** Turns options into a campaign, and a failed trial into the command that reproduces it. */
 import { simProfiles } from '../../runtime/sim/profiles.ts';
 import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
 import { choose } from '../../contract/choice.ts';
-import type { ModelFlags } from '../modelFlags.ts';
-import { planRun } from '../../engine/plan.ts';
-import { spelled } from '../spelling.ts';
+import { planRun } from '../plan.ts';
 
-/** The flags as they are sent to jobs: plain JSON. */
-export interface SimFlags extends ModelFlags {
+/** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
+export interface CampaignOptions {
+  readonly model?: string;
+  /** Model options, as `name=value`. */
+  readonly set: readonly string[];
+  readonly bug?: string;
   readonly workload?: string;
   readonly profile?: string;
   readonly nodes?: number;
@@ -21,11 +23,10 @@ export interface SimFlags extends ModelFlags {
   readonly guarantee?: string;
 }
 
-/** What a simulated run does when nobody says otherwise. */
-export const simDefaults = { timeLimit: 8 } as const;
+export const simDefaults = { seeds: 100, timeLimit: 8 } as const;
 
-/** Checks the flags, as the real run does. Throws UsageError. */
-export function campaignOf(flags: SimFlags): Campaign {
+/** Validates the options as a real run does. Throws UsageError. */
+export function campaignOf(flags: CampaignOptions): Campaign {
   const { model, workload, config } = planRun({
     ...flags,
     concurrency: flags.concurrency ?? 1,
@@ -38,7 +39,7 @@ export function campaignOf(flags: SimFlags): Campaign {
     model,
     workload,
     profile: flags.profile === undefined ? null : choose('profile', simProfiles, flags.profile),
-    // The entries of a schedule may name nodes, and were checked for this many.
+    // The entries of a schedule may name nodes, and were validated for this cluster size.
     nodes: flags.nodes ?? (flags.schedule === undefined ? null : config.nodes),
     concurrency: flags.concurrency ?? null,
     rate: flags.rate === undefined ? 'drawn' : config.rate,
@@ -53,11 +54,14 @@ export function campaignOf(flags: SimFlags): Campaign {
   };
 }
 
-/** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, and whatever else was given. */
-export function simReproLine(flags: SimFlags, { seed, profile }: Pick<Trial, 'seed' | 'profile'>): string {
+/** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */
+export function simReproLine(
+  flags: CampaignOptions,
+  { seed, profile }: Pick<Trial, 'seed' | 'profile'>,
+): string {
   const words = [`--model ${flags.model ?? ''}`, `--seeds 1 --seed ${seed} --profile ${profile}`];
-  const add = (name: string, value: string | number | undefined, usual?: number): void => {
-    if (value !== undefined && value !== usual) words.push(`--${name} ${value}`);
+  const add = (name: string, value: string | number | undefined, byDefault?: number): void => {
+    if (value !== undefined && value !== byDefault) words.push(`--${name} ${value}`);
   };
   add('workload', flags.workload);
   add('nodes', flags.nodes);
@@ -71,5 +75,5 @@ export function simReproLine(flags: SimFlags, { seed, profile }: Pick<Trial, 'se
   for (const pair of flags.set) add('set', pair);
   add('guarantee', flags.guarantee);
   add('bug', flags.bug);
-  return spelled(`npm run sim -- ${words.join(' ')}`);
+  return `npm run sim -- ${words.join(' ')}`;
 }

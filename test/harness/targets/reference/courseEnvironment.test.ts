@@ -1,7 +1,7 @@
 /** A cluster as the course starts it: by the environment of each terminal. */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import { courseSettings, type Environment } from '../../../../harness/cli/cluster/courseEnvironment.ts';
+import { courseSettings, type Environment } from '../../../../harness/targets/reference/courseEnvironment.ts';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';

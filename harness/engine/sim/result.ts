@@ -1,0 +1,51 @@
+/** The result of a campaign, and its verdict. */
+import type { Validity } from '../../contract/verdict.ts';
+import type { Summary } from '../../runtime/sim/summary.ts';
+import type { Trial } from '../../runtime/sim/trial.ts';
+import { simReproLine, type CampaignOptions } from './campaign.ts';
+
+export interface SeedRange {
+  readonly first: number;
+  readonly count: number;
+}
+
+export interface SimFailure extends Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation'> {
+  /** The command that reproduces it. */
+  readonly repro: string;
+}
+
+/** What `mergeShards` needs from one part of a campaign. */
+export interface SimShard {
+  /** From 1. */
+  readonly number: number;
+  readonly of: number;
+  readonly release: string;
+  readonly flags: CampaignOptions;
+  /** The seeds of the whole campaign. */
+  readonly seeds: SeedRange;
+  /** The trials of this part only. */
+  readonly trials: readonly Trial[];
+}
+
+/** What `sim --json` prints, plus `valid` and `firstUnknown`. */
+export interface SimResult extends Omit<Summary, 'failures'> {
+  readonly valid: Validity;
+  /** In seed order. */
+  readonly failures: readonly SimFailure[];
+  readonly seedsPerMinute: number;
+  readonly shard?: SimShard;
+}
+
+export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {
+  const { seeds, unknown, vacuous, operations, hash, probes, firstUnknown } = summary;
+  const failures = summary.failures.map(({ seed, profile, kind, explanation }) => ({
+    seed,
+    profile,
+    kind,
+    explanation,
+    repro: simReproLine(options, { seed, profile }),
+  }));
+  // A campaign in which no seed had anything to check proves nothing.
+  const valid = failures.length > 0 ? false : unknown > 0 || vacuous === seeds ? 'unknown' : true;
+  return { valid, seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, probes, firstUnknown };
+}

@@ -1,0 +1,61 @@
+/** Splits a campaign across machines, and merges the parts into the result that one machine would have produced. */
+import { readFileSync } from 'node:fs';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { Tally } from '../../runtime/sim/summary.ts';
+import { simResultOf, type SeedRange, type SimResult, type SimShard } from './result.ts';
+
+type ShardResult = Required<Pick<SimResult, 'shard' | 'seedsPerMinute'>>;
+
+/** Consecutive seeds stay together, so that every shard runs all profiles. */
+export function seedsOfShard(
+  { first, count }: SeedRange,
+  { number, of }: Pick<SimShard, 'number' | 'of'>,
+): SeedRange {
+  const startOf = (part: number): number => Math.floor((count * (part - 1)) / of);
+  return { first: first + startOf(number), count: startOf(number + 1) - startOf(number) };
+}
+
+/** Reads the output of `sim --shard --json`. Throws UsageError. */
+export function readShard(file: string): ShardResult {
+  let result: unknown;
+  try {
+    result = JSON.parse(readFileSync(file, 'utf8'));
+  } catch (error) {
+    throw new UsageError(`${file} cannot be read: ${messageOf(error)}`);
+  }
+  const [problem] = schemaProblems('sim', result);
+  if (problem === undefined && (result as SimResult).shard !== undefined) return result as ShardResult;
+  throw new UsageError(
+    `${file} is not what sim prints with --shard and --json${problem === undefined ? '' : `: ${problem}`}`,
+  );
+}
+
+/** Throws UsageError if a shard is missing, repeated, incomplete or from another campaign. */
+export function mergeShards(results: readonly ShardResult[]): SimResult {
+  const shards = results.map(({ shard }) => shard);
+  const [first] = shards;
+  if (first === undefined) throw new UsageError('there is nothing to merge');
+  const { flags, of } = first;
+  if (new Set(shards.map(campaignKey)).size > 1)
+    throw new UsageError(
+      'these are not parts of one campaign: flags, seeds and releases have to be the same',
+    );
+  const numbers = Array.from({ length: of }, (_, at) => at + 1);
+  const missing = numbers.filter((number) => !shards.some((shard) => shard.number === number));
+  if (missing.length > 0)
+    throw new UsageError(`shards are missing: ${missing.map((number) => `${number}/${of}`).join(', ')}`);
+  if (shards.length > of) throw new UsageError('some shard is given twice');
+  const tally = new Tally();
+  for (const trial of shards.flatMap(({ trials }) => trials)) tally.add(trial);
+  if (tally.seeds < first.seeds.count)
+    throw new UsageError(
+      `${first.seeds.count - tally.seeds} seeds are missing: a shard was interrupted. Run it again`,
+    );
+  const seedsPerMinute = results.reduce((sum, result) => sum + result.seedsPerMinute, 0);
+  return simResultOf(tally.summary(), seedsPerMinute, flags);
+}
+
+function campaignKey({ flags, seeds, of, release }: SimShard): string {
+  return JSON.stringify([flags, seeds, of, release]);
+}

@@ -1,0 +1,132 @@
+/** Works out the id, port and peers of a node that is started by hand, from flags and environment variables. */
+import { frontModels } from '../../../nodes/index.ts';
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { courseSettings, type Environment } from './courseEnvironment.ts';
+
+/** The flags of `ordeal node`. */
+export interface PlacementOptions {
+  readonly model?: string;
+  readonly set: readonly string[];
+  readonly id?: number;
+  readonly port?: number;
+  readonly peers?: readonly number[];
+  readonly data?: string;
+  readonly numNodes?: number;
+  readonly readQuorum?: number;
+  readonly writeQuorum?: number;
+}
+
+export interface Placement {
+  /** Model options, including those implied by other flags and by the environment. */
+  readonly set: readonly string[];
+  /** From 1, as in the node's name. */
+  readonly id: number;
+  readonly port: number;
+  readonly peers: Readonly<Record<NodeId, string>>;
+  readonly data?: string;
+  /** Explains the node's name when ids start at 0. */
+  readonly note?: string;
+}
+
+/** The model that can be configured through environment variables. */
+const modelWithEnvironment = 'leader-follower';
+
+/** Flags take precedence over the environment. Throws UsageError. */
+export function placeNode({ set, ...flags }: PlacementOptions, environment: Environment): Placement {
+  const fromEnv =
+    flags.model === modelWithEnvironment
+      ? courseSettings(environment, flags.peers !== undefined)
+      : { set: [] };
+  const given = flags.id ?? fromEnv.id;
+  const port = flags.port ?? fromEnv.port;
+  if (given === undefined) throw new UsageError('--id is missing: the number of this node, from 1');
+  if (port === undefined) throw new UsageError('--port is missing: where this node listens');
+  const isFromZero = countsFromZero({ ...flags, id: given, port });
+  const id = isFromZero ? given + 1 : given;
+  const peers =
+    flags.peers === undefined ? (fromEnv.peers ?? {}) : peersOf({ ...flags, id, port, peers: flags.peers });
+  const nodes = Object.keys(peers).length + 1;
+  if (isProxyModel(flags.model) && nodes === 1)
+    throw new UsageError(
+      `--peers is missing: a ${flags.model} takes requests to the nodes behind it, whose ports these are`,
+    );
+  if (flags.numNodes !== undefined && flags.numNodes !== nodes)
+    throw new UsageError(`--num-nodes is ${flags.numNodes}, but this node and its peers are ${nodes}`);
+  const data = flags.data ?? fromEnv.data;
+  const chosen = new Set(set.map((pair) => pair.split('=', 1)[0]));
+  return {
+    set: [...set, ...quorumsOf(flags), ...fromEnv.set.filter((pair) => !chosen.has(pair.split('=', 1)[0]))],
+    id,
+    port,
+    peers,
+    ...(data !== undefined && { data }),
+    ...(isFromZero && { note: `ids begin at 0 here, names at 1: --id ${given} is ${nodeId(id)}` }),
+  };
+}
+
+/** The model whose ids may start at 0. */
+const modelFromZero = 'crdt';
+
+/** An id above 0 is ambiguous; the rank of the port among the peers' ports decides. */
+function countsFromZero({
+  model,
+  id,
+  port,
+  peers = [],
+}: Pick<PlacementOptions, 'model' | 'peers'> & { readonly id: number; readonly port: number }): boolean {
+  if (model !== modelFromZero) {
+    if (id > 0) return false;
+    throw new UsageError(`--id 0: nodes are counted from 1; only those of ${modelFromZero} may begin at 0`);
+  }
+  const isInOrder = peers.every((peer, at) => at === 0 || (peers[at - 1] ?? 0) < peer);
+  return id === 0 || (isInOrder && port > 0 && peers.filter((peer) => peer < port).length === id);
+}
+
+/** The quorum flags as model options. */
+function quorumsOf({
+  readQuorum,
+  writeQuorum,
+}: Pick<PlacementOptions, 'readQuorum' | 'writeQuorum'>): string[] {
+  return Object.entries({ r: readQuorum, w: writeQuorum }).flatMap(([name, size]) =>
+    size === undefined ? [] : [`${name}=${size}`],
+  );
+}
+
+/** Whether this model is a proxy, which only forwards requests. */
+function isProxyModel(model: string | undefined): boolean {
+  return frontModels.some(({ name }) => name === model);
+}
+
+/** Peers get the remaining ids from 1, in list order. A proxy's id comes after all of them. */
+function peersOf({
+  model,
+  id,
+  port,
+  peers,
+}: {
+  readonly model?: string;
+  readonly id: number;
+  readonly port: number;
+  readonly peers: readonly number[];
+}): Record<NodeId, string> {
+  if (peers.includes(port))
+    throw new UsageError(`--peers has ${port}, which is the port of this node itself`);
+  const isProxy = isProxyModel(model);
+  if (isProxy && id <= peers.length) {
+    throw new UsageError(
+      `--id ${id} is that of a node: with ${peers.length} nodes behind it a ${model} has a higher one`,
+    );
+  }
+  if (!isProxy && id > peers.length + 1) {
+    throw new UsageError(
+      `--id ${id} is too high: with ${peers.length} ${peers.length === 1 ? 'peer' : 'peers'} the ids are 1 to ${peers.length + 1}`,
+    );
+  }
+  const others = Array.from({ length: peers.length + 1 }, (_, at) => at + 1)
+    .filter((number) => number !== id)
+    .slice(0, peers.length);
+  return Object.fromEntries(
+    others.map((number, at) => [nodeId(number), `http://127.0.0.1:${peers[at] ?? 0}`]),
+  );
+}

@@ -1,0 +1,62 @@
+/** Runs one reference node in this process, for `ordeal node`. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { folderDisk } from '../../../nodes/host/disk.ts';
+import { JournalCorrupt } from '../../../nodes/host/journalFormat.ts';
+import { PortInUse, startNode, type RunningNode } from '../../../nodes/host/node.ts';
+import type { Protocol } from '../../../nodes/kernel/protocol.ts';
+import { HarnessError } from '../../contract/exit.ts';
+import { makeFolder } from '../../run/makeFolder.ts';
+
+export interface StandaloneNode extends Omit<Parameters<typeof startNode<Protocol>>[0], 'disk' | 'onFatal'> {
+  /** The folder of the journal. Without it a temporary folder is used, and removed afterwards. */
+  readonly data: string | undefined;
+  /** The node stops when this resolves. */
+  readonly stopped: Promise<void>;
+  readonly onStarted: (node: RunningNode<Protocol>, folder: string) => void;
+}
+
+/** Resolves once the node has stopped. Rejects if it cannot start, or fails later. */
+export async function runStandaloneNode({
+  data,
+  stopped,
+  onStarted,
+  ...settings
+}: StandaloneNode): Promise<void> {
+  const folder = data === undefined ? mkdtempSync(join(tmpdir(), 'ordeal-node-')) : createFolder(data);
+  try {
+    const outcome = await new Promise<RunningNode<Protocol> | Error>((end) => {
+      startNode({ ...settings, disk: folderDisk(folder), onFatal: end }).then((node) => {
+        onStarted(node, folder);
+        void stopped.then(() => end(node));
+      }, end);
+    });
+    if (outcome instanceof Error) throw explained(outcome, folder);
+    await outcome.stop();
+  } finally {
+    if (data === undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
+
+function createFolder(name: string): string {
+  const folder = resolve(name);
+  makeFolder(
+    folder,
+    (where, why) => `the data folder cannot be made: ${where}: ${why}; give another one with --data`,
+  );
+  return folder;
+}
+
+function explained(error: Error, folder: string): Error {
+  if (error instanceof PortInUse) return new HarnessError(error.message);
+  if ('syscall' in error) {
+    return new HarnessError(
+      `the data cannot be kept in ${folder}: ${error.message}; give another one with --data`,
+    );
+  }
+  if (!(error instanceof JournalCorrupt)) return error;
+  return new HarnessError(
+    `the journal in ${folder} is corrupt, so the node refuses to start: ${error.message}; give another folder with --data`,
+  );
+}
