@@ -1,23 +1,27 @@
 /** `npm run check -- FILE…`: checks recorded histories, one after the other. */
 import { Command, Option } from 'commander';
+import type { Json } from '../../../nodes/kernel/wire.ts';
 import { legible } from '../../../reports/data/text.ts';
+import { namesOf } from '../../contract/choice.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
-import { roles } from '../../history/formats/columnRoles.ts';
+import { worst } from '../../contract/verdict.ts';
+import { checkFile } from '../../engine/check/checkFile.ts';
+import type { CheckRow } from '../../engine/check/evaluate.ts';
+import { defaultBudgetSeconds, type CheckFileOptions } from '../../engine/check/options.ts';
+import { roleNamed, roles, type Columns } from '../../history/formats/columnRoles.ts';
 import { historyFormats } from '../../history/formats/index.ts';
 import { specs } from '../../specs/index.ts';
-import { readCheckInput } from './input.ts';
-import type { CheckRow, Judged } from './judge.ts';
-import { judgeAnyKeys } from './otherKeys.ts';
-import { describeFile, verdictLine } from './report.ts';
-import { formatsTable, guaranteesTable, operationsTable, ownHistoriesText } from './tables.ts';
-import { namesOf } from '../../contract/choice.ts';
 import { seconds } from '../flagValues.ts';
-import { exportEdn } from './exportEdn.ts';
-import { checkFlagsOf, columnsIn, type CheckFlags, type Flags } from './flags.ts';
+import { formatsTable, guaranteesTable, operationsTable, ownHistoriesText } from './catalogues.ts';
 import { finished } from './interruptible.ts';
-import { Progress } from './progress.ts';
+import { progressPrinter } from './progress.ts';
+import { describeFile, verdictLine } from './report.ts';
 import { unbuffered, type Streams } from './unbuffered.ts';
-import { worst } from '../../contract/verdict.ts';
+
+interface Flags extends Omit<CheckFileOptions, 'initial'> {
+  readonly initial?: string;
+  readonly json?: boolean;
+}
 
 /**
  * Exit 0 when all files are valid, 1 when one is not, 2 when one could not be decided, 3 when one is of a run that had
@@ -37,7 +41,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .option(
       '--columns <role=name,…>',
       `which column of a table is what, if its name does not say so: ${roles.join(', ')}`,
-      columnsIn,
+      parseColumns,
     )
     .addOption(
       new Option(
@@ -72,7 +76,12 @@ export function checkCommand(streams: Streams = unbuffered): Command {
         .choices(['seen', 'unseen'])
         .default(undefined, 'seen'),
     )
-    .option('--budget <seconds>', 'for each file; undecided when it is used up', seconds(86_400), 60)
+    .option(
+      '--budget <seconds>',
+      'for each file; undecided when it is used up',
+      seconds(86_400),
+      defaultBudgetSeconds,
+    )
     .option('--export-edn <file>', "also write the history as Jepsen's history.edn (of a single file)")
     .option('--brief', 'only say whether each file is valid: nothing is explained, which is faster')
     .option('--json', 'print one JSON array on stdout')
@@ -91,67 +100,66 @@ const examples = `Examples:
   npm run check -- store/latest/history.edn --guarantee sequential
   npm run check -- logs/*.log --format jepsen-log --spec cas-register --failed-cas constrain --json`;
 
-function run(files: readonly string[], flags: Flags, { stdout, stderr }: Streams): void {
-  const checkFlags = checkFlagsOf(flags);
+function run(
+  files: readonly string[],
+  { initial, json, ...flags }: Flags,
+  { stdout, stderr }: Streams,
+): void {
+  if (flags.exportEdn !== undefined && files.length !== 1)
+    throw new UsageError(`--export-edn writes the history of one file, not of ${files.length}`);
+  const options: CheckFileOptions = {
+    ...flags,
+    ...(initial !== undefined && { initial: parseValue(initial) }),
+    measure: !json && !flags.brief,
+  };
   const rows: CheckRow[] = [];
-  /** What cannot be checked keeps nobody from checking the others. */
-  const refusals = new Set<string>();
-  const checkAll = (): void => {
-    for (const file of files) {
-      const judged = orRefusal(refusals, () => checkFile(file, { files, flags, checkFlags, stderr }));
-      if (judged === undefined) continue;
-      rows.push(judged.row);
-      if (!flags.json) stdout.write(flags.brief ? verdictLine(judged.row) : describeFile(judged));
+  // A rejected file does not stop the others from being checked.
+  const errors = new Set<string>();
+  const checkOne = (file: string): void => {
+    try {
+      const onProgress = progressPrinter(file, (line) => stderr.write(line));
+      const checked = checkFile(file, { ...options, onProgress });
+      for (const warning of checked.row.warnings) stderr.write(`warning: ${legible(warning)}\n`);
+      rows.push(checked.row);
+      if (!json) stdout.write(flags.brief ? verdictLine(checked.row) : describeFile(checked));
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      errors.add(error.message);
     }
   };
-  const isFinished = finished(checkAll);
-  if (flags.json && (rows.length > 0 || !isFinished)) stdout.write(`${JSON.stringify(rows)}\n`);
+  const isFinished = finished(() => files.forEach(checkOne));
+  if (json && (rows.length > 0 || !isFinished)) stdout.write(`${JSON.stringify(rows)}\n`);
   if (!isFinished) {
-    for (const refusal of refusals) stderr.write(`error: ${legible(refusal)}\n`);
+    for (const message of errors) stderr.write(`error: ${legible(message)}\n`);
     stderr.write(`interrupted: ${rows.length} of ${files.length} files were checked\n`);
     process.exitCode = exitCodes.interrupted;
     return;
   }
-  if (refusals.size > 0) throw new UsageError([...refusals].join('\n'));
+  if (errors.size > 0) throw new UsageError([...errors].join('\n'));
   process.exitCode = exitCodeOf(rows);
 }
 
-interface Asked {
-  readonly files: readonly string[];
-  readonly flags: Flags;
-  readonly checkFlags: CheckFlags;
-  readonly stderr: Streams['stderr'];
-}
-
-/** Throws UsageError if the file cannot be checked. */
-function checkFile(file: string, { files, flags, checkFlags, stderr }: Asked): Judged {
-  const progress = new Progress(
-    file,
-    () => performance.now(),
-    (line) => stderr.write(line),
-  );
-  const input = readCheckInput(file, checkFlags, (bytes) =>
-    progress.tell(`reading, ${Math.round(bytes / 1e6)} MB`),
-  );
-  if (flags.exportEdn !== undefined) exportEdn(input.history, files, flags.exportEdn);
-  const judged = judgeAnyKeys(input, {
-    ...checkFlags,
-    budgetSeconds: flags.budget,
-    progress,
-    isMeasured: flags.json !== true && flags.brief !== true,
-    isBrief: flags.brief === true,
+/** Parses `process=client,start=t0`. */
+function parseColumns(text: string): Columns {
+  const pairs = text.split(',').map((pair) => {
+    const [, role = '', name = ''] = /^\s*([^=]*?)\s*=\s*(.*?)\s*$/.exec(pair) ?? [];
+    const known = roleNamed(role);
+    if (known === undefined || name === '')
+      throw new UsageError(
+        `--columns expects ROLE=NAME, with commas between them, found '${pair}'; the roles are ${roles.join(', ')}`,
+      );
+    return [known, name] as const;
   });
-  for (const warning of judged.row.warnings) stderr.write(`warning: ${legible(warning)}\n`);
-  return judged;
+  return Object.fromEntries(pairs);
 }
 
-function orRefusal<T>(refusals: Set<string>, read: () => T): T | undefined {
+/** Parses JSON or EDN's `nil`; anything else is a string. */
+function parseValue(text: string): Json {
+  if (text === 'nil') return null;
   try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    refusals.add(error.message);
-    return undefined;
+    return JSON.parse(text) as Json;
+  } catch {
+    return text;
   }
 }
 

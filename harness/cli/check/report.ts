@@ -14,9 +14,10 @@ import { implies } from '../../verdict/levels.ts';
 import type { Operation } from '../../contract/event.ts';
 import { withoutMiddle } from '../../specs/describe.ts';
 import type { Output, SequentialSpec } from '../../specs/spec.ts';
-import type { CheckInput } from './input.ts';
-import type { Judged } from './judge.ts';
-import { drawingOf, operationsAt } from './drawing.ts';
+import type { CheckInput } from '../../engine/check/input.ts';
+import type { CheckedFile } from '../../engine/check/evaluate.ts';
+import { operationsAt } from '../../history/operationsAt.ts';
+import { drawingOf } from '../../../reports/drawing.ts';
 import { explanationLines, marked } from '../summary.ts';
 import type { Anomaly, Validity, Verdict } from '../../contract/verdict.ts';
 
@@ -36,25 +37,25 @@ const listedMax = 12;
 const listedLast = 4;
 
 /** The verdict alone, with the line end. */
-export function verdictLine({ file, valid }: Judged['row']): string {
+export function verdictLine({ file, valid }: CheckedFile['row']): string {
   return legible(`${file}: ${valid === 'unknown' ? 'undecided' : valid ? 'valid' : 'violated'}\n`);
 }
 
 /** Several lines, with the last line end: the verdict on the file, and what it rests on. */
-export function describeFile(judged: Judged): string {
-  const { file, spec, operations, milliseconds, valid, problem } = judged.row;
+export function describeFile(checked: CheckedFile): string {
+  const { file, spec, operations, milliseconds, valid, problem } = checked.row;
   const name = `${file} (${spec}, ${plural(operations, 'operation')}, ${milliseconds.toFixed(0)} ms)`;
   const reasons =
     problem === undefined
-      ? reasonsOf(judged)
+      ? reasonsOf(checked)
       : ['  not judged:', ...problem.explanation.split('\n').map((line) => `    ${line}`)];
   return `${marked(valid, legible(name))}\n${legible(reasons.join('\n'))}\n`;
 }
 
-function reasonsOf({ row, input, judgement, isStrongestAsked }: Judged): readonly string[] {
+function reasonsOf({ row, input, judgement, isStrongestRequested }: CheckedFile): readonly string[] {
   const { checkers, deciding, levels } = judgement;
   const lines = [...whatHappened(input, judgement)];
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const verdicts = deciding.flatMap((name) => {
     const verdict = checkers.get(name);
     // That something happened goes without saying.
@@ -63,8 +64,9 @@ function reasonsOf({ row, input, judgement, isStrongestAsked }: Judged): readonl
       : [{ name, verdict }];
   });
   verdicts.sort((one, other) => weightOf(one.verdict) - weightOf(other.verdict));
-  for (const { name, verdict } of verdicts) lines.push(...describeVerdict(name, verdict, input, told));
-  if (row.valid === false || isStrongestAsked) lines.push(...describeLevels(levels, isStrongestAsked));
+  for (const { name, verdict } of verdicts) lines.push(...describeVerdict(name, verdict, input, reported));
+  if (row.valid === false || isStrongestRequested)
+    lines.push(...describeLevels(levels, isStrongestRequested));
   const staleness = checkers.get('staleness');
   if (staleness?.valid === true)
     lines.push(`  ${stalenessInWords(input.hasOwnUnit === true ? withoutTimes(staleness) : staleness)}`);
@@ -92,11 +94,12 @@ function weightOf({ valid }: Verdict): number {
  * What is left where something is violated. Levels that stay undecided are told where somebody asks for all of them, or
  * where one might be stronger than what held: that nobody read at two nodes is no news to who asks something else.
  */
-function describeLevels({ verdicts, ...found }: LevelsFound, isAsked: boolean): string[] {
+function describeLevels({ verdicts, ...found }: LevelsFound, isRequested: boolean): string[] {
   const { strongestHeld, violated, undecided } = found;
   if (violated.length + undecided.length + strongestHeld.length < 2) return [];
   const open = undecided.filter(
-    (level) => isAsked || strongestHeld.length === 0 || strongestHeld.some((held) => implies(level, held)),
+    (level) =>
+      isRequested || strongestHeld.length === 0 || strongestHeld.some((held) => implies(level, held)),
   );
   const byReason = new Map<string, Guarantee[]>();
   for (const level of open) {
@@ -110,15 +113,15 @@ function describeLevels({ verdicts, ...found }: LevelsFound, isAsked: boolean): 
 }
 
 /** `told` are the explanations and drawings that stand above already: two levels may fall to the same operations. */
-function describeVerdict(name: string, verdict: Verdict, input: CheckInput, told: Set<string>): string[] {
+function describeVerdict(name: string, verdict: Verdict, input: CheckInput, reported: Set<string>): string[] {
   const { valid, reason, anomalies } = verdict;
-  const fresh = anomalies.filter(({ explanation }) => !told.has(explanation));
-  for (const { explanation } of anomalies) told.add(explanation);
+  const fresh = anomalies.filter(({ explanation }) => !reported.has(explanation));
+  for (const { explanation } of anomalies) reported.add(explanation);
   const shown = fresh.slice(0, shownMax);
   const more = fresh.length - shown.length;
   return [
     `  ${name} ${words.get(valid)}${reason === undefined ? '' : `: ${reason}`}`,
-    ...shown.flatMap((anomaly) => describeAnomaly(anomaly, verdict, input, told)),
+    ...shown.flatMap((anomaly) => describeAnomaly(anomaly, verdict, input, reported)),
     ...(more > 0 ? [`    … and ${more} more; --json prints all`] : []),
   ];
 }
@@ -127,7 +130,7 @@ function describeAnomaly(
   anomaly: Anomaly,
   { heldUntil }: Verdict,
   input: CheckInput,
-  told: Set<string>,
+  reported: Set<string>,
 ): string[] {
   const { kind, explanation, prefix = [], minimal } = anomaly;
   const shown = prefix.slice(-prefixShownMax).map(({ op, state }) => `op ${op} → ${withoutMiddle(state)}`);
@@ -142,22 +145,23 @@ function describeAnomaly(
     ...(shown.length > 0 || heldUntil === undefined || heldUntil < 0
       ? []
       : [`      it held until op ${heldUntil}`]),
-    ...(minimal === undefined ? [] : describeMinimal(minimal, input, told)),
+    ...(minimal === undefined ? [] : describeMinimal(minimal, input, reported)),
   ];
 }
 
 function describeMinimal(
   minimal: readonly number[],
   { history, spec }: CheckInput,
-  told: Set<string>,
+  reported: Set<string>,
 ): string[] {
   // Anomalies of one transaction are shown by the same few operations.
   const name = minimal.join();
-  if (told.has(name)) return [];
-  told.add(name);
-  const drawn = drawingOf(history, minimal, spec);
+  if (reported.has(name)) return [];
+  reported.add(name);
+  const operations = operationsAt(history, minimal);
+  const drawn = drawingOf(operations, spec);
   if (drawn) return ['      the operations that suffice:', ...drawn.map((line) => `        ${line}`)];
-  const lines = operationsAt(history, minimal).map((operation) => `        ${inWords(operation, spec)}`);
+  const lines = operations.map((operation) => `        ${inWords(operation, spec)}`);
   const more = lines.length - listedMax;
   return [
     `      the ${lines.length} operations that suffice:`,

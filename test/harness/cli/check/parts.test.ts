@@ -1,15 +1,15 @@
 /** Parts of `npm run check`: the guessed spec, its budget and progress, and the tables of its help. */
 import assert from 'node:assert/strict';
-import { deadlineBudget, nodeBudget, shareOf } from '../../../../harness/checkers/budget.ts';
+import { deadlineBudget } from '../../../../harness/checkers/budget.ts';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
 import {
   formatsTable,
   guaranteesTable,
   operationsTable,
   ownHistories,
-} from '../../../../harness/cli/check/tables.ts';
-import { Progress } from '../../../../harness/cli/check/progress.ts';
-import { guessSpecs } from '../../../../harness/cli/check/specGuess.ts';
+} from '../../../../harness/cli/check/catalogues.ts';
+import { progressPrinter } from '../../../../harness/cli/check/progress.ts';
+import { inferSpecs } from '../../../../harness/engine/check/inferSpec.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { historyFormats } from '../../../../harness/history/formats/index.ts';
 import { specs } from '../../../../harness/specs/index.ts';
@@ -21,7 +21,7 @@ import { check, fileIn } from './inProcess.ts';
 describe('the spec of a history', () => {
   it('is guessed from the operations, and from what reads answered', () => {
     const guess = (drawing: string): string | undefined =>
-      guessSpecs(History.of(parseDrawing(drawing).history))[0]?.name;
+      inferSpecs(History.of(parseDrawing(drawing).history))[0]?.name;
     assert.equal(guess('p0  |- read -> 1 -|'), 'register');
     assert.equal(guess('p0  |- write 1 -|  |- cas [1,2] -|'), 'cas-register');
     assert.equal(guess('p0  |- append 1 -|  |- read -> [1] -|'), 'append');
@@ -76,20 +76,18 @@ describe('the histories that the help shows', () => {
 });
 
 describe('the progress of a check', () => {
-  it('is told after two seconds, then now and then, through every share of a budget', () => {
+  it('is printed after two seconds, then every five', () => {
     let nowMs = 0;
-    const told: string[] = [];
-    const progress = new Progress(
+    const printed: string[] = [];
+    const onProgress = progressPrinter(
       'h.edn',
+      (line) => printed.push(line),
       () => nowMs,
-      (line) => told.push(line),
     );
-    const budget = shareOf(progress.watching(nodeBudget(10), 'checking 5 operations'), 0.5);
-    for (; nowMs < 9_000; nowMs += 1_000) budget.spend(0);
-    assert.deepEqual(told, [
+    for (; nowMs < 9_000; nowMs += 1_000) onProgress({ phase: 'checking', operations: 5 });
+    assert.deepEqual(printed, [
       'h.edn: checking 5 operations, 2 s so far\n',
       'h.edn: checking 5 operations, 7 s so far\n',
     ]);
-    assert.equal(budget.spend(6), false);
   });
 });

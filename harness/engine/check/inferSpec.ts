@@ -7,7 +7,7 @@ import { inUsualAnswers } from '../../history/usualAnswers.ts';
 import { bank, overdraftBank, transferOf } from '../../specs/bank.ts';
 import { specs } from '../../specs/index.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
-import { doubtOfForm } from './specDoubts.ts';
+import { shapeMismatch } from './ambiguity/spec.ts';
 
 /** The operations of the clients, by name. O(operations). */
 export function operationNames({ operations: { f }, events: { fNames } }: History): string[] {
@@ -15,7 +15,7 @@ export function operationNames({ operations: { f }, events: { fNames } }: Histor
 }
 
 /** A spec is guessed from so many operations: who mixes forms after that is told so with a line. */
-const lookedAtMax = 1_000;
+const sampleMax = 1_000;
 
 /** The specs that have operations of all these names. */
 export function specsWith(names: readonly string[]): readonly SequentialSpec[] {
@@ -23,33 +23,33 @@ export function specsWith(names: readonly string[]): readonly SequentialSpec[] {
 }
 
 /** The specs that have all the operations of a history, and their forms of values; the likeliest first. */
-export function guessSpecs(history: History, initial: Json = null): readonly SequentialSpec[] {
+export function inferSpecs(history: History, initial: Json = null): readonly SequentialSpec[] {
   const names = operationNames(history);
   const fitting = specsWith(names);
   // `add` and `read` are operations of a set, which is read as a list, and of a counter.
-  const speaksOf = (one: History, spec: SequentialSpec): boolean =>
-    misfitOf(one, spec, lookedAtMax) === undefined;
-  const isUsual = fitting.some((spec) => speaksOf(history, spec));
-  const formOf = (spec: SequentialSpec): History => (isUsual ? history : inUsualAnswers(history, spec));
-  const speaking = fitting.filter((spec) => speaksOf(formOf(spec), spec));
-  const recognised = speaking.filter((spec) => isRecognised(history, spec));
+  const accepts = (one: History, spec: SequentialSpec): boolean =>
+    mismatchOf(one, spec, sampleMax) === undefined;
+  const isCanonical = fitting.some((spec) => accepts(history, spec));
+  const formOf = (spec: SequentialSpec): History => (isCanonical ? history : inUsualAnswers(history, spec));
+  const accepting = fitting.filter((spec) => accepts(formOf(spec), spec));
+  const recognised = accepting.filter((spec) => isRecognised(history, spec));
   if (recognised.length > 0) return recognised;
   // Reads alone tell nothing of what they should answer.
-  if (names.every((name) => speaking[0]?.observers.includes(name))) return speaking;
-  const suited = speaking.filter(
-    (spec) => spec.recognises === undefined && doubtOfForm(formOf(spec), spec, initial) === undefined,
+  if (names.every((name) => accepting[0]?.observers.includes(name))) return accepting;
+  const suited = accepting.filter(
+    (spec) => spec.recognises === undefined && shapeMismatch(formOf(spec), spec, initial) === undefined,
   );
-  return [suited, speaking].find(({ length }) => length > 0) ?? fitting;
+  return [suited, accepting].find(({ length }) => length > 0) ?? fitting;
 }
 
 /** Whether one of the first operations has a form that only histories of this spec have. */
 function isRecognised({ operations, events }: History, spec: SequentialSpec): boolean {
   if (!spec.recognises) return false;
   const { f, input, output, outcome } = operations;
-  for (let row = 0; row < operations.length && row < lookedAtMax; row++) {
-    const asked = { f: events.fNames.get(f[row] ?? 0), value: events.values.get(input[row] ?? nullId) };
+  for (let row = 0; row < operations.length && row < sampleMax; row++) {
+    const requested = { f: events.fNames.get(f[row] ?? 0), value: events.values.get(input[row] ?? nullId) };
     const isOk = outcome[row] === okOutcome;
-    if (spec.recognises(asked, isOk ? { value: events.values.get(output[row] ?? nullId) } : 'unknown'))
+    if (spec.recognises(requested, isOk ? { value: events.values.get(output[row] ?? nullId) } : 'unknown'))
       return true;
   }
   return false;
@@ -59,17 +59,17 @@ function hasOperation(spec: SequentialSpec, name: string): boolean {
   return spec.operations.some(({ f }) => f === name);
 }
 
-export interface Misfit {
+export interface Mismatch {
   /** The event where it shows. */
   readonly index: number;
   readonly problem: string;
 }
 
 /** The first operation, of the first `rowsMax`, that the spec does not have, or whose values it does not understand. */
-export function misfitOf(history: History, spec: SequentialSpec, rowsMax = Infinity): Misfit | undefined {
+export function mismatchOf(history: History, spec: SequentialSpec, rowsMax = Infinity): Mismatch | undefined {
   const { operations, events } = history;
   const { f, input, output, outcome, start } = operations;
-  const asked = new Asked(events.values.size);
+  const requested = new SeenOperations(events.values.size);
   const names = Array.from({ length: events.fNames.size }, (_, id) => events.fNames.get(id));
   const isKnown = names.map((name) => hasOperation(spec, name));
   /** Reads and writes of a single value take any value. */
@@ -78,12 +78,12 @@ export function misfitOf(history: History, spec: SequentialSpec, rowsMax = Infin
     const fId = f[row] ?? 0;
     if (isKnown[fId] !== true) return { index: start[row] ?? 0, problem: unknownTo(spec, names[fId] ?? '') };
     if (takesAll[fId] === true) continue;
-    const answer = outcome[row] === okOutcome ? (output[row] ?? 0) : -1;
-    if (!asked.isFirst(fId, input[row] ?? 0, answer)) continue;
+    const response = outcome[row] === okOutcome ? (output[row] ?? 0) : -1;
+    if (!requested.isFirst(fId, input[row] ?? 0, response)) continue;
     const problem = problemOf(
       spec,
       { f: names[fId] ?? '', value: events.values.get(input[row] ?? 0) },
-      answer === -1 ? 'unknown' : { value: events.values.get(answer) },
+      response === -1 ? 'unknown' : { value: events.values.get(response) },
     );
     if (problem !== undefined) return { index: indexOf(history, row, spec), problem };
   }
@@ -91,13 +91,13 @@ export function misfitOf(history: History, spec: SequentialSpec, rowsMax = Infin
 }
 
 /** A transfer of an account that no read lists, where balances are listed in the order of the accounts. */
-function unlistedAccount({ operations, events }: History): Misfit | undefined {
+function unlistedAccount({ operations, events }: History): Mismatch | undefined {
   const { f, input, output, outcome, start, completion } = operations;
   const read = events.fNames.find('read');
   const transfer = events.fNames.find('transfer');
   const lengthOf = (row: number): number => {
-    const answer = events.values.get(output[row] ?? nullId);
-    return f[row] === read && outcome[row] === okOutcome && Array.isArray(answer) ? answer.length : 0;
+    const response = events.values.get(output[row] ?? nullId);
+    return f[row] === read && outcome[row] === okOutcome && Array.isArray(response) ? response.length : 0;
   };
   const listed = f.findIndex((_, row) => lengthOf(row) > 0);
   if (listed === -1) return undefined;
@@ -131,20 +131,20 @@ function problemOf(spec: SequentialSpec, input: Input, output: Output): string |
 /** The invocation if that alone is not understood, else the completion. */
 function indexOf({ operations, events }: History, row: number, spec: SequentialSpec): number {
   const { f, input, start, completion } = operations;
-  const asked = {
+  const requested = {
     f: events.fNames.get(f[row] ?? 0),
     value: events.values.get(input[row] ?? 0),
   };
-  const isAsked = problemOf(spec, asked, 'unknown') !== undefined;
+  const isRequested = problemOf(spec, requested, 'unknown') !== undefined;
   const completed = completion[row] ?? -1;
-  return isAsked || completed === -1 ? (start[row] ?? 0) : completed;
+  return isRequested || completed === -1 ? (start[row] ?? 0) : completed;
 }
 
 /** So many different operations are remembered. */
-const rememberedMax = 10_000;
+const seenMax = 10_000;
 
 /** Operations that were looked at already, as long as there are few different ones. */
-class Asked {
+class SeenOperations {
   private readonly seen = new Set<number>();
   private readonly valueCount: number;
 
@@ -157,7 +157,7 @@ class Asked {
     const name = (f * this.valueCount + input) * (this.valueCount + 1) + output + 1;
     if (!Number.isSafeInteger(name)) return true;
     if (this.seen.has(name)) return false;
-    if (this.seen.size < rememberedMax) this.seen.add(name);
+    if (this.seen.size < seenMax) this.seen.add(name);
     return true;
   }
 }

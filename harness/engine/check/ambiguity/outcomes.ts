@@ -2,14 +2,14 @@
  * Outcomes that say too much: whoever writes `fail` for a timeout says that something certainly did not happen, and whoever
  * writes `ok` where an addition answered false, or a read an error, that it did. What is wrong only because of that is undecided.
  */
-import { failType, infoType, okType } from '../../history/columns/events.ts';
-import { History } from '../../history/columns/history.ts';
-import { falseId, nullId } from '../../history/columns/interner.ts';
-import { okOutcome } from '../../history/columns/operations.ts';
-import { retireProcesses } from '../../history/formats/retiredProcesses.ts';
-import { describeValue, withoutMiddle } from '../../specs/describe.ts';
-import type { SequentialSpec } from '../../specs/spec.ts';
-import { strangerIn } from './strangers.ts';
+import { failType, infoType, okType } from '../../../history/columns/events.ts';
+import { History } from '../../../history/columns/history.ts';
+import { falseId, nullId } from '../../../history/columns/interner.ts';
+import { okOutcome } from '../../../history/columns/operations.ts';
+import { retireProcesses } from '../../../history/formats/retiredProcesses.ts';
+import { describeValue, withoutMiddle } from '../../../specs/describe.ts';
+import type { SequentialSpec } from '../../../specs/spec.ts';
+import { suspectResponses } from './responses.ts';
 
 /** After these words nobody knows whether a request was carried out. */
 const unclear =
@@ -18,20 +18,20 @@ const unclear =
 /** What always succeeds by its spec: false is no answer to it, or says that nothing had to be done. */
 const alwaysSucceed = ['write', 'put', 'add', 'append', 'enqueue', 'push', 'send'];
 
-export interface Reopened {
+export interface RelaxedHistory {
   readonly history: History;
   readonly reason: string;
 }
 
 /** The same history with these outcomes open; undefined where there are none. O(events). */
-export function reopened(
+export function withIndeterminateOutcomes(
   { operations, events, reading }: History,
   { observers, accesses }: SequentialSpec,
-): Reopened | undefined {
+): RelaxedHistory | undefined {
   const { f, outcome, input, output, completion } = operations;
   const { fNames, errors } = events;
   const reads = new Set([...observers, 'dequeue', 'pop'].map((name) => fNames.find(name)));
-  const whyNoValue = strangerIn({ operations, events }, reads, accesses !== undefined);
+  const whyNoValue = suspectResponses({ operations, events }, reads, accesses !== undefined);
   const puts = new Set(alwaysSucceed.map((name) => fNames.find(name)));
   const type = Uint8Array.from(events.type);
   let reason: string | undefined;

@@ -7,13 +7,9 @@ import { toEdn } from '../../history/formats/toEdn.ts';
 /** Lines are gathered into pieces of this many characters. */
 const pieceLength = 1 << 16;
 
-/** Writes the history of the only one of `files` to `target`, which must be another file. Throws UsageError. */
-export function exportEdn(history: History, files: readonly string[], target: string): void {
-  if (files.length !== 1)
-    throw new UsageError(`--export-edn writes the history of one file, not of ${files.length}`);
-  const isSource = files.some(
-    (file) => existsSync(target) && existsSync(file) && realpathSync(file) === realpathSync(target),
-  );
+/** Writes the history read from `source` to `target`, which must be a different file. Throws UsageError. */
+export function exportEdn(history: History, source: string, target: string): void {
+  const isSource = existsSync(target) && existsSync(source) && realpathSync(source) === realpathSync(target);
   if (isSource) throw new UsageError(`--export-edn ${target} would overwrite the history that is read`);
   try {
     writeLines(target, toEdn(history));

@@ -1,26 +1,26 @@
 /** Objects that are others than their operations say, so that a verdict on them would be wrong. */
-import { UsageError } from '../../contract/exit.ts';
-import { History } from '../../history/columns/history.ts';
-import type { Columns } from '../../history/formats/columnRoles.ts';
-import { columnLike, repeatedWrite } from '../../history/formats/otherKeys.ts';
-import { lock } from '../../specs/lock.ts';
-import type { CheckInput } from './input.ts';
-import { refuseLeftovers } from './leftovers.ts';
-import { verdictOn } from './secondLook.ts';
-import { bare } from './strangers.ts';
+import { UsageError } from '../../../contract/exit.ts';
+import { History } from '../../../history/columns/history.ts';
+import type { Columns } from '../../../history/formats/columnRoles.ts';
+import { columnLike, repeatedWrite } from '../../../history/formats/otherKeys.ts';
+import { lock } from '../../../specs/lock.ts';
+import type { CheckInput } from '../input.ts';
+import { rejectUnknownInitialState } from './initialState.ts';
+import { quickCheck } from './quickCheck.ts';
+import { normalised } from './responses.ts';
 
 /** Throws UsageError where a history is wrong, and its objects may have followed other rules, or less have happened to them. */
-export function refuseOtherObjects(input: CheckInput, columns: Columns | undefined): void {
+export function rejectOtherSemantics(input: CheckInput, columns: Columns | undefined): void {
   const { file, format, spec } = input;
-  const repeated = orNothing(() => repeatedWrite(file, format, columns));
+  const repeated = unlessRejected(() => repeatedWrite(file, format, columns));
   if (repeated !== undefined)
     throw new UsageError(
       `${file}:${repeated}: the same operation stands in an earlier line, with the same client and times. If it was logged twice, ` +
         `leave one out; if not, say --spec ${spec.name}`,
     );
-  refuseOtherRules(input);
-  refuseTwins(input);
-  refuseLeftovers(input);
+  rejectUnsupportedRules(input);
+  rejectSimilarKeys(input);
+  rejectUnknownInitialState(input);
 }
 
 const expires = /^ttl|ttl$|lease|expir/i;
@@ -35,10 +35,10 @@ const asksForPast = /as.?of|(?:max|allow).?stale|stale.?(?:ok|read)|snapshot/i;
  * Where locks expire, two may get one before it is released, and only tokens tell; where they are shared, several hold one;
  * where values expire, a read finds nothing.
  */
-function refuseOtherRules({ file, format, spec }: CheckInput): void {
+function rejectUnsupportedRules({ file, format, spec }: CheckInput): void {
   const isLock = spec.name === lock.name;
   const named = (like: RegExp, cell?: RegExp): string | undefined =>
-    orNothing(() => columnLike(file, format, like, cell));
+    unlessRejected(() => columnLike(file, format, like, cell));
   const expiring = isLock || spec.accesses ? named(expires) : undefined;
   if (expiring !== undefined)
     throw new UsageError(
@@ -61,22 +61,22 @@ function refuseOtherRules({ file, format, spec }: CheckInput): void {
 }
 
 /** Whether keys that differ only in how they are written would make it right as one: `/x` and `x`, or `a` and `A`. */
-function refuseTwins({ file, history, spec }: CheckInput): void {
+function rejectSimilarKeys({ file, history, spec }: CheckInput): void {
   const { events, reading } = history;
   const { keyNames } = events;
-  const twins = new Map<string, number>();
+  const firstIds = new Map<string, number>();
   let other: readonly [string, string] | undefined;
   const ids = Array.from({ length: keyNames.size }, (_, id) => {
     const name = keyNames.get(id);
-    const plain = (bare(name) ?? '').replace(/^\/+|\/+$/g, '');
-    const first = twins.get(plain) ?? id;
-    twins.set(plain, first);
+    const plain = (normalised(name) ?? '').replace(/^\/+|\/+$/g, '');
+    const first = firstIds.get(plain) ?? id;
+    firstIds.set(plain, first);
     if (first !== id) other ??= [keyNames.get(first), name];
     return first;
   });
   if (other === undefined) return;
   const joined = new History({ ...events, key: events.key.map((id) => ids[id] ?? id) }, reading);
-  if (verdictOn(joined, spec) === true)
+  if (quickCheck(joined, spec) === true)
     throw new UsageError(
       `${file}: it is wrong only if ${other.map((name) => JSON.stringify(name)).join(' and ')} are two keys. ` +
         `Spell them in one way, or say --spec ${spec.name} if they are`,
@@ -84,7 +84,7 @@ function refuseTwins({ file, history, spec }: CheckInput): void {
 }
 
 /** Undefined where a file cannot be read so. */
-export function orNothing<T>(read: () => T): T | undefined {
+export function unlessRejected<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {

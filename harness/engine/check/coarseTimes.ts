@@ -4,7 +4,7 @@
  */
 import type { History } from '../../history/columns/history.ts';
 import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
-import { comparesTimes } from './timelessQuestion.ts';
+import { comparesTimes } from './untimed.ts';
 
 const reason = 'some operations begin at the very time at which others end, and finer times would decide it';
 
@@ -25,6 +25,6 @@ export function isProved({ events }: History, indices: readonly number[]): boole
 }
 
 /** The same plan of a history with less order than there was: that a level holds there proves nothing. */
-export function looserQuestion(plan: CheckPlan): CheckPlan {
+export function relaxedPlan(plan: CheckPlan): CheckPlan {
   return inconclusive(plan, reason, comparesTimes);
 }

@@ -1,16 +1,14 @@
 import assert from 'node:assert/strict';
-import { drawingOf } from '../../../../harness/cli/check/drawing.ts';
-import { History } from '../../../../harness/history/columns/history.ts';
-import { casRegister } from '../../../../harness/specs/register.ts';
-import { parseDrawing } from '../../checkers/notation.ts';
+import { drawingOf } from '../../reports/drawing.ts';
+import { History } from '../../harness/history/columns/history.ts';
+import { operationsAt } from '../../harness/history/operationsAt.ts';
+import { casRegister } from '../../harness/specs/register.ts';
+import { parseDrawing } from '../harness/checkers/notation.ts';
 
 const draw = (text: string, events?: readonly number[]): string[] | undefined => {
   const history = History.of(parseDrawing(text).history);
-  return drawingOf(
-    history,
-    events ?? Array.from({ length: history.length }, (_, index) => index),
-    casRegister,
-  );
+  const indices = events ?? Array.from({ length: history.length }, (_, index) => index);
+  return drawingOf(operationsAt(history, indices), casRegister);
 };
 
 describe('a drawing of operations', () => {
@@ -42,7 +40,7 @@ describe('a drawing of operations', () => {
         return { index, timeNs: index, process, type, f, value: f === 'read' && part === 0 ? null : value };
       }),
     );
-    assert.deepEqual(drawingOf(History.of(history), [0, 1, 2, 3], casRegister), [
+    assert.deepEqual(drawingOf(operationsAt(History.of(history), [0, 1, 2, 3]), casRegister), [
       'p0  |- write("日本") -|',
       'p1                      |- read() → "\\u001b" -|',
     ]);

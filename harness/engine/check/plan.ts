@@ -12,7 +12,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { checkerOf, defaultLevels } from '../../verdict/levels.ts';
 import { checkPlanOf, recordedCheckPlan, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { modelOf } from '../../targets/submission/asModel.ts';
-import type { CheckFlags } from './flags.ts';
+import type { InputOptions } from './options.ts';
 
 /** The run that a history belongs to: what it was made with, and what was claimed of it. */
 export interface StoredRun {
@@ -33,69 +33,69 @@ export function runOf({
   guarantee,
   test,
 }: RunConfig): StoredRun | undefined {
-  const played = workloadNamed(workload);
-  if (played === undefined) return undefined;
+  const registered = workloadNamed(workload);
+  if (registered === undefined) return undefined;
   const described = system ?? maelstrom;
-  if (described !== undefined) return { workload: played, claim: described.claim, guarantee };
+  if (described !== undefined) return { workload: registered, claim: described.claim, guarantee };
   const base = modelNamed(name);
   if (base === undefined) return undefined;
   const model = submission === undefined ? base : modelOf(submission.manifest, base);
   const directed = directedTestNamed(test ?? '');
-  const judging = directed === undefined ? played : expecting(played, directed);
-  return { workload: judging, claim: model.claim(options), guarantee };
+  const checked = directed === undefined ? registered : expecting(registered, directed);
+  return { workload: checked, claim: model.claim(options), guarantee };
 }
 
 /** Of a run it is what the run itself asked, unless the flags say that its objects are others, or began otherwise. */
-export function fileQuestion(
+export function planFor(
   run: StoredRun | undefined,
-  flags: CheckFlags,
+  flags: InputOptions,
   spec: SequentialSpec,
   isOfFinalReads: boolean,
 ): CheckPlan {
   const isAsRecorded = flags.spec === undefined && flags.initial === undefined;
-  const own = run !== undefined && isAsRecorded ? questionOfRun(run, flags, spec) : undefined;
-  return own ?? (isOfFinalReads ? questionOfFinalReads(flags, spec) : questionOfFile(run, flags, spec));
+  const own = run !== undefined && isAsRecorded ? runPlan(run, flags, spec) : undefined;
+  return own ?? (isOfFinalReads ? finalReadsPlan(flags, spec) : filePlan(run, flags, spec));
 }
 
 /** What the run itself was asked, unless the flags name another level; undefined where its workload cannot judge that. */
-function questionOfRun(
+function runPlan(
   { workload, claim, guarantee }: StoredRun,
-  flags: CheckFlags,
+  flags: InputOptions,
   spec: SequentialSpec,
 ): CheckPlan | undefined {
-  const asked = flags.guarantee === 'strongest' ? defaultLevels(spec)[0] : flags.guarantee;
-  const plan = claimQuestion(workload, claim, asked ?? guarantee);
-  return asked === undefined || plan.checkerOf(asked) !== null ? plan : undefined;
+  const requested = flags.guarantee === 'strongest' ? defaultLevels(spec)[0] : flags.guarantee;
+  const plan = claimQuestion(workload, claim, requested ?? guarantee);
+  return requested === undefined || plan.checkerOf(requested) !== null ? plan : undefined;
 }
 
 /** Whether the objects held a level: the one that the flags name, else what was claimed, else the strongest of the spec. */
-function questionOfFile(
+function filePlan(
   run: StoredRun | undefined,
-  { guarantee, initial, spec: named }: CheckFlags,
+  { guarantee, initial, spec: named }: InputOptions,
   spec: SequentialSpec,
 ): CheckPlan {
   const subject = { spec, ...(initial === undefined ? {} : { initial }) };
-  const asked = guarantee ?? run?.guarantee;
-  if (asked && asked !== 'strongest') refuseUndecidable(asked, spec);
-  const usual = run?.claim.guarantees ?? defaultLevels(spec);
-  const levels = asked === 'strongest' ? defaultLevels(spec) : asked ? [asked] : usual;
+  const requested = guarantee ?? run?.guarantee;
+  if (requested && requested !== 'strongest') rejectUnsupported(requested, spec);
+  const defaults = run?.claim.guarantees ?? defaultLevels(spec);
+  const levels = requested === 'strongest' ? defaultLevels(spec) : requested ? [requested] : defaults;
   // Of a history of failures alone, a spec that was not named is a guess.
   const plan = run === undefined ? recordedCheckPlan(subject, levels) : checkPlanOf(subject, levels);
   return { ...plan, holdsIfAllFailed: run === undefined && named !== undefined };
 }
 
 /** Each final read has to show all that was added. */
-function questionOfFinalReads({ initial }: CheckFlags, spec: SequentialSpec): CheckPlan {
+function finalReadsPlan({ initial }: InputOptions, spec: SequentialSpec): CheckPlan {
   const start = initial === undefined ? {} : { initial };
   const bounds = counterBounds(spec, { ...start, scope: 'global' });
   return checkPlanOf({ spec, ...start }, ['no-lost-writes'], [bounds]);
 }
 
 /** Throws UsageError for a level that no checker decides for these objects. */
-export function refuseUndecidable(level: Guarantee, spec: SequentialSpec): void {
+export function rejectUnsupported(level: Guarantee, spec: SequentialSpec): void {
   if (checkerOf(level, { spec }) !== null) return;
-  const judgeable = guarantees.filter((other) => checkerOf(other, { spec }) !== null);
+  const supported = guarantees.filter((other) => checkerOf(other, { spec }) !== null);
   throw new UsageError(
-    `${spec.name} histories cannot be checked for ${level}; there is: ${judgeable.join(', ')}`,
+    `${spec.name} histories cannot be checked for ${level}; there is: ${supported.join(', ')}`,
   );
 }

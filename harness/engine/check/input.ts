@@ -22,13 +22,13 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { stack } from '../../specs/stack.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 import { choose } from '../../contract/choice.ts';
-import { fileQuestion, refuseUndecidable, runOf } from './fileQuestion.ts';
-import type { CheckFlags } from './flags.ts';
-import { locate } from './located.ts';
-import { doubtOf, doubtOfForm, type Circumstances } from './specDoubts.ts';
-import { guessSpecs, misfitOf, operationNames, specsWith } from './specGuess.ts';
-import { timelessLevel, timelessQuestion } from './timelessQuestion.ts';
-import { untoldNothing } from './untoldNothing.ts';
+import { planFor, rejectUnsupported, runOf } from './plan.ts';
+import type { InputOptions } from './options.ts';
+import { locate } from './locate.ts';
+import { specAmbiguity, shapeMismatch, type SpecContext } from './ambiguity/spec.ts';
+import { inferSpecs, mismatchOf, operationNames, specsWith } from './inferSpec.ts';
+import { untimedLevel, untimedPlan } from './untimed.ts';
+import { unwrittenValue } from './ambiguity/nullTokens.ts';
 
 export interface CheckInput {
   /** As it was named on the command line. */
@@ -49,7 +49,7 @@ export interface CheckInput {
   /** Whether it is known what the objects held at first. */
   readonly isStartKnown: boolean;
   /** What reads answer that nothing wrote: it may stand for nothing, or have been there at first. */
-  readonly untold?: Json;
+  readonly unwritten?: Json;
   /** Whether it was recorded by a run of this harness, which says what was done to which node. */
   readonly isOfRun?: boolean;
   /** Why the run has nothing to judge. */
@@ -57,7 +57,7 @@ export interface CheckInput {
 }
 
 /** Reads a history file or a run folder; `onBytes` is told how far reading got. Throws UsageError for whatever cannot be checked. */
-export function readCheckInput(path: string, flags: CheckFlags, onBytes?: OnBytes): CheckInput {
+export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBytes): CheckInput {
   const { file, config } = locate(path);
   const problem = config === undefined ? undefined : readProblem(dirname(file));
   const format =
@@ -76,41 +76,43 @@ export function readCheckInput(path: string, flags: CheckFlags, onBytes?: OnByte
   const specName = flags.spec ?? run?.workload.spec;
   const named = specName === undefined ? counterIn(read.history) : choose('spec', specs, specName);
   const whole = inUsualWords(read.history, named ? [named] : specs);
-  const spec = named ?? guessed(file, whole, flags.initial);
+  const spec = named ?? inferredSpec(file, whole, flags.initial);
   const final = spec === counter && flags.guarantee === undefined ? read.finalReadsAlone?.() : undefined;
   const recorded = final === undefined ? whole : inUsualWords(final, [spec]);
   const whyNot = flags.initial === undefined ? undefined : whyNotInitial(spec, flags.initial);
   if (whyNot !== undefined) throw new UsageError(`${path}: --initial: ${whyNot}`);
   const answered = run === undefined ? inUsualAnswers(recorded, spec) : recorded;
   const history = run === undefined ? withElementsOfRows(answered, spec) : recorded;
-  const misfit = misfitOf(history, spec);
-  if (misfit) throw new HistoryFileError(file, lineOf(misfit.index), misfit.problem);
+  const mismatch = mismatchOf(history, spec);
+  if (mismatch) throw new HistoryFileError(file, lineOf(mismatch.index), mismatch.problem);
   if (specName === undefined) {
-    const isOrderAsked = !withoutOrder.includes(flags.guarantee);
-    refuseDoubtful(file, history, spec, {
+    const isOrderChecked = !withoutOrder.includes(flags.guarantee);
+    rejectAmbiguousSpec(file, history, spec, {
       ...flags,
-      isOwnForm: format === jsonl || format === json,
-      isOrderAsked,
+      isNativeFormat: format === jsonl || format === json,
+      isOrderChecked,
     });
   }
-  if (isTimeless) return { file: path, format, ...timeless(path, { ...read, history }, flags, spec) };
+  if (isTimeless) return { file: path, format, ...untimedInput(path, { ...read, history }, flags, spec) };
   // Who names a spec is taken at their word, and told what speaks against it.
-  const otherForm = flags.spec === undefined ? undefined : doubtOfForm(history, spec, flags.initial ?? null);
-  const untold = run === undefined && flags.initial === undefined ? untoldNothing(history, spec) : undefined;
+  const shapeWarning =
+    flags.spec === undefined ? undefined : shapeMismatch(history, spec, flags.initial ?? null);
+  const unwritten =
+    run === undefined && flags.initial === undefined ? unwrittenValue(history, spec) : undefined;
   return {
     file: path,
     format,
     history,
     warnings: [
       ...warnings,
-      ...(otherForm === undefined ? [] : [`${path}: ${otherForm}`]),
-      ...(history === answered ? [] : [`${path}: ${rowsRead}`]),
-      ...(final === undefined ? [] : [`${path}: ${finalReadsJudged}`]),
+      ...(shapeWarning === undefined ? [] : [`${path}: ${shapeWarning}`]),
+      ...(history === answered ? [] : [`${path}: ${rowsWarning}`]),
+      ...(final === undefined ? [] : [`${path}: ${finalReadsWarning}`]),
     ],
     spec,
-    plan: fileQuestion(run, flags, spec, final !== undefined),
+    plan: planFor(run, flags, spec, final !== undefined),
     isStartKnown: (run !== undefined && flags.spec === undefined) || flags.initial !== undefined,
-    ...(untold === undefined ? {} : { untold }),
+    ...(unwritten === undefined ? {} : { unwritten }),
     hasOwnUnit,
     hasClocks,
     isOutOfOrder,
@@ -123,30 +125,32 @@ export function readCheckInput(path: string, flags: CheckFlags, onBytes?: OnByte
 }
 
 /** Of a history without times, the strongest level is judged that needs none, unless the flags name another one. */
-function timeless(
+function untimedInput(
   path: string,
   { history, warnings }: HistoryRead,
-  { guarantee, initial }: CheckFlags,
+  { guarantee, initial }: InputOptions,
   spec: SequentialSpec,
 ): Omit<CheckInput, 'file' | 'format'> {
   const subject = { spec, ...(initial === undefined ? {} : { initial }) };
-  const usual = timelessLevel(subject);
-  if (guarantee !== undefined && guarantee !== 'strongest') refuseUndecidable(guarantee, spec);
-  const isAsked = guarantee !== undefined && guarantee !== 'strongest';
-  const untold = initial === undefined ? untoldNothing(history, spec, true) : undefined;
-  const choice = isAsked ? [] : [`${path}: it does not say when operations were invoked; ${usual} is judged`];
+  const defaults = untimedLevel(subject);
+  if (guarantee !== undefined && guarantee !== 'strongest') rejectUnsupported(guarantee, spec);
+  const isRequested = guarantee !== undefined && guarantee !== 'strongest';
+  const unwritten = initial === undefined ? unwrittenValue(history, spec, true) : undefined;
+  const choice = isRequested
+    ? []
+    : [`${path}: it does not say when operations were invoked; ${defaults} is judged`];
   return {
     history,
     spec,
     warnings: [...warnings, ...choice],
-    plan: timelessQuestion(subject, [isAsked ? guarantee : usual]),
+    plan: untimedPlan(subject, [isRequested ? guarantee : defaults]),
     isStartKnown: initial !== undefined,
-    ...(untold === undefined ? {} : { untold }),
+    ...(unwritten === undefined ? {} : { unwritten }),
   };
 }
 
-function guessed(file: string, history: History, initial?: Json): SequentialSpec {
-  const [spec] = guessSpecs(history, initial);
+function inferredSpec(file: string, history: History, initial?: Json): SequentialSpec {
+  const [spec] = inferSpecs(history, initial);
   if (spec) return spec;
   const names = operationNames(history).join(', ');
   throw new UsageError(
@@ -155,22 +159,22 @@ function guessed(file: string, history: History, initial?: Json): SequentialSpec
   );
 }
 
-const finalReadsJudged =
+const finalReadsWarning =
   'it marks final reads, as Maelstrom does for counters, and others are not judged; --guarantee judges all of them';
 
-const rowsRead = 'reads answer rows, of which the field that was added is judged, and nothing else';
+const rowsWarning = 'reads answer rows, of which the field that was added is judged, and nothing else';
 
 /** The levels that ask nothing of the order in which things happened. */
-const withoutOrder: readonly CheckFlags['guarantee'][] = ['convergence', 'no-lost-writes'];
+const withoutOrder: readonly InputOptions['guarantee'][] = ['convergence', 'no-lost-writes'];
 
 /** Whether a guess may be wrong, is a plan for whoever recorded the history. */
-function refuseDoubtful(file: string, history: History, spec: SequentialSpec, known: Circumstances): void {
-  const doubt = doubtOf(history, spec, known);
-  if (doubt === undefined) return;
+function rejectAmbiguousSpec(file: string, history: History, spec: SequentialSpec, known: SpecContext): void {
+  const ambiguity = specAmbiguity(history, spec, known);
+  if (ambiguity === undefined) return;
   const names = specsWith(operationNames(history)).map(({ name }) => name);
   // Queues are pushed and popped, too.
   if (spec === stack) names.push(queue.name);
   throw new UsageError(
-    `${file}: ${doubt}. Say with --spec what it is; these operations have ${listed(names, 'and')}`,
+    `${file}: ${ambiguity}. Say with --spec what it is; these operations have ${listed(names, 'and')}`,
   );
 }

@@ -1,26 +1,26 @@
 /** Why a history of a lock may be one of another lock, or mean something else by its answers. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
-import { unlimited } from '../../checkers/budget.ts';
-import { mutualExclusion } from '../../checkers/objects/index.ts';
-import { invokeType } from '../../history/columns/events.ts';
-import { History } from '../../history/columns/history.ts';
-import { falseId, nullId } from '../../history/columns/interner.ts';
-import { okOutcome } from '../../history/columns/operations.ts';
-import { inUsualAnswers } from '../../history/usualAnswers.ts';
-import { describeValue } from '../../specs/describe.ts';
-import { fencedLock, tokenOf } from '../../specs/fencedLock.ts';
-import { lock } from '../../specs/lock.ts';
-import { ownerIn, ownerLock, reentrantLock } from '../../specs/ownerLock.ts';
-import { verdictOn } from './secondLook.ts';
+import type { Json } from '../../../../nodes/kernel/wire.ts';
+import { unlimited } from '../../../checkers/budget.ts';
+import { mutualExclusion } from '../../../checkers/objects/index.ts';
+import { invokeType } from '../../../history/columns/events.ts';
+import { History } from '../../../history/columns/history.ts';
+import { falseId, nullId } from '../../../history/columns/interner.ts';
+import { okOutcome } from '../../../history/columns/operations.ts';
+import { inUsualAnswers } from '../../../history/usualAnswers.ts';
+import { describeValue } from '../../../specs/describe.ts';
+import { fencedLock, tokenOf } from '../../../specs/fencedLock.ts';
+import { lock } from '../../../specs/lock.ts';
+import { ownerIn, ownerLock, reentrantLock } from '../../../specs/ownerLock.ts';
+import { quickCheck } from './quickCheck.ts';
 
 /** What speaks against a lock whose holders are named by those who ask; undefined if nothing does. */
-export function doubtOfLock(history: History, initial: Json): string | undefined {
+export function lockAmbiguity(history: History, initial: Json): string | undefined {
   return (
-    doubtOfGrants(history, initial) ??
-    doubtOfNames(history) ??
-    doubtOfReleases(history, initial) ??
-    doubtOfReentry(history, initial) ??
-    doubtOfTokens(history, initial)
+    unclearGrants(history, initial) ??
+    unmatchedOwners(history) ??
+    failedReleases(history, initial) ??
+    reentrantAcquires(history, initial) ??
+    possibleTokens(history, initial)
   );
 }
 
@@ -31,10 +31,10 @@ const unclearGrant = /held|taken|lock|wait|queue|pending|already/i;
  * Whether a lock was given twice, and one of those who asked was told nothing while others got a yes, or a word that may
  * mean a refusal.
  */
-function doubtOfGrants(history: History, initial: Json): string | undefined {
+function unclearGrants(history: History, initial: Json): string | undefined {
   const { operations, events } = history;
   const acquire = events.fNames.find('acquire');
-  const answers = new Set(
+  const responses = new Set(
     operations.output.filter(
       (output, row) =>
         operations.f[row] === acquire &&
@@ -42,16 +42,16 @@ function doubtOfGrants(history: History, initial: Json): string | undefined {
         (output !== operations.input[row] || output === nullId),
     ),
   );
-  const isMixed = answers.has(nullId) && [...answers].some((id) => id !== nullId && id !== falseId);
-  const unclear = [...answers]
+  const isMixed = responses.has(nullId) && [...responses].some((id) => id !== nullId && id !== falseId);
+  const unclear = [...responses]
     .map((id) => events.values.get(id))
-    .find((answer) => typeof answer === 'string' && unclearGrant.test(answer));
-  if ((!isMixed && unclear === undefined) || verdictOn(history, lock, initial) !== false) return undefined;
+    .find((response) => typeof response === 'string' && unclearGrant.test(response));
+  if ((!isMixed && unclear === undefined) || quickCheck(history, lock, initial) !== false) return undefined;
   return `acquire answers ${unclear === undefined ? 'nothing once, and something another time' : describeValue(unclear)}; write true where the lock was given, and false where it was not`;
 }
 
 /** Whether a lock was given again to who had not released it, or to several at a time. */
-export function doubtOfOwners(history: History): string | undefined {
+export function ownerLockAmbiguity(history: History): string | undefined {
   const { operations, events } = history;
   const { f, outcome, output, process, key } = operations;
   const acquire = events.fNames.find('acquire');
@@ -73,7 +73,7 @@ export function doubtOfOwners(history: History): string | undefined {
 }
 
 /** Whether no release names an owner that had acquired: then the names are others, such as ids of requests. */
-function doubtOfNames({ operations, events }: History): string | undefined {
+function unmatchedOwners({ operations, events }: History): string | undefined {
   const { f, outcome, input, output } = operations;
   const acquire = events.fNames.find('acquire');
   const granted = Array.from(f.keys()).filter(
@@ -88,30 +88,30 @@ function doubtOfNames({ operations, events }: History): string | undefined {
 }
 
 /** Whether a lock without names refused a release, which is right only if it belongs to the client that acquired it. */
-function doubtOfReleases(history: History, initial: Json): string | undefined {
+function failedReleases(history: History, initial: Json): string | undefined {
   const { operations, events, reading } = history;
   const { f, input, output } = operations;
   const release = events.fNames.find('release');
   const isRefused = f.some((id, row) => id === release && output[row] === falseId && input[row] === nullId);
-  if (!isRefused || verdictOn(history, lock, initial) !== false) return undefined;
+  if (!isRefused || quickCheck(history, lock, initial) !== false) return undefined;
   const value = events.value.map((id, index) =>
     events.type[index] === invokeType ? events.values.idOf(events.process[index] ?? 0) : id,
   );
-  return verdictOn(new History({ ...events, value }, reading), lock, initial) === true
+  return quickCheck(new History({ ...events, value }, reading), lock, initial) === true
     ? 'release answers false while the lock is held, perhaps by another client; if it belongs to who acquired it, write the name ' +
         'of the client as the value of each operation, or say --columns value=NAME'
     : undefined;
 }
 
 /** Whether clients acquired what they held, and released it as often. */
-function doubtOfReentry(history: History, initial: Json): string | undefined {
+function reentrantAcquires(history: History, initial: Json): string | undefined {
   const { operations, events } = history;
   const { f, outcome, output } = operations;
   const acquire = events.fNames.find('acquire');
   const done = f.filter((_, row) => outcome[row] === okOutcome && output[row] !== falseId);
   const acquired = done.filter((id) => id === acquire).length;
-  if (2 * acquired !== done.length || verdictOn(history, lock, initial) !== false) return undefined;
-  return verdictOn(inUsualAnswers(history, reentrantLock), reentrantLock) === true
+  if (2 * acquired !== done.length || quickCheck(history, lock, initial) !== false) return undefined;
+  return quickCheck(inUsualAnswers(history, reentrantLock), reentrantLock) === true
     ? 'clients acquired a lock that they held, and released it as often; that is wrong of a lock, and right of a reentrant-lock'
     : undefined;
 }
@@ -120,10 +120,10 @@ function doubtOfReentry(history: History, initial: Json): string | undefined {
  * Whether acquisitions answer what may be fencing tokens: numbers that would be wrong as such, or tokens of a lock that was
  * given again before it was released, as one is that expires.
  */
-function doubtOfTokens(history: History, initial: Json): string | undefined {
+function possibleTokens(history: History, initial: Json): string | undefined {
   const { operations, events } = history;
   const acquire = events.fNames.find('acquire');
-  const answers = operations.output.filter(
+  const responses = operations.output.filter(
     (output, row) =>
       operations.f[row] === acquire &&
       operations.outcome[row] === okOutcome &&
@@ -131,14 +131,14 @@ function doubtOfTokens(history: History, initial: Json): string | undefined {
       tokenOf(events.values.get(output)) !== undefined,
   );
   // One and the same number says that it worked.
-  if (new Set(answers).size < 2) return undefined;
+  if (new Set(responses).size < 2) return undefined;
   const [first] = mutualExclusion(fencedLock).check(history, unlimited).anomalies;
-  const areNamed = answers.some((id) => typeof events.values.get(id) !== 'number');
+  const areNamed = responses.some((id) => typeof events.values.get(id) !== 'number');
   if (first !== undefined)
     return areNamed
       ? undefined
       : `${first.explanation}; that is wrong of a fenced-lock, and says nothing of a lock`;
-  return verdictOn(history, lock, initial) === false
+  return quickCheck(history, lock, initial) === false
     ? 'it was acquired again before it was released, each time with a greater token; that is wrong of a lock, and right of a fenced-lock, which expires'
     : undefined;
 }

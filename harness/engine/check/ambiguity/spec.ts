@@ -2,66 +2,69 @@
  * Why a history may mean another spec than its operations fit first. A verdict on the wrong object would be wrong; so
  * whoever recorded it has to say what it is.
  */
-import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
-import { unlimited } from '../../checkers/budget.ts';
-import { siblingsIn } from '../../checkers/objects/answerNames.ts';
-import { totalQueue } from '../../checkers/objects/index.ts';
-import type { History } from '../../history/columns/history.ts';
-import { falseId, nullId } from '../../history/columns/interner.ts';
-import { okOutcome } from '../../history/columns/operations.ts';
-import { inUsualWords } from '../../history/usualWords.ts';
-import { balancesOf, bank, overdraftBank } from '../../specs/bank.ts';
-import { boundedCounter, counter, summingCounter } from '../../specs/counter.ts';
-import { describeValue } from '../../specs/describe.ts';
-import { lock } from '../../specs/lock.ts';
-import { ownerLock } from '../../specs/ownerLock.ts';
-import { queue } from '../../specs/queue.ts';
-import type { SequentialSpec } from '../../specs/spec.ts';
-import { stack } from '../../specs/stack.ts';
-import { writeOrder } from '../../specs/writeOrder.ts';
-import { doubtOfLock, doubtOfOwners } from './lockDoubts.ts';
-import { verdictOn } from './secondLook.ts';
-import { isNumber } from './strangers.ts';
+import { isObject, type Json } from '../../../../nodes/kernel/wire.ts';
+import { unlimited } from '../../../checkers/budget.ts';
+import { siblingsIn } from '../../../checkers/objects/answerNames.ts';
+import { totalQueue } from '../../../checkers/objects/index.ts';
+import type { History } from '../../../history/columns/history.ts';
+import { falseId, nullId } from '../../../history/columns/interner.ts';
+import { okOutcome } from '../../../history/columns/operations.ts';
+import { inUsualWords } from '../../../history/usualWords.ts';
+import { balancesOf, bank, overdraftBank } from '../../../specs/bank.ts';
+import { boundedCounter, counter, summingCounter } from '../../../specs/counter.ts';
+import { describeValue } from '../../../specs/describe.ts';
+import { lock } from '../../../specs/lock.ts';
+import { ownerLock } from '../../../specs/ownerLock.ts';
+import { queue } from '../../../specs/queue.ts';
+import type { SequentialSpec } from '../../../specs/spec.ts';
+import { stack } from '../../../specs/stack.ts';
+import { writeOrder } from '../../../specs/writeOrder.ts';
+import { lockAmbiguity, ownerLockAmbiguity } from './locks.ts';
+import { quickCheck } from './quickCheck.ts';
+import { isNumber } from './responses.ts';
 
-export interface Circumstances {
+export interface SpecContext {
   /** What the objects held at first, if somebody says so. */
   readonly initial?: Json;
   /** Whether the history is in the form of this harness, whose queues promise an order. */
-  readonly isOwnForm: boolean;
+  readonly isNativeFormat: boolean;
   /** Whether the order in which things happened is asked for. */
-  readonly isOrderAsked: boolean;
+  readonly isOrderChecked: boolean;
 }
 
 /** What speaks against a spec that was guessed, in words; undefined if nothing does. O(operations), near enough. */
-export function doubtOf(
+export function specAmbiguity(
   history: History,
   spec: SequentialSpec,
-  { initial = null, isOwnForm, isOrderAsked }: Circumstances,
+  { initial = null, isNativeFormat, isOrderChecked }: SpecContext,
 ): string | undefined {
-  if (spec.name === stack.name && isOrderAsked) return doubtOfStack(history, initial);
-  if (spec.name === summingCounter.name) return doubtOfSums(history, initial);
-  if (spec.name === bank.name && initial === null) return doubtOfBank(history);
-  if (spec.name === counter.name) return doubtOfRefusals(history, initial);
-  if (spec.name === lock.name) return doubtOfLock(history, initial);
-  if (spec.name === ownerLock.name) return doubtOfOwners(history);
+  if (spec.name === stack.name && isOrderChecked) return stackAmbiguity(history, initial);
+  if (spec.name === summingCounter.name) return sumAmbiguity(history, initial);
+  if (spec.name === bank.name && initial === null) return bankAmbiguity(history);
+  if (spec.name === counter.name) return counterAmbiguity(history, initial);
+  if (spec.name === lock.name) return lockAmbiguity(history, initial);
+  if (spec.name === ownerLock.name) return ownerLockAmbiguity(history);
   if (spec.name === writeOrder.name)
     return 'reads answer lists of what was written one by one: all of it, or what nobody decided between';
   const other =
-    doubtOfSilence(history, spec) ??
-    doubtOfQuestions(history, spec) ??
-    doubtOfDecimals(history, spec) ??
-    doubtOfForm(history, spec, initial);
-  return other ?? (spec.name === queue.name && !isOwnForm ? doubtOfQueue(history, isOrderAsked) : undefined);
+    writesWithoutValues(history, spec) ??
+    readsWithArguments(history, spec) ??
+    decimalMismatch(history, spec) ??
+    shapeMismatch(history, spec, initial);
+  return (
+    other ??
+    (spec.name === queue.name && !isNativeFormat ? queueAmbiguity(history, isOrderChecked) : undefined)
+  );
 }
 
 /** The operations that put a value into an object, those that show what is in it, and whether they show a list. */
-interface Traffic {
+interface ValueFlow {
   readonly put: readonly string[];
   readonly show: string;
   readonly isList?: true;
 }
 
-const trafficOf: Readonly<Record<string, Traffic>> = {
+const flowOf: Readonly<Record<string, ValueFlow>> = {
   register: { put: ['write'], show: 'read' },
   'cas-register': { put: ['write', 'cas'], show: 'read' },
   kv: { put: ['put', 'append', 'cas'], show: 'get' },
@@ -85,9 +88,9 @@ function formOf(value: Json): string | undefined {
 }
 
 /** Whether no value that came out has the form of any that went in; undefined if one has, or nothing came out. */
-export function doubtOfForm(history: History, { name }: SequentialSpec, initial: Json): string | undefined {
-  const traffic = Object.hasOwn(trafficOf, name) ? trafficOf[name] : undefined;
-  if (!traffic) return undefined;
+export function shapeMismatch(history: History, { name }: SequentialSpec, initial: Json): string | undefined {
+  const flow = Object.hasOwn(flowOf, name) ? flowOf[name] : undefined;
+  if (!flow) return undefined;
   const { operations, events } = history;
   const { f, outcome, input, output } = operations;
   const put = new Map<string, Json>();
@@ -100,58 +103,52 @@ export function doubtOfForm(history: History, { name }: SequentialSpec, initial:
     const several = isList && Array.isArray(value) ? (value as readonly Json[]) : siblingsIn(value);
     for (const one of several ?? [value]) note(forms, one);
   };
-  noteAll(put, initial, traffic.isList ?? false);
+  noteAll(put, initial, flow.isList ?? false);
   const seen = new Set<number>();
   for (let row = 0; row < operations.length; row++) {
     const operation = events.fNames.get(f[row] ?? 0);
-    const isShown = operation === traffic.show && outcome[row] === okOutcome;
+    const isShown = operation === flow.show && outcome[row] === okOutcome;
     const id = (isShown ? output[row] : input[row]) ?? nullId;
-    if (!isShown && !traffic.put.includes(operation)) continue;
+    if (!isShown && !flow.put.includes(operation)) continue;
     // Values are looked at once, for the one or for the other.
     if (seen.has(2 * id + Number(isShown))) continue;
     seen.add(2 * id + Number(isShown));
     const value = events.values.get(id);
-    if (
-      isShown &&
-      traffic.isList &&
-      formOf(value) !== undefined &&
-      !Array.isArray(value) &&
-      !siblingsIn(value)
-    )
-      return `${traffic.show} answers ${describeValue(value)}, and ${name} is read as a list, like [1,2]`;
-    if (isShown) noteAll(shown, value, traffic.isList ?? false);
+    if (isShown && flow.isList && formOf(value) !== undefined && !Array.isArray(value) && !siblingsIn(value))
+      return `${flow.show} answers ${describeValue(value)}, and ${name} is read as a list, like [1,2]`;
+    if (isShown) noteAll(shown, value, flow.isList ?? false);
     else noteAll(put, value, operation === 'cas');
     // Most histories are told by their first answer.
     if ([...shown.keys()].some((form) => put.has(form))) return undefined;
   }
   const [[, one] = [], [, other] = []] = [[...put][0], [...shown][0]];
   if (other === undefined) return undefined;
-  if (one === undefined) return typeof other === 'object' ? unwritten(traffic, other) : undefined;
+  if (one === undefined) return typeof other === 'object' ? neverWritten(flow, other) : undefined;
   const isRetyped = [typeof one, typeof other].sort().join() === 'number,string';
   const advice = isRetyped ? 'write both as numbers, or both as texts; ' : '';
   return (
-    `${traffic.show} answers ${describeValue(other)} where ${traffic.put[0]} was asked for ${describeValue(one)}, and ${name} ` +
+    `${flow.show} answers ${describeValue(other)} where ${flow.put[0]} was asked for ${describeValue(one)}, and ${name} ` +
     `expects answers of the form of what was asked; ${advice}if they were there at first, say so with --initial`
   );
 }
 
 /** Whether no write says what it writes: it may stand where nobody looked. */
-function doubtOfSilence(
+function writesWithoutValues(
   { operations, events }: History,
   { name, accesses = {} }: SequentialSpec,
 ): string | undefined {
-  const [put] = Object.hasOwn(trafficOf, name)
-    ? (trafficOf[name]?.put ?? [])
+  const [put] = Object.hasOwn(flowOf, name)
+    ? (flowOf[name]?.put ?? [])
     : Object.keys(accesses).filter((f) => accesses[f] === 'write');
   const putId = events.fNames.find(put ?? '');
-  const said = operations.input.filter((_, row) => operations.f[row] === putId);
-  return said.length === 0 || said.some((id) => id !== nullId)
+  const written = operations.input.filter((_, row) => operations.f[row] === putId);
+  return written.length === 0 || written.some((id) => id !== nullId)
     ? undefined
     : `no ${put} says of what; if a column or member that is not known does, say so with --columns value=NAME`;
 }
 
 /** Whether reads ask for something, such as `{key: x}`: then all objects would be taken for one. */
-function doubtOfQuestions(
+function readsWithArguments(
   { operations, events }: History,
   { accesses = {} }: SequentialSpec,
 ): string | undefined {
@@ -160,20 +157,20 @@ function doubtOfQuestions(
     { length: events.fNames.size },
     (_, id) => accesses[events.fNames.get(id)] === 'read',
   );
-  const asked = f.findIndex((id, row) => {
+  const requested = f.findIndex((id, row) => {
     if (isRead[id] !== true || input[row] === nullId || input[row] === output[row]) return false;
     const value = events.values.get(input[row] ?? nullId);
     return typeof value === 'object' && value !== null && Object.values(value).some((part) => part !== null);
   });
-  return asked === -1
+  return requested === -1
     ? undefined
-    : `${events.fNames.get(f[asked] ?? 0)} asks for ${describeValue(events.values.get(input[asked] ?? nullId))}, and expects no value; what it is about belongs in a member 'key'`;
+    : `${events.fNames.get(f[requested] ?? 0)} asks for ${describeValue(events.values.get(input[requested] ?? nullId))}, and expects no value; what it is about belongs in a member 'key'`;
 }
 
 const isDecimal = (value: Json): value is string => typeof value === 'string' && /^-?\d+[.,]\d+$/.test(value);
 
 /** Whether a read answers `1,5` or 1.5 where `1,50` was written, and nothing else: tables spell one number in several ways. */
-function doubtOfDecimals(
+function decimalMismatch(
   { operations, events }: History,
   { accesses = {}, observers }: SequentialSpec,
 ): string | undefined {
@@ -206,16 +203,16 @@ function doubtOfDecimals(
 }
 
 /** Where nothing was written, an answer that has parts may be of another object. */
-function unwritten({ show }: Traffic, shown: Json): string {
+function neverWritten({ show }: ValueFlow, shown: Json): string {
   return `nothing was written, and ${show} answers ${describeValue(shown)}; if that was there at first, say so with --initial`;
 }
 
 /** Whether `push` and `pop` are those of a queue: only the order tells. */
-function doubtOfStack(history: History, initial: Json): string | undefined {
+function stackAmbiguity(history: History, initial: Json): string | undefined {
   const asQueue = inUsualWords(history, [queue]);
-  const ofStack = verdictOn(history, stack, initial);
-  const ofQueue = verdictOn(asQueue, queue, initial);
-  if (ofStack === ofQueue) return ofStack === false ? doubtOfQueue(asQueue, true) : undefined;
+  const ofStack = quickCheck(history, stack, initial);
+  const ofQueue = quickCheck(asQueue, queue, initial);
+  if (ofStack === ofQueue) return ofStack === false ? queueAmbiguity(asQueue, true) : undefined;
   const [wrong, right] = ofStack === false ? ['stack', 'queue'] : ['queue', 'stack'];
   return ofStack === false || ofQueue === false
     ? `the order in which elements are popped is wrong of a ${wrong}, and right of a ${right}`
@@ -223,19 +220,22 @@ function doubtOfStack(history: History, initial: Json): string | undefined {
 }
 
 /** Whether numbers that additions answer are wrong as the sum, and may be something else. */
-function doubtOfSums(history: History, initial: Json): string | undefined {
-  if (verdictOn(history, summingCounter, initial) !== false || verdictOn(history, counter, initial) === false)
+function sumAmbiguity(history: History, initial: Json): string | undefined {
+  if (
+    quickCheck(history, summingCounter, initial) !== false ||
+    quickCheck(history, counter, initial) === false
+  )
     return undefined;
   return 'additions answer numbers that are wrong as the sum; only a summing-counter answers that';
 }
 
 /** Whether additions answer false, and it matters whether they took place. */
-function doubtOfRefusals(history: History, initial: Json): string | undefined {
+function counterAmbiguity(history: History, initial: Json): string | undefined {
   const { operations, events } = history;
   const add = events.fNames.find('add');
   const isRefused = operations.output.some((id, row) => id === falseId && operations.f[row] === add);
   const verdicts = isRefused
-    ? [counter, boundedCounter].map((spec) => verdictOn(history, spec, initial))
+    ? [counter, boundedCounter].map((spec) => quickCheck(history, spec, initial))
     : [];
   return verdicts.includes(true) && verdicts.includes(false)
     ? 'additions answer false, which says nothing of a counter; a bounded-counter refuses so what would go below zero'
@@ -243,24 +243,24 @@ function doubtOfRefusals(history: History, initial: Json): string | undefined {
 }
 
 /** Whether accounts went below zero, of which nobody says that they may, or that they may not. */
-function doubtOfBank(history: History): string | undefined {
+function bankAmbiguity(history: History): string | undefined {
   const { operations, events } = history;
   if (operations.f.includes(events.fNames.find('open'))) return undefined;
   const read = events.fNames.find('read');
-  const answers = new Set(
+  const responses = new Set(
     operations.output.filter((_, row) => operations.f[row] === read && operations.outcome[row] === okOutcome),
   );
-  for (const id of answers)
+  for (const id of responses)
     for (const [account, balance] of balancesOf(events.values.get(id)))
       if (balance < 0)
         return `account ${account} shows ${balance}, which only overdraft-bank allows; nothing says whether accounts may go below zero`;
-  return verdictOn(history, bank) === false && verdictOn(history, overdraftBank) === true
+  return quickCheck(history, bank) === false && quickCheck(history, overdraftBank) === true
     ? 'accounts paid more than they had, which only overdraft-bank allows'
     : undefined;
 }
 
 /** Whether a queue that others recorded did what only another queue may: its order, or that it repeats elements. */
-function doubtOfQueue(history: History, isOrdered: boolean): string | undefined {
+function queueAmbiguity(history: History, isOrdered: boolean): string | undefined {
   const { anomalies } = totalQueue(queue, { isOrdered }).check(history, unlimited);
   const [first] = anomalies;
   const isRepeating = anomalies.some(({ kind }) => kind === 'duplicated');

@@ -1,11 +1,11 @@
 /** What clients say where there is nothing, if they do not say null: nobody wrote it, and only they know what it means. */
-import { falseId, noName, nullId } from '../../history/columns/interner.ts';
-import { History } from '../../history/columns/history.ts';
-import { transactionF } from '../../history/formats/transactions.ts';
-import { okOutcome } from '../../history/columns/operations.ts';
-import type { SequentialSpec } from '../../specs/spec.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
-import { isUnwritten, readFromStart, unwrittenIn } from './startOfTransactions.ts';
+import { falseId, noName, nullId } from '../../../history/columns/interner.ts';
+import { History } from '../../../history/columns/history.ts';
+import { transactionF } from '../../../history/formats/transactions.ts';
+import { okOutcome } from '../../../history/columns/operations.ts';
+import type { SequentialSpec } from '../../../specs/spec.ts';
+import type { Json } from '../../../../nodes/kernel/wire.ts';
+import { isUnwritten, readFromStart, unwrittenIn } from './initialRows.ts';
 
 /** What takes an element out, and what put it there. */
 const takes: readonly (readonly [take: string, put: string])[] = [
@@ -14,7 +14,7 @@ const takes: readonly (readonly [take: string, put: string])[] = [
 ];
 
 /** What takes answer where there may be nothing to take, and that nothing put there. O(operations). */
-function untoldOfTakes({ operations, events }: History, take: string, put: string): Json | undefined {
+function unwrittenElement({ operations, events }: History, take: string, put: string): Json | undefined {
   const { f, outcome, input, output } = operations;
   const [takeId, putId] = [events.fNames.find(take), events.fNames.find(put)];
   const elements = new Set([nullId, ...input.filter((_, row) => f[row] === putId)]);
@@ -23,7 +23,7 @@ function untoldOfTakes({ operations, events }: History, take: string, put: strin
       id === takeId &&
       outcome[at] === okOutcome &&
       !elements.has(output[at] ?? nullId) &&
-      meansNothing(events.values.get(output[at] ?? nullId)),
+      isNullToken(events.values.get(output[at] ?? nullId)),
   );
   return row === -1 ? undefined : events.values.get(operations.output[row] ?? nullId);
 }
@@ -32,14 +32,14 @@ function untoldOfTakes({ operations, events }: History, take: string, put: strin
  * A value that reads answer where there may be nothing, and that nothing wrote: before any write of a register was
  * acknowledged, or where values are deleted, or where nobody knows what came first. O(operations).
  */
-export function untoldNothing(
+export function unwrittenValue(
   history: History,
   { accesses, operations: known }: SequentialSpec,
   isTimeless = false,
 ): Json | undefined {
   const { operations, events } = history;
   const taken = takes.find(([take]) => known.some(({ f }) => f === take));
-  if (taken !== undefined) return untoldOfTakes(history, ...taken);
+  if (taken !== undefined) return unwrittenElement(history, ...taken);
   if (known.some(({ f }) => f === transactionF)) return unwrittenIn(history);
   const { f, outcome, input, output, key, start, end } = operations;
   const accessOf = Array.from({ length: events.fNames.size }, (_, id) => accesses?.[events.fNames.get(id)]);
@@ -72,7 +72,7 @@ export function untoldNothing(
     (_, at) =>
       seen(at) !== nullId &&
       ((start[at] ?? 0) < (acknowledgedAt.get(key[at] ?? 0) ?? Infinity) ||
-        (isAnytime && meansNothing(events.values.get(seen(at)))) ||
+        (isAnytime && isNullToken(events.values.get(seen(at)))) ||
         accessOf[f[at] ?? 0] === 'cas') &&
       !(written ??= writtenIn()).has(seen(at)),
   );
@@ -94,8 +94,8 @@ function partsOf({ values }: History['events']): (id: number) => readonly [from:
 }
 
 /** What to do about such a value. */
-export function askingFor(untold: Json, { operations }: SequentialSpec): string {
-  const value = JSON.stringify(untold);
+export function unwrittenAdvice(unwritten: Json, { operations }: SequentialSpec): string {
+  const value = JSON.stringify(unwritten);
   const [take, put] = takes.find(([name]) => operations.some(({ f }) => f === name)) ?? [];
   if (take !== undefined)
     return `${take} answered ${value}, and there was no ${put} of it; if it says that there was nothing, write null in its place`;
@@ -103,13 +103,13 @@ export function askingFor(untold: Json, { operations }: SequentialSpec): string 
 }
 
 /** The same history, in which reads that answered this value found nothing. O(events). */
-export function readAsNothing(
+export function readAsNull(
   { events, reading }: Pick<History, 'events' | 'reading'>,
-  untold: Json,
+  unwritten: Json,
   { observers, accesses }: SequentialSpec,
 ): History {
-  if (events.fNames.find(transactionF) !== noName) return readFromStart({ events, reading }, untold);
-  const id = events.values.idOf(untold);
+  if (events.fNames.find(transactionF) !== noName) return readFromStart({ events, reading }, unwritten);
+  const id = events.values.idOf(unwritten);
   const reads = new Set(
     [...observers, ...takes.map(([take]) => take)].map((name) => events.fNames.find(name)),
   );
@@ -132,22 +132,22 @@ export function readAsNothing(
  * Whether this is what reads answer after a deletion, too: then it was not only there at first. And whether transactions read it
  * that none wrote: levels of isolation are decided for what begins empty.
  */
-export function standsForNothing(history: History, spec: SequentialSpec, initial: Json): boolean {
+export function isNullAlias(history: History, spec: SequentialSpec, initial: Json): boolean {
   const { events } = history;
   if (events.fNames.find(transactionF) !== noName) return isUnwritten(history, initial);
   const isDeleted = Object.entries(spec.accesses ?? {}).some(
     ([name, access]) => access === 'clear' && events.fNames.find(name) !== noName,
   );
-  const untold = isDeleted ? untoldNothing(history, spec) : undefined;
-  return untold !== undefined && events.values.idOf(untold) === events.values.idOf(initial);
+  const unwritten = isDeleted ? unwrittenValue(history, spec) : undefined;
+  return unwritten !== undefined && events.values.idOf(unwritten) === events.values.idOf(initial);
 }
 
-const wordsForNothing =
+const nullTokens =
   /^(?:|-1|0|[-–—_?*.]+|\(?(?:null|nil|none|nothing|undefined|empty|missing|absent|n\/?a)\)?)$/i;
 const notFound = /\bempty\b|not[ _-]?found$|^no(?:such|[ _-])/i;
 
 /** Whether programs answer this where there is nothing: so do Go's maps, and clients who know no null. */
-export function meansNothing(value: Json): boolean {
-  if (typeof value === 'string') return wordsForNothing.test(value) || notFound.test(value);
+export function isNullToken(value: Json): boolean {
+  if (typeof value === 'string') return nullTokens.test(value) || notFound.test(value);
   return value === 0 || value === -1 || value === false;
 }

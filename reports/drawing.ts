@@ -6,23 +6,17 @@
  *
  * `-|` completes, `-x` fails, `-?` is left open. What overlaps in the drawing overlapped.
  */
-import { legible } from '../../../reports/data/text.ts';
-import { isKeyless } from '../../checkers/describe.ts';
-import type { History } from '../../history/columns/history.ts';
-import type { Operation, Process } from '../../contract/event.ts';
-import type { Output, SequentialSpec } from '../../specs/spec.ts';
+import { legible } from './data/text.ts';
+import { isKeyless } from '../harness/checkers/describe.ts';
+import type { Operation, Process } from '../harness/contract/event.ts';
+import type { Output, SequentialSpec } from '../harness/specs/spec.ts';
 
 /** Wider drawings are not read any more. */
 const widthMax = 112;
 const operationsMax = 16;
 
 /** The lines of a drawing of some events of a history; undefined when they are too many to be seen at once. */
-export function drawingOf(
-  history: History,
-  events: readonly number[],
-  spec: SequentialSpec,
-): string[] | undefined {
-  const operations = operationsAt(history, events);
+export function drawingOf(operations: readonly Operation[], spec: SequentialSpec): string[] | undefined {
   if (operations.length === 0 || operations.length > operationsMax) return undefined;
   const boxes = operations.map((operation) => boxOf(operation, spec));
   placeInTime(boxes);
@@ -37,21 +31,6 @@ export function drawingOf(
   }
   const lines = [...lanes.values()];
   return lines.some((line) => columnsOf(line) > widthMax) ? undefined : lines;
-}
-
-/** The operations that these events belong to, in the order of their invocations. O(events · log operations). */
-export function operationsAt(history: History, events: readonly number[]): Operation[] {
-  const { start, length } = history.operations;
-  const rows = events.flatMap((index) => {
-    let low = 0;
-    for (let high = length; low < high;) {
-      const middle = (low + high) >>> 1;
-      if ((start[middle] ?? 0) < index) low = middle + 1;
-      else high = middle;
-    }
-    return start[low] === index ? [low] : [];
-  });
-  return rows.sort((a, b) => a - b).map((row) => history.operation(row));
 }
 
 /** What stands around the text of a box, one dash excepted. */

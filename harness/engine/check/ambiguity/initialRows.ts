@@ -1,9 +1,9 @@
 /** What transactions read that none of them wrote: rows that were there before the first one, or nothing at all. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
-import { okType } from '../../history/columns/events.ts';
-import { History } from '../../history/columns/history.ts';
-import { isTransaction } from '../../history/formats/transactions.ts';
-import { nameOfValue } from '../../specs/describe.ts';
+import type { Json } from '../../../../nodes/kernel/wire.ts';
+import { okType } from '../../../history/columns/events.ts';
+import { History } from '../../../history/columns/history.ts';
+import { isTransaction } from '../../../history/formats/transactions.ts';
+import { nameOfValue } from '../../../specs/describe.ts';
 
 type Events = Pick<History, 'events'>;
 
@@ -43,7 +43,7 @@ export function readFromStart(
 ): History {
   const name = nameOfValue(start);
   const known = new Map<number, number>();
-  const meant = (id: number): number => {
+  const candidates = (id: number): number => {
     const transaction = events.values.get(id);
     if (!isTransaction(transaction)) return id;
     return events.values.idOf(
@@ -51,7 +51,7 @@ export function readFromStart(
     );
   };
   const value = events.value.map((id) => {
-    const found = known.get(id) ?? meant(id);
+    const found = known.get(id) ?? candidates(id);
     known.set(id, found);
     return found;
   });

@@ -1,16 +1,14 @@
 /** However a history is written down, `check` never says the opposite of what it says of the plain events. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { readCheckInput } from '../../../../harness/cli/check/input.ts';
-import { judgeAnyKeys } from '../../../../harness/cli/check/otherKeys.ts';
-import { Progress } from '../../../../harness/cli/check/progress.ts';
+import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 import { behaviours, correctHistory, drawFrom, spoiled, type Draw } from '../../checkers/randomHistory.ts';
-import { fileIn, lines } from './inProcess.ts';
+import { fileIn, lines } from '../../cli/check/inProcess.ts';
 
 /** What people call the operations of a spec, and its objects and values. */
 const words: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
@@ -115,24 +113,10 @@ const prints: readonly ((rows: readonly Row[]) => string)[] = [
   (rows) => rows.map((row) => `10:00:00.125 INFO ${JSON.stringify(row)}`).join('\n'),
 ];
 
-const progress = new Progress(
-  '',
-  () => 0,
-  () => undefined,
-);
-
 function verdictOn(file: string, spec?: string): unknown {
-  const options = {
-    format: 'auto',
-    reading: {},
-    budgetSeconds: 10,
-    progress,
-    isMeasured: false,
-    isBrief: true,
-  } as const;
-  const flags = { ...options, guarantee: 'linearizable', ...(spec === undefined ? {} : { spec }) } as const;
   try {
-    return judgeAnyKeys(readCheckInput(file, flags), flags).row.valid;
+    const options = { guarantee: 'linearizable', budget: 10, brief: true };
+    return checkFile(file, { ...options, ...(spec !== undefined && { spec }) }).row.valid;
   } catch (error) {
     if (error instanceof UsageError) return 'refused';
     throw error;

@@ -6,7 +6,7 @@ import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import { defaultLevels, type Subject } from '../../verdict/levels.ts';
 import { checkPlanOf, type CheckPlan } from '../../verdict/checkPlan.ts';
 
-const ofTimes: ReadonlySet<Guarantee> = new Set([
+const realTimeLevels: ReadonlySet<Guarantee> = new Set([
   'strict-serializable',
   'strong-snapshot-isolation',
   'linearizable',
@@ -19,15 +19,15 @@ const ofTimes: ReadonlySet<Guarantee> = new Set([
 
 /** Whether a level looks at what happened before what in different processes. */
 export function comparesTimes(level: Guarantee): boolean {
-  return ofTimes.has(level);
+  return realTimeLevels.has(level);
 }
 
 /** The level that is judged unless another one is asked: it needs no times. */
-export function timelessLevel({ spec }: Subject): Guarantee {
+export function untimedLevel({ spec }: Subject): Guarantee {
   return defaultLevels(spec).includes('strict-serializable') ? 'serializable' : 'sequential';
 }
 
-export function timelessQuestion(subject: Subject, levels: readonly Guarantee[]): CheckPlan {
+export function untimedPlan(subject: Subject, levels: readonly Guarantee[]): CheckPlan {
   const plan = checkPlanOf(subject, levels);
   return {
     ...plan,

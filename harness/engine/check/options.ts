@@ -1,0 +1,49 @@
+/** The options of `checkFile`, and the resolved forms that its steps take. */
+import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Budget } from '../../checkers/checker.ts';
+import type { Reading } from '../../history/columns/events.ts';
+import type { Columns } from '../../history/formats/columnRoles.ts';
+
+export const defaultBudgetSeconds = 60;
+
+export type CheckProgress =
+  | { readonly phase: 'reading'; readonly bytes: number }
+  | { readonly phase: 'checking'; readonly operations: number };
+
+/** The flags of `check` in camel case. `nilRead`, `failedCas` and `ownWrites` default to the format's conventions. */
+export interface CheckFileOptions extends Partial<Reading> {
+  /** Default: inferred from the operations. */
+  readonly spec?: string;
+  /** A guarantee, or `strongest`. Default: what the run claimed, or else the strongest guarantee of the spec. */
+  readonly guarantee?: string;
+  /** Default: `auto`, which detects the format. */
+  readonly format?: string;
+  readonly columns?: Columns;
+  readonly sort?: 'file' | 'time';
+  readonly initial?: Json;
+  /** Time limit for the search, in seconds. The verdict is unknown if it runs out. */
+  readonly budget?: number;
+  /** Compute only the verdict: no minimal counterexamples and no other guarantees. */
+  readonly brief?: boolean;
+  /** Also measure how stale the reads of an invalid history were. */
+  readonly measure?: boolean;
+  /** Also write the history to this file, as Jepsen's EDN. */
+  readonly exportEdn?: string;
+  /** Polled at every progress point. The check never yields, so only `onProgress` can abort one that has started. */
+  readonly signal?: AbortSignal;
+  /** Called synchronously and often; throttle anything expensive. */
+  readonly onProgress?: (progress: CheckProgress) => void;
+}
+
+/** What determines how a file is read and what is checked. */
+export interface InputOptions extends Pick<CheckFileOptions, 'spec' | 'columns' | 'sort' | 'initial'> {
+  readonly guarantee?: Guarantee | 'strongest';
+  readonly format: string;
+  readonly reading: Partial<Reading>;
+}
+
+export interface EvaluateOptions extends InputOptions, Pick<CheckFileOptions, 'brief' | 'measure'> {
+  /** Starts the budget for one pass over a history with this many operations. */
+  readonly startBudget: (operations: number) => Budget;
+}
