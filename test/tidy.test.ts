@@ -88,12 +88,17 @@ const mayImport: Record<string, readonly string[]> = {
     'd3-shape',
   ],
   'harness/grading': [
-    'nodes/kernel',
-    ...rooms('contract', 'history', 'run'),
-    'reports/ci/cases.ts',
-    'reports/grade/words.ts',
+    'nodes/',
+    ...rooms('contract', 'faults', 'history', 'checkers', 'client', 'run', 'directed', 'build'),
+    ...rooms('runtime', 'targets', 'engine'),
+    'workloads/index.ts',
+    'reports/',
+    'node:',
     'papaparse',
+    'tar',
     'yaml',
+    'yauzl',
+    'yazl',
   ],
   'harness/bench': [
     'nodes/kernel',
@@ -104,17 +109,7 @@ const mayImport: Record<string, readonly string[]> = {
     'autocannon',
     'hdr-histogram-js',
   ],
-  'harness/cli': [
-    'nodes/',
-    'harness/',
-    'workloads/',
-    'reports/',
-    'node:',
-    'commander',
-    'tar',
-    'yauzl',
-    'yazl',
-  ],
+  'harness/cli': ['nodes/', 'harness/', 'workloads/', 'reports/', 'node:', 'commander'],
 };
 
 function rooms(...names: readonly string[]): readonly string[] {
@@ -150,7 +145,7 @@ function circlesOf(imports: ReadonlyMap<string, readonly string[]>): readonly st
 
 /** Where files, sockets, processes and clocks are. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|bench|build|cli))\/|^harness\/(history\/historyWriter|run\/(runFolder|makeFolder))\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|bench|build|cli))\/|^harness\/(history\/historyWriter|run\/(runFolder|makeFolder))\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|calibration\/simulateTrial)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {

@@ -1,10 +1,7 @@
-/** Files of this very program, wherever it is installed, and its commands as processes of their own. */
-import { fileURLToPath } from 'node:url';
+/** Ordeal's commands as processes of their own. */
+import { projectFile } from '../build/projectFile.ts';
 
-/** Also of the package, where the compiled command line lies as deep as this file does in a checkout. */
-export function projectFile(path: string): string {
-  return fileURLToPath(new URL(`../../${path}`, import.meta.url));
-}
+export { projectFile };
 
 /** Program and arguments. */
 export function ownCommand(...words: readonly string[]): readonly [string, ...string[]] {

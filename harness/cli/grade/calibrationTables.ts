@@ -1,22 +1,20 @@
-/** What `calibrate` prints: a row for each item, and one for the whole rubric, as tables that a README takes. */
-import type { BugSpec } from '../../../nodes/kernel/model.ts';
+/** Formats a calibration as JSON or as Markdown tables: one row per item, and one for the whole rubric. */
 import { wilson } from '../../bench/statistics/wilson.ts';
-import type { Rubric } from '../../contract/grading.ts';
-import type { Calibrated } from '../../grading/calibration.ts';
+import type { Calibration } from '../../grading/calibration/calibrate.ts';
+import type { ItemStats } from '../../grading/calibration/itemStats.ts';
 
-type Bugs = readonly BugSpec[];
-
-export function asJson(items: readonly Calibrated[], bugs: Bugs): string {
-  const missed = missedBy(items, bugs).map(({ name, revealedBy }) => ({ name, revealedBy }));
-  const told = items.map((item) => ({ ...item, interval: wilson(item.falseFailures, item.runs) }));
-  return `${JSON.stringify({ items: told, missed })}\n`;
+export function calibrationJson({ items, missed }: Calibration): string {
+  return `${JSON.stringify({
+    items: items.map((item) => ({ ...item, interval: wilson(item.falseFailures, item.runs) })),
+    missed: missed.map(({ name, revealedBy }) => ({ name, revealedBy })),
+  })}\n`;
 }
 
-export function asTables(rubric: Rubric, model: string, items: readonly Calibrated[], bugs: Bugs): string {
-  const isRandom = ({ id }: Calibrated): boolean =>
+export function calibrationTables({ rubric, model, items, bugs, missed }: Calibration): string {
+  const isRandom = ({ id }: ItemStats): boolean =>
     rubric.items.some((item) => item.id === id && item.random !== undefined);
   const random = items.filter(isRandom);
-  const foundBy = (those: readonly Calibrated[], tried: number): string =>
+  const foundBy = (those: readonly ItemStats[], tried: number): string =>
     `${new Set(those.flatMap(({ catches }) => catches)).size} of ${tried}`;
   const directly = foundBy(
     items.filter((item) => !isRandom(item)),
@@ -37,7 +35,7 @@ export function asTables(rubric: Rubric, model: string, items: readonly Calibrat
     '| rubric | directed tests find | random runs find | right programs lost points in |',
     '|---|---|---|---|',
     `| \`${model}\` | ${directly} | ${randomly} | ${shareOf(failures, runs)} |`,
-    ...missedBy(items, bugs).map(
+    ...missed.map(
       ({ name, revealedBy }, at) =>
         `${at === 0 ? '\n' : ''}No item catches ${name}. What reveals it: ${revealedBy}`,
     ),
@@ -45,11 +43,7 @@ export function asTables(rubric: Rubric, model: string, items: readonly Calibrat
   ].join('\n');
 }
 
-function missedBy(items: readonly Calibrated[], bugs: Bugs): Bugs {
-  return bugs.filter(({ name }) => !items.some(({ catches }) => catches.includes(name)));
-}
-
-/** With the 95 % interval of what is behind it. */
+/** A rate with its 95 % Wilson interval. */
 function shareOf(count: number, runs: number): string {
   const { low, high } = wilson(count, runs);
   const percent = (share: number): string => (100 * share).toFixed(share > 0 && share < 0.1 ? 1 : 0);

@@ -1,19 +1,32 @@
-/** What a grading has found: for a terminal, or as one JSON value. */
-import { join } from 'node:path';
+/** Prints the result of a grading, for the terminal, as JSON, or for a reporter. */
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { headline, legible } from '../../../reports/data/text.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import { textIn, type Gradebook, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
+import { gradescopeResults } from '../../grading/exports/gradescope.ts';
+import { suitesOf } from '../../grading/exports/suites.ts';
+import { writeWhole } from '../../run/runFolder.ts';
+import { reportTo, type Reporter } from '../reporters.ts';
 
-interface Printing {
+export interface OutputFlags {
   readonly out: string;
   readonly language: string;
-  readonly asJson: boolean;
+  readonly reporter: readonly Reporter[];
+  readonly json?: boolean;
 }
 
-/** Prints a gradebook, and sets the exit code that it asks for. */
-export function printGrades({ submissions }: Gradebook, { out, language, asJson }: Printing): void {
+/** Also sets the exit code. */
+export function printGrades(
+  { submissions }: Gradebook,
+  { out, language, reporter, json }: OutputFlags,
+): void {
+  reportTo(reporter, 'grades', suitesOf(submissions, language));
+  const [only] = submissions;
+  for (const { kind, file } of reporter)
+    if (kind === 'gradescope' && file !== undefined && only !== undefined)
+      writeWhole(file, `${JSON.stringify(gradescopeResults(only, language), null, 2)}\n`);
   const scores = submissions.map(({ name, score, max, items }) => ({
     name,
     score,
@@ -21,21 +34,23 @@ export function printGrades({ submissions }: Gradebook, { out, language, asJson 
     items: items.map(({ id, status, points, max: most }) => ({ id, status, points, max: most })),
   }));
   process.stdout.write(
-    asJson ? `${JSON.stringify({ submissions: scores })}\n` : gradesSummary(submissions, { out, language }),
+    json === true
+      ? `${JSON.stringify({ submissions: scores })}\n`
+      : gradesSummary(submissions, { out, language }),
   );
   process.exitCode = submissions.some(({ needsPerson }) => needsPerson) ? exitCodes.unknown : exitCodes.valid;
 }
 
-/** The marks, and where the page of the class is. */
+/** The scores and a link to the class report. */
 export function gradesSummary(
   submissions: readonly SubmissionGrade[],
-  { out, language }: Pick<Printing, 'out' | 'language'>,
+  { out, language }: Pick<OutputFlags, 'out' | 'language'>,
 ): string {
-  const page = pathToFileURL(join(out, 'index.html')).href;
+  const page = pathToFileURL(resolve(out, 'index.html')).href;
   return `${legible(gradeTable(submissions, language))}\nresults ${page}\n`;
 }
 
-/** A line for each submission, and one for each item that lost points, or for the mistake that is behind all of it. */
+/** One line per submission, then one per item that lost points, or one for their common cause. */
 function gradeTable(submissions: readonly SubmissionGrade[], language: string): string {
   const words = gradeWords(language);
   const width = Math.max(0, ...submissions.map(({ name }) => name.length));

@@ -1,6 +1,6 @@
 /**
- * The scripts of a Gradescope autograder. Its containers forbid the namespaces of a sandbox, and are thrown away after one
- * submission. Source: the specification of the platform; a container has ten minutes unless the course asks for more.
+ * The scripts of a Gradescope autograder. Its containers forbid namespaces, so there is no sandbox, but each is
+ * discarded after one submission. The budget fits Gradescope's default timeout of ten minutes.
  */
 import { stringify } from 'yaml';
 import type { Rubric } from '../../contract/grading.ts';

@@ -1,8 +1,8 @@
-/** What a student is told, as plain text: each item that lost points, what happened, what to try. */
+/** Plain-text feedback for a student: each item that lost points, what happened and how to fix it. */
 import { decidingTrial, textIn, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 
-/** Lines; items that are not shown to students are one line together. */
+/** One line per item. Hidden items are summed in a single line. */
 export function feedbackOf({ items, problem }: SubmissionGrade, language: string): string {
   const words = gradeWords(language);
   const shown = items.filter(({ visibility }) => visibility === 'visible');
@@ -18,7 +18,7 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
   ].join('\n');
 }
 
-/** `0 of 10. n3 answered 39 … try: ask a majority` */
+/** The points, the reason and the suggested fix. */
 export function lossOf(item: ItemGrade, language: string): string {
   const words = gradeWords(language);
   const why = item.why === undefined ? words.statuses[item.status] : words.said(textIn(item.why, language));

@@ -1,31 +1,31 @@
 /**
- * grades.csv: the roster as it was, in its order and with its columns, and the grades in it, so that the system it came from takes it
- * back. Without a roster a line for each submission.
+ * Writes grades.csv. With a roster it keeps the rows and columns and adds the grades, so that the platform that
+ * exported the roster can import the file. Without one it has a row per submission.
  */
 import { csvLine, plainText } from '../../contract/spreadsheet.ts';
 import type { SubmissionGrade } from '../../contract/grading.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { feedbackOf } from './feedback.ts';
-import type { Matched, Roster } from './roster.ts';
+import type { MatchedRoster, Roster } from './roster.ts';
 
-/** Columns that course systems export to be filled in, in English and Spanish. */
+/** The columns that learning platforms export to be filled in, in English and Spanish. */
 const gradeColumn = /^(grade|score|mark|nota|calificaci[oó]n|puntuaci[oó]n)$/i;
 const maxColumn = /^(maximum grade|max(imum)? (grade|score|points)|(calificaci[oó]n|nota) m[aá]xima)$/i;
 const feedbackColumn =
   /^(feedback( comments)?|retroalimentaci[oó]n|comentarios( de (la )?retroalimentaci[oó]n)?)$/i;
 
-/** Spreadsheets need the mark to read UTF-8. */
-const mark = '\ufeff';
+/** Spreadsheets need this to detect UTF-8. */
+const byteOrderMark = '\ufeff';
 
 export function gradesCsv(
   submissions: readonly SubmissionGrade[],
   language: string,
-  listed?: { readonly roster: Roster; readonly matched: Matched },
+  listed?: MatchedRoster,
 ): string {
   const lines =
     listed === undefined ? plainLines(submissions, language) : rosterLines(submissions, language, listed);
   const text = lines.map((line) => `${line}\r\n`).join('');
-  return /\P{ASCII}/u.test(text) ? mark + text : text;
+  return /\P{ASCII}/u.test(text) ? byteOrderMark + text : text;
 }
 
 function plainLines(submissions: readonly SubmissionGrade[], language: string): readonly string[] {
@@ -38,7 +38,7 @@ function plainLines(submissions: readonly SubmissionGrade[], language: string): 
         String(grade.score),
         String(grade.max),
         ...pointsIn(grade, ids),
-        told(grade, language),
+        feedbackCell(grade, language),
       ]),
     ),
   ];
@@ -47,7 +47,7 @@ function plainLines(submissions: readonly SubmissionGrade[], language: string): 
 function rosterLines(
   submissions: readonly SubmissionGrade[],
   language: string,
-  { roster, matched }: { readonly roster: Roster; readonly matched: Matched },
+  { roster, matched }: MatchedRoster,
 ): readonly string[] {
   const { above, columns, rows, separator } = roster;
   const place = (name: RegExp): number => columns.findIndex((column) => name.test(column.trim()));
@@ -56,7 +56,7 @@ function rosterLines(
     number,
     number,
   ];
-  // A system that has columns for both takes no others.
+  // A platform that exports both columns rejects additional ones.
   const isForm = grade >= 0 && feedback >= 0;
   const ids = isForm ? [] : itemsIn(submissions);
   const further = isForm
@@ -68,11 +68,11 @@ function rosterLines(
   const lineOf = (row: readonly string[]): string => {
     const submission = matched.submissionOf.get(row);
     const found = byName.get(submission ?? '');
-    const cells = columns.map((_, at) => kept(row[at] ?? ''));
-    // What was handed in and is not graded yet has no words: another shard has it, or the grading was interrupted.
+    const cells = columns.map((_, at) => originalCell(row[at] ?? ''));
+    // An ungraded submission gets no feedback: it belongs to another shard, or grading was interrupted.
     const words =
       found !== undefined
-        ? told(found, language)
+        ? feedbackCell(found, language)
         : submission === undefined
           ? gradeWords(language).notHandedIn
           : '';
@@ -92,20 +92,20 @@ function rosterLines(
     );
   };
   return [
-    ...above.map((row) => csvLine(row.map(kept), separator)),
+    ...above.map((row) => csvLine(row.map(originalCell), separator)),
     csvLine([...columns, ...further], separator),
     ...rows.map(lineOf),
   ];
 }
 
-/** A cell that was there: numbers and telephone numbers have to come back as they were. */
-function kept(cell: string): string {
+/** Escapes formulas, but leaves signed numbers and phone numbers unchanged. */
+function originalCell(cell: string): string {
   return /^\s*[+-][\d\s().,/-]*$/.test(cell) ? cell : plainText(cell);
 }
 
 /**
- * As the numbers of the roster have it. Where there are none, spreadsheets put semicolons between cells in the countries that
- * write a comma in numbers; with a point there, 7.5 would become the seventh of May.
+ * Follows the numbers in the roster. Without any, a semicolon separator implies a locale with decimal commas,
+ * where a spreadsheet would read 7.5 as 7 May.
  */
 function decimalSign({ rows, separator }: Roster): string {
   const number = rows.flat().find((cell) => /^\s*\d+[.,]\d{1,2}\s*$/.test(cell));
@@ -113,13 +113,13 @@ function decimalSign({ rows, separator }: Roster): string {
   return separator === ';' ? ',' : '.';
 }
 
-/** The score on the scale of the system. */
+/** The score on the roster's scale. */
 function scaled({ score, max }: SubmissionGrade, most: string | undefined): string {
   const scale = Number(most?.trim().replace(',', '.') || Number.NaN);
   return scale > 0 && max > 0 ? ((score * scale) / max).toFixed(2) : String(score);
 }
 
-function told(grade: SubmissionGrade, language: string): string {
+function feedbackCell(grade: SubmissionGrade, language: string): string {
   return plainText(feedbackOf(grade, language));
 }
 

@@ -1,4 +1,4 @@
-/** results.json of a Gradescope autograder. Source: its specification of the output format. */
+/** The results.json of a Gradescope autograder, following Gradescope's output specification. */
 import {
   decidingTrial,
   textIn,
@@ -23,7 +23,7 @@ export function gradescopeResults(grade: SubmissionGrade, language: string): obj
     output: problem === undefined ? '' : feedbackOf(grade, language),
     output_format: 'text',
     visibility: 'visible',
-    // What the program printed may show hidden tests.
+    // The grader's output may reveal hidden tests.
     stdout_visibility: 'hidden',
     extra_data: { needsPerson },
     tests: items.map((item) => testOf(item, language)),

@@ -1,17 +1,22 @@
 /**
- * A roster as spreadsheets and course systems save it: any separator, a title above the names of the columns, students by name,
- * number or address. Pure.
+ * Parses a class roster as spreadsheets and learning platforms export it: any separator, optional title rows, and
+ * students identified by name, number or email address.
  */
 import Papa from 'papaparse';
 import { UsageError } from '../../contract/exit.ts';
 
 export interface Roster {
-  /** Lines above the names of the columns. */
+  /** Rows above the header. */
   readonly above: readonly (readonly string[])[];
   readonly columns: readonly string[];
-  /** A student each. */
+  /** One per student. */
   readonly rows: readonly (readonly string[])[];
   readonly separator: string;
+}
+
+export interface MatchedRoster {
+  readonly roster: Roster;
+  readonly matched: Matched;
 }
 
 const titlesMax = 20;
@@ -41,16 +46,16 @@ export function readRoster(text: string, file: string): Roster {
 }
 
 export interface Matched {
-  /** Of each row of the roster: which submission is that student's. */
+  /** The submission of each roster row. */
   readonly submissionOf: ReadonlyMap<readonly string[], string>;
-  /** Submissions that fit no student, or several. */
+  /** Submissions that match no student, or several. */
   readonly unmatched: readonly string[];
-  /** Students without a submission, as their rows name them. */
+  /** The names of students without a submission. */
   readonly missing: readonly string[];
 }
 
-/** Finds whose a submission is by the name of its folder or archive, also as course systems name them. O(names × rows). */
-export function matchedWith({ columns, rows }: Roster, submissions: readonly string[]): Matched {
+/** Matches submissions with students by folder or archive name. O(names × rows). */
+export function matchRoster({ columns, rows }: Roster, submissions: readonly string[]): Matched {
   const known = rows.map((row) => ({ row, names: new Set(namesIn(row)) }));
   const submissionOf = new Map<readonly string[], string>();
   const unmatched: string[] = [];
@@ -65,7 +70,7 @@ export function matchedWith({ columns, rows }: Roster, submissions: readonly str
   return { submissionOf, unmatched, missing };
 }
 
-/** Letters and digits alone, without accents, the words in alphabetical order: "García, Ana" is "ana_garcia". */
+/** Ignores case, accents, punctuation and word order: "García, Ana" equals "ana_garcia". */
 function plain(text: string): string {
   const words = text
     .normalize('NFD')
@@ -75,7 +80,7 @@ function plain(text: string): string {
   return (words ?? []).sort().join(' ');
 }
 
-/** All that a row may be known by: each cell, first and last name together, what stands before the @ of an address. */
+/** What may identify a row: any cell, two adjacent cells (first and last name), or the local part of an email address. */
 function namesIn(row: readonly string[]): readonly string[] {
   const cells = row.filter((cell) => /[\p{L}\d]{2}/u.test(cell));
   const pairs = cells.slice(1).map((cell, at) => `${cells[at]} ${cell}`);

@@ -1,4 +1,4 @@
-/** A gradebook for build servers: a suite for each submission, a case for each item. */
+/** A gradebook for CI reporters: one suite per submission, one case per item. */
 import {
   decidingTrial,
   textIn,

@@ -1,15 +1,15 @@
-/** What a course hands out beside the skeleton of a node: the contract, the rubric as far as it is public, and how to try it. Pure. */
+/** The files of a hand-out besides the starter node: submission.json, the public rubric and a README. */
 import { stringify } from 'yaml';
 import { textIn, type Rubric } from '../../contract/grading.ts';
 
-export interface HandoutQuestion {
+export interface HandoutSpec {
   readonly rubric: Rubric;
   readonly model: string;
   readonly template: Template;
   readonly language: string;
 }
 
-/** The languages of skeletons: how a node is started, and how its file ends. */
+/** The interpreter and file extension of each starter node. */
 const templates = {
   python: { program: 'python3', ending: 'py' },
   node: { program: 'node', ending: 'mjs' },
@@ -17,7 +17,7 @@ const templates = {
 export type Template = keyof typeof templates;
 export const templateNames = Object.keys(templates) as readonly Template[];
 
-/** The skeleton for a model: which of the files beside this one, and under which name it is handed out. */
+/** The starter node for a model: its file in this folder, and its name in the hand-out. */
 export function skeletonOf(
   model: string,
   template: Template,
@@ -26,13 +26,13 @@ export function skeletonOf(
   return { source: `${model === 'crdt' ? 'counter' : 'store'}.${ending}`, name: `node.${ending}` };
 }
 
-/** The other files, by their names. */
+/** File contents by name. */
 export function handoutFiles({
   rubric,
   model,
   template,
   language,
-}: HandoutQuestion): Readonly<Record<string, string>> {
+}: HandoutSpec): Readonly<Record<string, string>> {
   const { program } = templates[template];
   const { name: file } = skeletonOf(model, template);
   const manifest = {
@@ -48,7 +48,7 @@ export function handoutFiles({
   };
 }
 
-/** Without hidden seeds and items: they would not be hidden for long. */
+/** Drops hidden seeds and items. */
 export function publicPart({ seeds, items, ...rubric }: Rubric): Rubric {
   const open = items.filter(({ visibility = 'visible' }) => visibility === 'visible');
   return { ...rubric, ...(seeds?.public && { seeds: { public: seeds.public } }), items: open };

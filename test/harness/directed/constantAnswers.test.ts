@@ -4,7 +4,7 @@ import { models } from '../../../nodes/index.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { directedTests, type DirectedTest } from '../../../harness/directed/index.ts';
-import { sawWritten } from '../../../harness/grading/outcome.ts';
+import { sawWritten } from '../../../harness/grading/trials/outcome.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import { play } from './simulated.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { rubricFor, rubricIn } from '../../../../harness/cli/grade/rubricChoice.ts';
+import { rubricFor, loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import type { Rubric } from '../../../../harness/contract/grading.ts';
 import { runCommand } from '../../../command.ts';
 
@@ -50,7 +50,7 @@ describe('a hand-out', () => {
     const out = join(folder, 'asked');
     const { code, stderr } = await runCommand(['grade', 'init', '--out', out]);
     assert.equal(code, 0, stderr);
-    const handedOut = rubricIn(join(out, 'rubric.yaml'));
+    const handedOut = loadRubric(join(out, 'rubric.yaml'));
     const testsOf = ({ items }: Rubric): readonly unknown[] => items.map(({ id, tests }) => [id, tests]);
     assert.deepEqual(testsOf(handedOut), testsOf(rubricFor(out, undefined)));
     // Majorities are right, and acknowledge a write while one node of three is away.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { textOf } from '../../../../harness/contract/encoding.ts';
 import { gradesCsv } from '../../../../harness/grading/exports/gradesCsv.ts';
-import { matchedWith, readRoster } from '../../../../harness/grading/exports/roster.ts';
+import { matchRoster, readRoster } from '../../../../harness/grading/exports/roster.ts';
 import { itemGrade, submissionGrade } from './grades.ts';
 
 const why = {
@@ -16,7 +16,7 @@ const bo = submissionGrade('Bo Lee_4711_assignsubmission_file_', [
 
 function graded(roster: string, language = 'en'): string {
   const read = readRoster(roster, 'roster.csv');
-  const matched = matchedWith(read, [ana.name, bo.name]);
+  const matched = matchRoster(read, [ana.name, bo.name]);
   return gradesCsv([ana, bo], language, { roster: read, matched });
 }
 
@@ -47,7 +47,7 @@ describe('grades for a spreadsheet', () => {
     const half = submissionGrade('Ana García', [itemGrade('reads', 7.5)]);
     const csv = (text: string): string | undefined => {
       const roster = readRoster(text, 'r');
-      return gradesCsv([half], 'en', { roster, matched: matchedWith(roster, [half.name]) }).split('\r\n')[1];
+      return gradesCsv([half], 'en', { roster, matched: matchRoster(roster, [half.name]) }).split('\r\n')[1];
     };
     assert.match(csv('Alumno;Calificación\nAna García;\n') ?? '', /^Ana García;7,5;10;7,5;/);
     assert.match(csv('Name,Grade\nAna García,\n') ?? '', /^Ana García,7\.5,10,7\.5,/);
@@ -56,7 +56,7 @@ describe('grades for a spreadsheet', () => {
 
   it('say that nothing was handed in only of those who did not', () => {
     const roster = readRoster('name,grade\nAna García,\nBo Lee,\nEva Ruiz,\n', 'r');
-    const csv = gradesCsv([ana], 'en', { roster, matched: matchedWith(roster, [ana.name, 'Bo Lee']) });
+    const csv = gradesCsv([ana], 'en', { roster, matched: matchRoster(roster, [ana.name, 'Bo Lee']) });
     assert.match(csv, /\r\nBo Lee,,,,,\r\nEva Ruiz,,,,,not handed in\r\n$/);
   });
 
@@ -84,7 +84,7 @@ describe('a roster', () => {
 
   it('tells who handed nothing in, and whose submission nobody knows', () => {
     const roster = readRoster('name,login\nAna García,ag1\nBo Lee,bl2\nEva Ruiz,er3\n', 'r');
-    const { submissionOf, unmatched, missing } = matchedWith(roster, ['bl2', 'GARCIA Ana', 'ghost']);
+    const { submissionOf, unmatched, missing } = matchRoster(roster, ['bl2', 'GARCIA Ana', 'ghost']);
     assert.deepEqual([...submissionOf.values()], ['bl2', 'GARCIA Ana']);
     assert.deepEqual([unmatched, missing], [['ghost'], ['Eva Ruiz']]);
   });

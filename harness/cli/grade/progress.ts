@@ -1,0 +1,70 @@
+/** Prints the progress of a grading or calibration on stderr, and stops it on Ctrl-C. */
+import { plural } from '../../../reports/data/format.ts';
+import { exitCodes } from '../../contract/exit.ts';
+import type { GradingProgress, JobOptions } from '../../grading/jobs.ts';
+import { stopOnSignals } from '../stopOnSignals.ts';
+import { lasting, WorkProgress } from '../workProgress.ts';
+
+/** An interrupted run still prints its partial result, then exits with 130. */
+export async function withProgress<Result>(
+  run: (control: JobOptions) => Promise<Result>,
+  print: (result: Result) => void,
+): Promise<void> {
+  let bar: WorkProgress | undefined;
+  const onProgress = (event: GradingProgress): void => {
+    printNotice(event);
+    if (event.kind === 'grading' || event.kind === 'calibrating') bar = new WorkProgress(event.seconds);
+    if (event.kind === 'step') bar?.begin(event.label);
+    if (event.kind === 'advance') bar?.end(event.seconds);
+  };
+  const stop = stopOnSignals(() =>
+    process.stderr.write(
+      '\nstopping: what was graded is kept, and the same command goes on; once more to kill\n',
+    ),
+  );
+  const result = await run({ signal: stop.signal, onProgress }).finally(() => {
+    bar?.stop();
+    stop.release();
+  });
+  print(result);
+  if (stop.signal.aborted) process.exitCode = exitCodes.interrupted;
+}
+
+export function printNotice(event: GradingProgress): void {
+  for (const line of noticeOf(event)) process.stderr.write(`${line}\n`);
+}
+
+function noticeOf(event: GradingProgress): readonly string[] {
+  const list = (label: string, names: readonly string[]): readonly string[] =>
+    names.length === 0 ? [] : [`${label}: ${names.join(', ')}`];
+  switch (event.kind) {
+    case 'skipped':
+      return list('passed over, since they are no submissions', event.paths);
+    case 'roster':
+      return [
+        ...list('nothing was handed in by', event.missing),
+        ...list('no student of the roster, or several, by the name of', event.unmatched),
+      ];
+    case 'budget':
+      return budgetNotice(event);
+    case 'grading':
+      return [`${plural(event.total, 'submission')}, about ${lasting(event.seconds)}`];
+    case 'calibrating':
+      return [`${event.runs} right runs and ${event.bugs} bugs, at most ${lasting(event.seconds)}`];
+    case 'step':
+    case 'advance':
+      return [];
+  }
+}
+
+function budgetNotice({ budget, seconds, runsMax }: Extract<GradingProgress, { kind: 'budget' }>): string[] {
+  const lines: string[] = [];
+  // An estimate that rounds to the budget is not worth a warning.
+  if (seconds > budget && lasting(seconds) !== lasting(budget))
+    lines.push(
+      `--budget is too short: the runs that cannot be skipped take about ${lasting(seconds)}, and are all made. ` +
+        'To finish sooner, use more --jobs, or several machines with --shard',
+    );
+  if (runsMax !== null) lines.push(`to save time, no item has more than ${plural(runsMax, 'random run')}`);
+  return lines;
+}

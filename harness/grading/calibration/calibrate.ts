@@ -1,0 +1,101 @@
+/** Measures a rubric against known programs: how often it fails a correct one, and which planted bugs it catches. */
+import { join, resolve } from 'node:path';
+import { models } from '../../../nodes/index.ts';
+import type { BugSpec, NodeModel } from '../../../nodes/kernel/model.ts';
+import { choose } from '../../contract/choice.ts';
+import { UsageError } from '../../contract/exit.ts';
+import type { ItemGrade, Rubric, Trial } from '../../contract/grading.ts';
+import { makeGradeFolder } from '../exports/gradeFolder.ts';
+import { defaultJobs, runJobs, type JobOptions } from '../jobs.ts';
+import { loadRubric } from '../rubrics/select.ts';
+import { hashFolder } from '../submissions/contentHash.ts';
+import { Journal } from '../trials/journal.ts';
+import { estimatedSeconds, rulesFor, trialsOf, type PlannedTrial } from '../trials/plan.ts';
+import { runItem } from '../trials/runItem.ts';
+import { flagsOf } from '../trials/trialOptions.ts';
+import { itemStats, type ItemStats } from './itemStats.ts';
+import { knownPrograms } from './knownPrograms.ts';
+import { simulateTrial } from './simulateTrial.ts';
+
+/** The flags of `grade calibrate`. At least one of `rubric` and `model` is required. */
+export interface CalibrateOptions extends JobOptions {
+  readonly rubric?: string;
+  readonly model?: string;
+  /** A correct submission to use instead of the reference implementation. */
+  readonly reference?: string;
+  /** How many times the correct program runs. */
+  readonly runs: number;
+  readonly out: string;
+}
+
+export interface Calibration {
+  readonly rubric: Rubric;
+  readonly model: string;
+  readonly items: readonly ItemStats[];
+  readonly bugs: readonly BugSpec[];
+  /** The bugs that no item caught. */
+  readonly missed: readonly BugSpec[];
+}
+
+/** If `signal` aborts, the result covers the runs that were finished. Throws UsageError. */
+export async function calibrate(options: CalibrateOptions): Promise<Calibration> {
+  const { runs, jobs = defaultJobs(), signal, onProgress } = options;
+  const { rubric, model } = chooseRubric(options);
+  const out = makeGradeFolder(options.out);
+  const reference = options.reference === undefined ? undefined : resolve(options.reference);
+  const hash = reference === undefined ? '' : hashFolder(reference);
+  const programs = knownPrograms({ model, rubric, reference, runs });
+  const bugs = programs.flatMap(({ bug }) => bug ?? []);
+  const tasks = programs.flatMap((program) => program.items.map((item) => ({ ...program, item })));
+  const seconds =
+    estimatedSeconds(
+      rubric,
+      programs.flatMap(({ items }) => items),
+    ) / jobs;
+  onProgress?.({ kind: 'calibrating', runs, bugs: bugs.length, seconds });
+
+  const journal = new Journal(join(out, 'journal.jsonl'));
+  const graded: { readonly bug: BugSpec | null; readonly grade: ItemGrade }[] = [];
+  await runJobs(tasks, options, async ({ item, bug, name, optionsFor }) => {
+    onProgress?.({ kind: 'step', label: `${item.id}: ${bug === null ? `right program, ${name}` : name}` });
+    const program = optionsFor(item);
+    // A bug that stays hidden in virtual time is not run on real processes. One that shows must show there too.
+    const shortcut = async (planned: PlannedTrial): Promise<Trial | undefined> => {
+      const trial = bug === null ? undefined : await simulateTrial(planned, program);
+      return trial?.outcome === 'held' ? trial : undefined;
+    };
+    const grade = await runItem(item, trialsOf(rubric, item), {
+      name: bug === null ? 'reference' : name,
+      identity: [hash, name, ...flagsOf(program)],
+      runs: join(out, 'runs'),
+      ...{ program, out, journal, signal, shortcut },
+    });
+    if (grade !== undefined) graded.push({ bug, grade });
+    onProgress?.({ kind: 'advance', seconds: estimatedSeconds(rubric, [item]) / jobs });
+  }).finally(() => journal.close());
+
+  const items = rubric.items.map(({ id }) => {
+    const own = graded.filter(({ grade }) => grade.id === id);
+    const correct = own.flatMap(({ bug, grade }) => (bug === null ? [grade] : []));
+    const buggy = own.flatMap(({ bug, grade }) => (bug === null ? [] : [[bug.name, grade] as const]));
+    return itemStats(id, correct, new Map(buggy));
+  });
+  const missed = bugs.filter(({ name }) => !items.some(({ catches }) => catches.includes(name)));
+  return { rubric, model: model.name, items, bugs, missed };
+}
+
+/** Of a rubric with several programs, only the items for the chosen model are kept. */
+function chooseRubric(options: CalibrateOptions): { readonly rubric: Rubric; readonly model: NodeModel } {
+  const source = options.rubric ?? options.model;
+  if (source === undefined) throw new UsageError('give --model, or --rubric with the rubric to try');
+  const rubric = loadRubric(source);
+  const name = options.model ?? rubric.model;
+  if (name === undefined)
+    throw new UsageError(
+      `${source} is for several models: --model chooses one of them, and its items are tried`,
+    );
+  const model = choose('model', models, name);
+  const items = rubric.items.filter((item) => (rulesFor(rubric, item).model ?? model.name) === model.name);
+  // Built-in rubrics are recognised by identity, so an unchanged one must not be copied.
+  return { rubric: items.length === rubric.items.length ? rubric : { ...rubric, items }, model };
+}

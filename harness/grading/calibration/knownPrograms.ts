@@ -1,0 +1,85 @@
+/** The programs used for calibration: correct ones, and each planted bug under the options that expose it. */
+import type { BugSpec, NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
+import { defaultOptions } from '../../../nodes/kernel/options.ts';
+import { plantable } from '../../../nodes/kernel/roster.ts';
+import { clientProfileOf } from '../../client/profiles/index.ts';
+import type { ActionKind } from '../../contract/action.ts';
+import type { Rubric, RubricItem } from '../../contract/grading.ts';
+import { directedTests } from '../../directed/index.ts';
+import { rubrics } from '../rubrics/builtin/index.ts';
+import { sizedFor } from '../../cli/modelFlags.ts';
+import { programOptions } from '../submissions/program.ts';
+import { rubricFor, applicableRubric } from '../rubrics/select.ts';
+import { optionPairs } from '../trials/plan.ts';
+import type { TrialOptions } from '../trials/trialOptions.ts';
+
+export interface KnownProgram {
+  /** Null for a correct program. */
+  readonly bug: BugSpec | null;
+  readonly name: string;
+  /** The rubric items that apply to it. */
+  readonly items: readonly RubricItem[];
+  readonly optionsFor: (item: RubricItem) => TrialOptions;
+}
+
+export interface Selection {
+  readonly model: NodeModel;
+  readonly rubric: Rubric;
+  /** How many correct programs. */
+  readonly runs: number;
+  /** A correct submission to use instead of the reference implementation. */
+  readonly reference?: string | undefined;
+}
+
+export function knownPrograms({ model, rubric, runs, reference }: Selection): readonly KnownProgram[] {
+  const bugs = plantable(model);
+  const numbered = Array.from({ length: runs }, (_, at) => at);
+  const nodes = (bug: BugSpec | null, options: OptionValues, name: string): KnownProgram => {
+    const size = bug?.nodes ?? sizeFor(model);
+    const program = {
+      model: model.name,
+      ...(bug && { bug: bug.name, nodes: size }),
+      set: optionPairs(options),
+    };
+    return { bug, name, items: itemsFor(model, rubric, options, size), optionsFor: () => program };
+  };
+  const withBug = (bug: BugSpec): KnownProgram =>
+    nodes(bug, { ...failoverOf(model), ...bug.options }, bug.name);
+  if (reference !== undefined) {
+    const { items } = rubricFor(reference, rubric);
+    const optionsFor = (item: RubricItem): TrialOptions => programOptions(reference, rubric, item);
+    const correct = numbered.map((at) => ({ bug: null, name: `run ${at + 1}`, items, optionsFor }));
+    return [...correct, ...bugs.map(withBug)];
+  }
+  // A false failure could occur under any of these option sets.
+  const variants: readonly OptionValues[] = [{}, ...bugs.map(({ options = {} }) => options)];
+  const different = [...new Map(variants.map((options) => [JSON.stringify(options), options])).values()];
+  return [
+    ...numbered.map((at) => nodes(null, different[at % different.length] ?? {}, `run ${at + 1}`)),
+    ...bugs.map(withBug),
+  ];
+}
+
+/** Many bugs stay hidden unless a follower can replace the leader. */
+function failoverOf({ options }: NodeModel): OptionValues {
+  return options.some(({ name }) => name === 'failover') ? { failover: 'highest-log' } : {};
+}
+
+/** The largest size that any directed test needs; some bugs only show there. */
+function sizeFor({ nodesDefault }: NodeModel): number {
+  return Math.max(nodesDefault, ...directedTests.map(({ nodesMin = 0 }) => nodesMin));
+}
+
+/** A built-in rubric adapts to the program's claims. A custom rubric is the same for all programs. */
+function itemsFor(
+  model: NodeModel,
+  rubric: Rubric,
+  given: OptionValues,
+  nodes: number,
+): readonly RubricItem[] {
+  if (rubric !== rubrics[model.name]) return rubric.items;
+  const options = sizedFor(model, { ...defaultOptions(model), ...given }, nodes);
+  const profile = clientProfileOf(model, options);
+  const offered = Object.keys(profile.operations) as ActionKind[];
+  return applicableRubric(rubric, { model, options, nodes, profile, offered }).items;
+}

@@ -1,0 +1,139 @@
+/** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
+import { join } from 'node:path';
+import { release } from '../build/release.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { Gradebook, SubmissionGrade } from '../contract/grading.ts';
+import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
+import { loadRoster, makeGradeFolder, readGradebook, writeGrades } from './exports/gradeFolder.ts';
+import { gradeSubmission } from './gradeSubmission.ts';
+import { defaultJobs, runJobs, type JobOptions } from './jobs.ts';
+import { runsWithin, secondsOfAll, withRuns } from './rubrics/budget.ts';
+import { loadRubric } from './rubrics/select.ts';
+import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
+import { assignRubrics, runnableRubrics, type GradableSubmission } from './submissions/assignRubrics.ts';
+import { discoverSubmissions, selectByName, type SubmissionSource } from './submissions/discover.ts';
+import { prepareSubmission } from './submissions/prepare.ts';
+import { Journal } from './trials/journal.ts';
+import type { TrialOptions } from './trials/trialOptions.ts';
+
+/** The flags of `grade`, in camel case. */
+export interface GradeOptions extends JobOptions {
+  /** Folders, archives, or folders that contain them. */
+  readonly submissions: readonly string[];
+  /** A file or the name of a built-in rubric. By default each submission gets the rubric of its model. */
+  readonly rubric?: string;
+  /** In seconds. Random runs are dropped, equally for all submissions, until the estimate fits. */
+  readonly budget?: number;
+  /** `number` starts at 1. */
+  readonly shard?: { readonly number: number; readonly of: number };
+  /** Comma-separated names. The stored grades of all other submissions are kept. */
+  readonly only?: string;
+  readonly rerunFailed?: boolean;
+  readonly unsafeNoSandbox?: boolean;
+  /** The path is exactly one submission, even if it looks like a class. */
+  readonly forGradescope?: boolean;
+  readonly roster?: string;
+  readonly language?: string;
+  readonly out?: string;
+}
+
+/** If `signal` aborts, the gradebook holds the submissions that were finished. Throws UsageError. */
+export async function grade(options: GradeOptions): Promise<Gradebook> {
+  const { only, forGradescope = false, language = 'en', onProgress } = options;
+  if (options.submissions.length === 0)
+    throw new UsageError(
+      'no submissions are named: npm run grade -- submissions/* grades all in that folder',
+    );
+  const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
+  const programs = Object.keys(rubric?.programs ?? {});
+  const { submissions, skipped } = discoverSubmissions(options.submissions, programs, forGradescope);
+  if (skipped.length > 0) onProgress?.({ kind: 'skipped', paths: skipped });
+  const selected = select(submissions, options);
+  const sandbox = chooseSandbox(options);
+  const out = makeGradeFolder(options.out ?? 'grades');
+  const stored = readGradebook(out)?.submissions ?? [];
+
+  // Reject a bad roster or reporter now, not after hours of grading.
+  const names = new Set([...submissions, ...(only === undefined ? [] : stored)].map(({ name }) => name));
+  const roster = loadRoster(options, [...names]);
+  const count = only === undefined ? selected.length : names.size;
+  if (forGradescope && count !== 1)
+    throw new UsageError(`Gradescope grades one submission at a time, and these are ${count}`);
+
+  // Default rubrics and the budget depend on the whole class, so that all shards agree on them.
+  const sources = rubric === undefined || options.budget !== undefined ? submissions : selected;
+  const prepared = await Promise.all(sources.map((source) => prepareSubmission(source, rubric, out)));
+  const all = applyBudget(assignRubrics(prepared), options);
+  const pending = all.filter(({ name }) => selected.some((source) => source.name === name));
+
+  const grades = await gradeAll(pending, out, sandbox.options, options);
+  const retained = retainedGrades(stored, pending, { keepOthers: only !== undefined }).filter(
+    (old) => !grades.some(({ name }) => name === old.name),
+  );
+  const book: Gradebook = {
+    version: 1,
+    release: release(),
+    sandbox: sandbox.name,
+    submissions: sortedByName([...retained, ...grades]),
+  };
+  return writeGrades(out, book, { language, roster });
+}
+
+/** Shards are dealt in name order, so that every machine computes the same split. */
+function select(
+  submissions: readonly SubmissionSource[],
+  { shard, only }: GradeOptions,
+): readonly SubmissionSource[] {
+  const named = only === undefined ? submissions : selectByName(only, submissions);
+  return sortedByName(submissions)
+    .filter((_, at) => shard === undefined || at % shard.of === shard.number - 1)
+    .filter((source) => named.includes(source));
+}
+
+function chooseSandbox({ unsafeNoSandbox }: GradeOptions): { name: string; options: TrialOptions } {
+  if (unsafeNoSandbox === true) return { name: 'none', options: {} };
+  const why = whyNoSandbox();
+  if (why === null) return { name: sandboxName, options: { network: 'netns', sandbox: true } };
+  throw new UsageError(
+    `submitted programs cannot be run in a sandbox here: ${why}. ` +
+      'If you trust them with your own permissions, add --unsafe-no-sandbox',
+  );
+}
+
+function applyBudget(
+  all: readonly GradableSubmission[],
+  { budget, jobs = defaultJobs(), shard, onProgress }: GradeOptions,
+): readonly GradableSubmission[] {
+  if (budget === undefined) return all;
+  const { runsMax, seconds } = runsWithin(runnableRubrics(all), jobs * (shard?.of ?? 1), budget);
+  onProgress?.({ kind: 'budget', budget, seconds, runsMax });
+  return runsMax === null ? all : all.map((one) => ({ ...one, rubric: withRuns(one.rubric, runsMax) }));
+}
+
+async function gradeAll(
+  submissions: readonly GradableSubmission[],
+  out: string,
+  isolation: TrialOptions,
+  { jobs = defaultJobs(), rerunFailed = false, signal, onProgress }: GradeOptions,
+): Promise<readonly SubmissionGrade[]> {
+  const total = submissions.length;
+  const parallel = Math.max(1, Math.min(jobs, total));
+  onProgress?.({ kind: 'grading', total, seconds: secondsOfAll(runnableRubrics(submissions), jobs) });
+  const journal = new Journal(join(out, 'journal.jsonl'), { rerunFailed });
+  const grades: SubmissionGrade[] = [];
+  try {
+    await runJobs(submissions, { jobs, signal }, async (submission) => {
+      onProgress?.({ kind: 'step', label: `${submission.name} (${grades.length} of ${total} done)` });
+      const graded = await gradeSubmission(submission, isolation, {
+        out,
+        journal,
+        signal,
+        onTrial: ({ seconds }) => onProgress?.({ kind: 'advance', seconds: seconds / parallel }),
+      });
+      if (graded !== undefined) grades.push(graded);
+    });
+  } finally {
+    journal.close();
+  }
+  return grades;
+}

@@ -1,0 +1,80 @@
+/** Grades one submission, item by item. */
+import { createHash } from 'node:crypto';
+import { mkdirSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { UsageError } from '../contract/exit.ts';
+import type { ItemGrade, RubricItem, SubmissionGrade } from '../contract/grading.ts';
+import type { Problem } from '../contract/results.ts';
+import { rubricName } from './rubrics/identity.ts';
+import { sumOf } from './scoring/gradebook.ts';
+import { blockedItem, brokenItem, failedPrerequisite } from './scoring/itemGrade.ts';
+import type { GradableSubmission } from './submissions/assignRubrics.ts';
+import { studentMessage } from './submissions/prepare.ts';
+import { programOptions } from './submissions/program.ts';
+import { trialsOf } from './trials/plan.ts';
+import { runItem, type ItemContext } from './trials/runItem.ts';
+import { secondsSince } from './trials/runTrial.ts';
+import { flagsOf, type TrialOptions } from './trials/trialOptions.ts';
+
+type Context = Pick<ItemContext, 'out' | 'journal' | 'signal' | 'onTrial'>;
+
+/** Returns undefined if interrupted; the finished trials are in the journal. */
+export async function gradeSubmission(
+  submission: GradableSubmission,
+  isolation: TrialOptions,
+  context: Context,
+): Promise<SubmissionGrade | undefined> {
+  const { name, folder, hash, rubric, problem } = submission;
+  const startedMs = performance.now();
+  const runs = join(context.out, 'submissions', name, 'runs');
+  const builds = join(context.out, 'submissions', name, 'built');
+  // An interrupted grading may have left a build of older files.
+  rmSync(builds, { recursive: true, force: true });
+  mkdirSync(builds, { recursive: true });
+  const items: ItemGrade[] = [];
+
+  const gradeItem = async (item: RubricItem): Promise<ItemGrade | undefined> => {
+    if (problem !== undefined) return brokenItem(item, problem);
+    const prerequisite = failedPrerequisite(item, items);
+    if (prerequisite !== undefined) return blockedItem(item, prerequisite);
+    let program: TrialOptions;
+    try {
+      program = { ...programOptions(folder, rubric, item), ...isolation };
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      return brokenItem(item, studentMessage(error, name, folder));
+    }
+    mkdirSync(runs, { recursive: true });
+    // The journal identifies a program by its content, so that moving the class keeps its results.
+    const { submission: path = folder, ...settings } = program;
+    const subfolder = relative(folder, path);
+    const identity = [hash, subfolder, ...flagsOf(settings)];
+    const buildCache = join(builds, createHash('sha256').update(subfolder).digest('hex').slice(0, 8));
+    return runItem(item, trialsOf(rubric, item), { ...context, name, program, identity, runs, buildCache });
+  };
+
+  for (const item of rubric.items) {
+    const graded = await gradeItem(item);
+    if (graded === undefined) return undefined;
+    items.push(graded);
+  }
+  rmSync(builds, { recursive: true, force: true });
+  const cause = problem === undefined ? commonCause(items) : { kind: 'start' as const, explanation: problem };
+  return {
+    name,
+    hash,
+    rubric: rubricName(rubric),
+    score: sumOf(items, 'points'),
+    max: sumOf(items, 'max'),
+    needsPerson: items.some(({ status }) => status === 'withheld'),
+    items,
+    ...(cause && { problem: cause }),
+    seconds: secondsSince(startedMs),
+  };
+}
+
+/** A program that does not start loses every item for the same reason. */
+function commonCause(items: readonly ItemGrade[]): Problem | undefined {
+  if (items.some(({ status }) => status !== 'broken' && status !== 'blocked')) return undefined;
+  return items.flatMap(({ trials }) => trials.flatMap(({ problem }) => problem ?? []))[0];
+}

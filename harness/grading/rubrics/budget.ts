@@ -1,0 +1,41 @@
+/** Estimates the duration of a grading, and drops random runs to fit a time budget. */
+import type { Rubric, RubricItem } from '../../contract/grading.ts';
+import { estimatedSeconds } from '../trials/plan.ts';
+
+export interface Trimmed {
+  /** The limit on random runs per item; null if none were dropped. */
+  readonly runsMax: number | null;
+  /** The resulting estimate. It exceeds the budget if the directed tests and one run per item already do. */
+  readonly seconds: number;
+}
+
+/** The limit is the same for the whole class, so that scores stay comparable, and is at least 1. */
+export function runsWithin(rubrics: readonly Rubric[], jobs: number, budgetSeconds: number): Trimmed {
+  const all = rubrics.flatMap(({ items }) => items);
+  const most = Math.max(1, ...all.map(runsOf));
+  for (let runsMax = most; ; runsMax--) {
+    const seconds = secondsOfAll(
+      rubrics.map((rubric) => withRuns(rubric, runsMax)),
+      jobs,
+    );
+    if (runsMax === 1 || seconds <= budgetSeconds)
+      return { runsMax: runsMax === most ? null : runsMax, seconds };
+  }
+}
+
+/** Wall time with `jobs` submissions in parallel. */
+export function secondsOfAll(rubrics: readonly Rubric[], jobs: number): number {
+  const sum = rubrics.reduce((total, rubric) => total + estimatedSeconds(rubric), 0);
+  return sum / Math.max(1, Math.min(jobs, rubrics.length));
+}
+
+function runsOf({ random }: RubricItem): number {
+  return random === undefined ? 0 : (random.runs ?? 1);
+}
+
+export function withRuns(rubric: Rubric, runsMax: number): Rubric {
+  const items = rubric.items.map((item) =>
+    runsOf(item) <= runsMax ? item : { ...item, random: { ...item.random, runs: runsMax } },
+  );
+  return { ...rubric, items };
+}

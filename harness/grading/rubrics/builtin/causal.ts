@@ -1,0 +1,23 @@
+/** The rubric for causal consistency. */
+import type { Rubric } from '../../../contract/grading.ts';
+import { durable, starts, underFaults } from './sharedItems.ts';
+import { replicas, restarts } from './eventual.ts';
+
+export const causal: Rubric = {
+  version: 1,
+  title: { en: 'Causal consistency', es: 'Consistencia causal' },
+  model: 'causal',
+  items: [
+    starts('write-and-read'),
+    {
+      id: 'causes',
+      title: { en: 'Nobody sees an effect without its cause', es: 'Nadie ve un efecto sin su causa' },
+      points: 10,
+      tests: ['effect-before-cause', 'seen-elsewhere', 'state-replaced'],
+      requires: ['starts'],
+    },
+    ...replicas,
+    durable(5, ...restarts),
+    underFaults(10),
+  ],
+};

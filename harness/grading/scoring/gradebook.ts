@@ -1,0 +1,49 @@
+/** Assembles gradebooks from shards and from earlier gradings. */
+import { UsageError } from '../../contract/exit.ts';
+import type { Gradebook, ItemGrade, Rubric, SubmissionGrade } from '../../contract/grading.ts';
+import { rubricHash } from '../rubrics/identity.ts';
+
+/** Rounds to hundredths, the precision of item points. */
+export function sumOf(items: readonly ItemGrade[], part: 'points' | 'max'): number {
+  return Math.round(items.reduce((sum, item) => sum + item[part], 0) * 100) / 100;
+}
+
+export function sortedByName<T extends { readonly name: string }>(submissions: readonly T[]): readonly T[] {
+  return [...submissions].sort((one, other) => (one.name < other.name ? -1 : Number(one.name > other.name)));
+}
+
+/** Throws UsageError if the shards contradict each other. */
+export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
+  const [first, ...others] = books;
+  if (first === undefined) throw new UsageError('there is no gradebook to merge');
+  const differing = others.find(({ release }) => release !== first.release);
+  if (differing !== undefined)
+    throw new UsageError(
+      `these gradebooks were made by different releases (${first.release}, ${differing.release}), whose verdicts may differ`,
+    );
+  const submissions = new Map<string, SubmissionGrade>();
+  for (const grade of books.flatMap((book) => book.submissions)) {
+    const known = submissions.get(grade.name);
+    if (known !== undefined && (known.hash !== grade.hash || known.rubric.hash !== grade.rubric.hash))
+      throw new UsageError(`${grade.name} was graded twice, and not with the same files and rubric`);
+    submissions.set(grade.name, known ?? grade);
+  }
+  const sandboxes = [...new Set(books.map(({ sandbox }) => sandbox))];
+  return { ...first, sandbox: sandboxes.join('; '), submissions: sortedByName([...submissions.values()]) };
+}
+
+/**
+ * The stored grades that are still valid. A pending submission keeps its grade if its files and rubric are unchanged, which
+ * matters when grading is interrupted before reaching it. Any other keeps it only with `keepOthers`.
+ */
+export function retainedGrades(
+  stored: readonly SubmissionGrade[],
+  pending: readonly { readonly name: string; readonly hash: string; readonly rubric: Rubric }[],
+  { keepOthers }: { readonly keepOthers: boolean },
+): readonly SubmissionGrade[] {
+  return stored.filter((grade) => {
+    const current = pending.find(({ name }) => name === grade.name);
+    if (current === undefined) return keepOthers;
+    return current.hash === grade.hash && rubricHash(current.rubric) === grade.rubric.hash;
+  });
+}

@@ -1,0 +1,107 @@
+/**
+ * Turns trials into points. A violation is final, a vacuous trial earns nothing, and an inconclusive one withholds
+ * the points until it is resolved. The same trials always give the same points.
+ */
+import {
+  decidingTrial,
+  textIn,
+  type ItemGrade,
+  type ItemStatus,
+  type Policy,
+  type RubricItem,
+  type Trial,
+  type TrialOutcome,
+} from '../../contract/grading.ts';
+
+const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
+  broken: 'broken',
+  violated: 'failed',
+  vacuous: 'vacuous',
+};
+
+/** Call once all trials are done, or `isDecided` holds. */
+export function gradeOfItem(item: RubricItem, trials: readonly Trial[], planned: number): ItemGrade {
+  const { points: max, policy = 'all' } = item;
+  const held = count(trials, 'held');
+  const open = count(trials, 'undecided') + count(trials, 'disturbed');
+  const share = shareFor(policy, held, planned);
+  const isOpen = share !== shareFor(policy, held + open, planned);
+  const points = isOpen ? 0 : roundedDown(max * share);
+  const reason = share === 1 ? undefined : decidingTrial(trials, isOpen);
+  return {
+    ...headOf(item),
+    status: statusOf(share, isOpen, reason),
+    points,
+    ...(reason?.why !== undefined && { why: reason.why }),
+    trials,
+  };
+}
+
+/** A required item that earned nothing. A withheld one does not block, since it may still pass. */
+export function failedPrerequisite(
+  { requires = [] }: RubricItem,
+  grades: readonly ItemGrade[],
+): ItemGrade | undefined {
+  return grades.find(
+    ({ id, points, status }) =>
+      requires.includes(id) && points === 0 && status !== 'passed' && status !== 'withheld',
+  );
+}
+
+/** An item that is skipped because a prerequisite failed. */
+export function blockedItem(item: RubricItem, { title }: ItemGrade): ItemGrade {
+  return {
+    ...headOf(item),
+    status: 'blocked',
+    points: 0,
+    why: {
+      en: `needs points in “${textIn(title, 'en')}”`,
+      es: `requiere puntos en «${textIn(title, 'es')}»`,
+    },
+    trials: [],
+  };
+}
+
+/** An item of a submission that cannot be run. */
+export function brokenItem(item: RubricItem, why: string): ItemGrade {
+  return { ...headOf(item), status: 'broken', points: 0, why, trials: [] };
+}
+
+/** Whether the remaining trials can no longer change the score. */
+export function isDecided(
+  { policy = 'all' }: RubricItem,
+  trials: readonly Trial[],
+  planned: number,
+): boolean {
+  const lost = trials.filter(({ outcome }) => statusFor[outcome] !== undefined).length;
+  if (trials.some(({ outcome }) => outcome === 'broken')) return true;
+  if (policy === 'all') return lost > 0;
+  if (policy === 'proportional') return false;
+  return count(trials, 'held') >= policy.atLeast || planned - lost < policy.atLeast;
+}
+
+function headOf({ id, title, points: max, visibility = 'visible', hints }: RubricItem) {
+  return { id, title, max, visibility, ...(hints && { hints }) };
+}
+
+/** A share instead of points, because an item worth 0 points can still be a prerequisite. */
+function shareFor(policy: Policy, held: number, planned: number): number {
+  if (policy === 'proportional') return held / planned;
+  const needed = policy === 'all' ? planned : policy.atLeast;
+  return held >= needed ? 1 : 0;
+}
+
+/** To hundredths, which any gradebook can store. */
+function roundedDown(points: number): number {
+  return Math.floor(points * 100 + 1e-6) / 100;
+}
+
+function statusOf(share: number, isOpen: boolean, reason: Trial | undefined): ItemStatus {
+  if (isOpen) return 'withheld';
+  if (share === 1) return 'passed';
+  return (share === 0 && reason !== undefined && statusFor[reason.outcome]) || 'failed';
+}
+
+function count(trials: readonly Trial[], wanted: TrialOutcome): number {
+  return trials.filter(({ outcome }) => outcome === wanted).length;
+}

@@ -1,0 +1,37 @@
+/** Gives every submission a rubric. One that cannot be read borrows its classmates', so that the scores are comparable. */
+import type { Rubric } from '../../contract/grading.ts';
+import { rubrics } from '../rubrics/builtin/index.ts';
+import { starts } from '../rubrics/builtin/sharedItems.ts';
+import { rubricHash } from '../rubrics/identity.ts';
+import type { PreparedSubmission } from './prepare.ts';
+
+export interface GradableSubmission extends PreparedSubmission {
+  readonly rubric: Rubric;
+}
+
+/** Used when no submission in the class names a model. */
+const fallback: Rubric = {
+  title: { en: 'No rubric: what it should be is not known', es: 'Sin rúbrica: no se sabe qué debería ser' },
+  items: [{ ...starts('write-and-read'), points: 100 }],
+};
+
+/** An unreadable submission gets the most common rubric of its model or, failing that, of the class. */
+export function assignRubrics(all: readonly PreparedSubmission[]): readonly GradableSubmission[] {
+  const read = all.flatMap(({ rubric }) => rubric ?? []);
+  const ofModel = (model: string): Rubric | undefined =>
+    mostCommon(read.filter((rubric) => rubric.model === model)) ?? rubrics[model];
+  const chosen = all.map(({ rubric, model }) => rubric ?? (model === undefined ? undefined : ofModel(model)));
+  const common = mostCommon(chosen.flatMap((rubric) => rubric ?? [])) ?? fallback;
+  return all.map((one, at) => ({ ...one, rubric: chosen[at] ?? common }));
+}
+
+function mostCommon(all: readonly Rubric[]): Rubric | undefined {
+  const hashes = all.map(rubricHash);
+  const counts = hashes.map((hash) => hashes.filter((other) => other === hash).length);
+  return all[counts.indexOf(Math.max(...counts))];
+}
+
+/** For time estimates: a submission that cannot be run takes no time. */
+export function runnableRubrics(submissions: readonly GradableSubmission[]): readonly Rubric[] {
+  return submissions.flatMap(({ rubric, problem }) => (problem === undefined ? [rubric] : []));
+}

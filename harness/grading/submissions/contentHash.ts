@@ -1,0 +1,72 @@
+/** Hashes the files of a submission, so that stored results can be matched with it later. */
+import { createHash } from 'node:crypto';
+import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join, relative, sep } from 'node:path';
+import { UsageError } from '../../contract/exit.ts';
+import { isOfSystem } from '../../runtime/sandbox/bubblewrap.ts';
+import { holds, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
+
+/** Not needed to run a program, or left behind by running it. */
+const ignored = new Set(['.git', '__pycache__', 'runs', '.DS_Store']);
+const filesMax = 100_000;
+
+/** SHA-256 of names and contents, in name order. Throws UsageError for a link to the grader's own files. */
+export function hashFolder(folder: string): string {
+  const hash = createHash('sha256');
+  const root = realpathSync(folder);
+  let files = 0;
+  const add = (path: string): void => {
+    for (const name of readdirSync(path).sort()) {
+      if (ignored.has(name)) continue;
+      const file = join(path, name);
+      const found = lstatSync(file);
+      if (found.isDirectory()) {
+        add(file);
+        continue;
+      }
+      files += 1;
+      if (files > filesMax) throw new UsageError(`it has more than ${filesMax} files`);
+      const content = found.isSymbolicLink()
+        ? linkContent(file, root)
+        : found.isFile()
+          ? readFileSync(file)
+          : '';
+      // The length delimits the content.
+      hash.update(`${relative(folder, file)}\0${content.length}\0`).update(content);
+    }
+  };
+  add(folder);
+  return hash.digest('hex');
+}
+
+/** Nodes get a copy of the link target, so it counts as content. */
+function linkContent(link: string, root: string): Buffer | string {
+  let target: string;
+  try {
+    target = realpathSync(link);
+  } catch {
+    return readlinkSync(link);
+  }
+  if (!holds(root, target) && !isInSibling(target, root) && !isPublic(target))
+    throw new UsageError(
+      `${link} is a link that leads out of the submission, to ${target}: the file itself has to be handed in`,
+    );
+  return lstatSync(target).isFile() ? readFileSync(target) : target;
+}
+
+/** Variants of a program may share files with a sibling submission, but not a rubric or roster in the same folder. */
+function isInSibling(target: string, root: string): boolean {
+  const parent = dirname(root);
+  const [neighbour = ''] = relative(parent, target).split(sep, 1);
+  return neighbour !== '..' && existsSync(join(parent, neighbour, 'submission.json'));
+}
+
+/** A virtual environment links to the system Python, which the sandbox shows to every program anyway. */
+function isPublic(target: string): boolean {
+  const home = homedir();
+  const hidden = [home, process.cwd()];
+  const tools = toolFolders({ env: process.env, home, hidden });
+  const isHidden = hidden.some((folder) => holds(folder, target));
+  return (isOfSystem(target) && !isHidden) || tools.some((folder) => holds(folder, target));
+}

@@ -1,0 +1,73 @@
+/** Prepares a submission for grading: unpacks it, hashes its files and chooses its rubric. */
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { models } from '../../../nodes/index.ts';
+import { closest } from '../../../nodes/kernel/options.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import type { Rubric } from '../../contract/grading.ts';
+import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
+import { hashFolder } from './contentHash.ts';
+import type { SubmissionSource } from './discover.ts';
+import { rubricFor } from '../rubrics/select.ts';
+import { BadArchive, unpack } from './unpack.ts';
+
+export interface PreparedSubmission {
+  readonly name: string;
+  readonly folder: string;
+  /** SHA-256 of its files; empty if they cannot be read. */
+  readonly hash: string;
+  /** Undefined if no rubric was given and its submission.json is unusable. */
+  readonly rubric: Rubric | undefined;
+  /** Why it cannot be run. */
+  readonly problem?: string;
+  /** The best guess at its model, if its submission.json is invalid. */
+  readonly model?: string;
+}
+
+export async function prepareSubmission(
+  source: SubmissionSource,
+  given: Rubric | undefined,
+  out: string,
+): Promise<PreparedSubmission> {
+  const { name } = source;
+  let folder = source.path;
+  let hash = '';
+  try {
+    folder = await folderOf(source, out);
+    hash = hashFolder(folder);
+    return { name, folder, hash, rubric: rubricFor(folder, given) };
+  } catch (error) {
+    if (!(error instanceof BadArchive || error instanceof UsageError)) throw error;
+    const problem = studentMessage(error, source.name, folder);
+    return { name, folder, hash, rubric: given, problem, ...guessModel(folder) };
+  }
+}
+
+/** The error's message without the grader's paths, which mean nothing to a student. */
+export function studentMessage(error: unknown, name: string, folder: string): string {
+  return messageOf(error).replaceAll(`${folder}/`, '').replaceAll(folder, name);
+}
+
+/**
+ * An archive is unpacked afresh each time, in case the earlier copy was edited. The folder is named after the
+ * submission because that name appears in the commands that reproduce a run.
+ */
+async function folderOf({ name, path, isArchive }: SubmissionSource, out: string): Promise<string> {
+  if (!isArchive) return path;
+  const folder = join(out, 'submissions', name, 'files', name);
+  if (existsSync(folder)) rmSync(folder, { recursive: true, force: true });
+  await unpack(path, folder);
+  return folder;
+}
+
+/** Even an invalid submission.json usually has a recognisable model field. */
+function guessModel(folder: string): Pick<PreparedSubmission, 'model'> {
+  try {
+    const [, name = ''] = /\bmodel\W{1,9}([\w-]+)/.exec(readManifest(findManifest(folder))) ?? [];
+    const names = models.map((model) => model.name);
+    const model = names.includes(name) ? name : closest(name, names);
+    return model === null ? {} : { model };
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,124 @@
+/** Unpacks an untrusted archive, with size limits and without writing outside the target folder. */
+import { createWriteStream, existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { extract } from 'tar';
+import { openPromise, type Entry, type ZipFile } from 'yauzl';
+import { messageOf } from '../../contract/exit.ts';
+import { holds } from '../../runtime/sandbox/toolFolders.ts';
+
+const filesMax = 100_000;
+const bytesMax = 2 * 1024 ** 3;
+
+export class BadArchive extends Error {
+  override name = 'BadArchive';
+}
+
+/** Counts the declared sizes before anything is written. */
+class Limits {
+  private files = 0;
+  private bytes = 0;
+
+  add(size: number): void {
+    this.files += 1;
+    this.bytes += size;
+    if (this.files > filesMax || this.bytes > bytesMax)
+      throw new BadArchive(
+        `it holds more than ${filesMax} files, or 2 GiB; a submission is the folder of one program`,
+      );
+  }
+}
+
+interface Link {
+  readonly path: string;
+  readonly target: string;
+}
+
+/** Throws BadArchive. */
+export async function unpack(archive: string, into: string): Promise<void> {
+  if (!/\.(zip|tar|tar\.gz|tgz)$/i.test(archive))
+    throw new BadArchive('it cannot be unpacked: hand it in as .zip, .tar or .tar.gz');
+  mkdirSync(into, { recursive: true });
+  try {
+    makeLinks(into, await (/\.zip$/i.test(archive) ? unpackZip : unpackTar)(archive, into));
+  } catch (error) {
+    throw error instanceof BadArchive ? error : new BadArchive(`it cannot be unpacked: ${messageOf(error)}`);
+  }
+}
+
+/** Returns the symbolic links, which are created after all files are written. */
+async function unpackTar(archive: string, into: string): Promise<readonly Link[]> {
+  const limits = new Limits();
+  const links: Link[] = [];
+  await extract({
+    file: archive,
+    cwd: into,
+    strict: true,
+    preserveOwner: false,
+    filter: (_, entry) => {
+      limits.add('size' in entry ? (entry.size ?? 0) : 0);
+      const type = 'type' in entry ? entry.type : 'File';
+      if (type === 'SymbolicLink' && 'linkpath' in entry)
+        links.push({ path: entry.path, target: entry.linkpath ?? '' });
+      return ['File', 'OldFile', 'ContiguousFile', 'Directory'].includes(type);
+    },
+  });
+  return links;
+}
+
+async function unpackZip(archive: string, into: string): Promise<readonly Link[]> {
+  const limits = new Limits();
+  const links: Link[] = [];
+  const zip = await openPromise(archive, { lazyEntries: true });
+  try {
+    for await (const entry of zip.eachEntry()) {
+      limits.add(entry.uncompressedSize);
+      if (kindOf(entry) === kinds.link) links.push(await linkIn(zip, entry));
+      else await unpackEntry(zip, entry, into);
+    }
+  } finally {
+    zip.close();
+  }
+  return links;
+}
+
+/** Unix file types. The type is 0 in archives from other systems. */
+const kinds = { file: 0o100000, link: 0o120000 } as const;
+const linkBytesMax = 4096;
+
+function modeOf({ externalFileAttributes }: Entry): number {
+  return externalFileAttributes >>> 16;
+}
+
+function kindOf(entry: Entry): number {
+  return modeOf(entry) & 0o170000;
+}
+
+/** A zip stores the target of a link as its content. */
+async function linkIn(zip: ZipFile, entry: Entry): Promise<Link> {
+  if (entry.uncompressedSize > linkBytesMax) throw new BadArchive(`${entry.fileName} is no link`);
+  return { path: entry.fileName, target: await text(await zip.openReadStreamPromise(entry)) };
+}
+
+/** yauzl has already rejected names outside the folder, and enforces the declared size. */
+async function unpackEntry(zip: ZipFile, entry: Entry, into: string): Promise<void> {
+  const path = join(into, entry.fileName);
+  if (entry.fileName.endsWith('/')) return void mkdirSync(path, { recursive: true });
+  if (![0, kinds.file].includes(kindOf(entry))) return;
+  mkdirSync(dirname(path), { recursive: true });
+  const content = await zip.openReadStreamPromise(entry);
+  await pipeline(content, createWriteStream(path, { mode: (modeOf(entry) & 0o777) | 0o600 }));
+}
+
+/**
+ * Link targets are kept, since a virtual environment links to the system Python; contentHash.ts validates them.
+ * All parent folders are created before the first link, so nothing can be written through a link.
+ */
+function makeLinks(into: string, links: readonly Link[]): void {
+  const inside = links
+    .map(({ path, target }) => ({ path: resolve(into, path), target }))
+    .filter(({ path, target }) => target !== '' && holds(into, path));
+  for (const { path } of inside) mkdirSync(dirname(path), { recursive: true });
+  for (const { path, target } of inside) if (!existsSync(path)) symlinkSync(target, path);
+}

@@ -1,0 +1,83 @@
+/** The journal stores each trial durably before the next one starts, so grading into the same folder repeats no work. */
+import { createHash } from 'node:crypto';
+import { closeSync, existsSync, fsyncSync, openSync, readFileSync, truncateSync, writeSync } from 'node:fs';
+import { HarnessError, messageOf } from '../../contract/exit.ts';
+import type { Trial } from '../../contract/grading.ts';
+
+interface Entry {
+  readonly key: string;
+  readonly submission: string;
+  readonly item: string;
+  readonly trial: Trial;
+}
+
+/** Hashes everything that determines an outcome: the release of the checkers, the program and the flags. */
+export function trialKey(release: string, words: readonly string[]): string {
+  return createHash('sha256')
+    .update(JSON.stringify([release, words]))
+    .digest('hex');
+}
+
+export class Journal {
+  private readonly file: string;
+  private readonly known: ReadonlyMap<string, Trial>;
+  private readonly rerunFailed: boolean;
+  private readonly descriptor: number;
+
+  /** `rerunFailed` reruns failed trials, except those with a counterexample: a lucky run must not erase a proof. */
+  constructor(file: string, { rerunFailed = false }: { readonly rerunFailed?: boolean } = {}) {
+    this.file = file;
+    this.rerunFailed = rerunFailed;
+    this.known = new Map(entriesOf(file).map(({ key, trial }) => [key, trial]));
+    this.descriptor = this.writing(() => openSync(file, 'a'));
+  }
+
+  /** The stored trial, or undefined if it must be run. */
+  lookUp(key: string): Trial | undefined {
+    const trial = this.known.get(key);
+    if (trial === undefined || isInconclusive(trial)) return undefined;
+    const isFinal = trial.outcome === 'held' || (trial.outcome === 'violated' && !trial.isLate);
+    return this.rerunFailed && !isFinal ? undefined : trial;
+  }
+
+  append(entry: Entry): void {
+    this.writing(() => {
+      writeSync(this.descriptor, `${JSON.stringify(entry)}\n`);
+      fsyncSync(this.descriptor);
+    });
+  }
+
+  close(): void {
+    closeSync(this.descriptor);
+  }
+
+  private writing<T>(write: () => T): T {
+    try {
+      return write();
+    } catch (error) {
+      throw new HarnessError(
+        `${this.file} cannot be written: ${messageOf(error)}. What was graded until then is kept`,
+      );
+    }
+  }
+}
+
+function isInconclusive({ outcome }: Trial): boolean {
+  return outcome === 'disturbed' || outcome === 'undecided';
+}
+
+/** Truncates a partial last line, left by a crash. Its trial runs again. */
+function entriesOf(file: string): readonly Entry[] {
+  if (!existsSync(file)) return [];
+  const text = readFileSync(file, 'utf8');
+  const whole = text.slice(0, text.lastIndexOf('\n') + 1);
+  if (whole.length < text.length) truncateSync(file, Buffer.byteLength(whole));
+  return whole.split('\n').flatMap((line) => {
+    try {
+      return line === '' ? [] : [JSON.parse(line) as Entry];
+    } catch {
+      // The trial of an unreadable line runs again.
+      return [];
+    }
+  });
+}

@@ -1,0 +1,93 @@
+/** Classifies the results of one run as the outcome of a trial. */
+import type { Text, TrialOutcome } from '../../contract/grading.ts';
+import type { Results } from '../../contract/results.ts';
+import type { History } from '../../history/columns/history.ts';
+import { okOutcome } from '../../history/columns/operations.ts';
+import type { PlannedTrial } from './plan.ts';
+
+export interface Outcome {
+  readonly outcome: TrialOutcome;
+  readonly isLate?: true;
+  /** The checkers' reasons are in English. */
+  readonly why?: Text;
+}
+
+/** A random run with fewer successes is vacuous. A correct program exceeds this even on a busy machine. */
+const successesMin = 20;
+/** The anomalies that an overloaded machine can cause. All others are proofs regardless of timing. */
+const timingAnomalies: readonly string[] = ['diverged', 'unanswered'];
+
+const tooBusy: Text = {
+  en: 'the machine was too busy to tell',
+  es: 'la máquina estaba demasiado ocupada para saberlo',
+};
+
+/** What the grader observes about a run besides its results. */
+export interface Observations {
+  /** Whether a read returned a written value; null if the workload has no reads. */
+  readonly sawWritten: boolean | null;
+  /** Whether the machine was overloaded during the run. */
+  readonly isDisturbed: boolean;
+}
+
+export function outcomeOf(trial: PlannedTrial, results: Results, observed: Observations): Outcome {
+  const { valid, reasons, problem } = results;
+  const [reason] = reasons;
+  const why = reason === undefined ? {} : { why: reason };
+  const disturbed = { outcome: 'disturbed', why: tooBusy } as const;
+  const isLate = problem?.kind === 'start' || problem?.kind === 'no-answer' || isOnlyLate(results);
+  if (observed.isDisturbed && isLate) return disturbed;
+  if (problem !== undefined) return { outcome: 'broken', ...why };
+  if (valid === false) return { outcome: 'violated', ...why, ...(isLate && { isLate }) };
+  const empty = vacuityOf(trial, results, observed);
+  if (empty !== null) return observed.isDisturbed ? disturbed : { outcome: 'vacuous', why: empty };
+  return valid === true ? { outcome: 'held' } : { outcome: 'undecided', ...why };
+}
+
+/** Whether every anomaly is a missed deadline. */
+function isOnlyLate({ valid, checkers }: Results): boolean {
+  const kinds = Object.values(checkers)
+    .filter((verdict) => verdict.valid === false)
+    .flatMap(({ anomalies }) => anomalies.map(({ kind }) => kind));
+  return valid === false && kinds.length > 0 && kinds.every((kind) => timingAnomalies.includes(kind));
+}
+
+/** Why a run without violations proves nothing. A server that rejects every request violates no guarantee. */
+function vacuityOf(
+  { hasFaults, options }: PlannedTrial,
+  { operations, checkers, faults }: Results,
+  { sawWritten }: Observations,
+): Text | null {
+  const isDirected = options.test !== undefined;
+  if (checkers['stats']?.valid === 'unknown') return checkers['stats'].reason ?? 'nothing succeeded';
+  if (operations.ok < (isDirected ? 1 : successesMin))
+    return {
+      en: `only ${operations.ok} operations succeeded`,
+      es: `solo ${operations.ok} operaciones tuvieron éxito`,
+    };
+  if (sawWritten === false)
+    return {
+      en: 'no read showed a value that had been written',
+      es: 'ninguna lectura mostró un valor que se hubiera escrito',
+    };
+  const injected = Object.values(faults);
+  if (hasFaults && injected.length > 0 && injected.every(({ effective }) => !effective))
+    return { en: 'no fault had an effect', es: 'ningún fallo tuvo efecto' };
+  return null;
+}
+
+const reads: readonly string[] = ['read', 'get'];
+/** What a read returns before any write, as JSON. */
+const emptyValues: readonly string[] = ['null', '0', '""', '[]', '{}'];
+
+/** Whether a read returned a non-empty value; null if there are no reads. O(operations). */
+export function sawWritten({ operations, events }: History): boolean | null {
+  let hasRead = false;
+  for (let row = 0; row < operations.length; row++) {
+    if (!reads.includes(events.fNames.get(operations.f[row] ?? 0))) continue;
+    hasRead = true;
+    if (operations.outcome[row] !== okOutcome) continue;
+    if (!emptyValues.includes(JSON.stringify(events.values.get(operations.output[row] ?? 0)))) return true;
+  }
+  return hasRead ? false : null;
+}

@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readGradebook, writeGrades } from '../../../../harness/grading/exports/gradeFolder.ts';
+import type { Gradebook } from '../../../../harness/contract/grading.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { itemGrade, submissionGrade } from './grades.ts';
+
+const book: Gradebook = {
+  version: 1,
+  release: '1',
+  sandbox: 'none',
+  submissions: [submissionGrade('ana', [itemGrade('reads', 5, { why: { en: 'old', es: 'viejo' } })])],
+};
+
+describe('the folder of a grading', () => {
+  const folder = temporaryFolder();
+
+  it('keeps a gradebook that can be read again, a table and pages', () => {
+    writeGrades(folder(), book, { language: 'en' });
+    assert.deepEqual(readGradebook(folder()), book);
+    for (const file of ['grades.csv', 'index.html', 'submissions/ana/report.html'])
+      assert(existsSync(join(folder(), file)), file);
+  });
+
+  it('refuses a gradebook that somebody has damaged', () => {
+    writeFileSync(
+      join(folder(), 'gradebook.json'),
+      JSON.stringify({ ...book, submissions: [{ name: 'ana' }] }),
+    );
+    assert.throws(() => readGradebook(folder()), /is no gradebook: submissions\.0 lacks 'hash'/);
+  });
+});

@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { models } from '../../../../nodes/index.ts';
+import { guarantees } from '../../../../nodes/kernel/model.ts';
+import { directedTests } from '../../../../harness/directed/index.ts';
+import { faults } from '../../../../harness/faults/index.ts';
+import { readRubric } from '../../../../harness/grading/rubrics/readRubric.ts';
+import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
+import { workloads } from '../../../../workloads/index.ts';
+
+const namesOf = (items: readonly { readonly name: string }[]): readonly string[] =>
+  items.map(({ name }) => name);
+
+describe('the rubrics that need no file', () => {
+  it('are there for each model', () => {
+    for (const { name } of models) assert.equal(rubrics[name]?.model, name);
+  });
+
+  it('make a hundred points each, and name only what there is', () => {
+    for (const [name, rubric] of Object.entries(rubrics)) {
+      assert.equal(
+        rubric.items.reduce((sum, { points }) => sum + points, 0),
+        100,
+        name,
+      );
+      const known = {
+        ...{ models: namesOf(models), tests: namesOf(directedTests), workloads: namesOf(workloads) },
+        ...{ faults: namesOf(faults), guarantees },
+      };
+      assert.deepEqual(readRubric(JSON.stringify(rubric), name, known), rubric);
+    }
+  });
+});

@@ -1,0 +1,88 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
+import { UsageError } from '../../../../harness/contract/exit.ts';
+import { readRubric, type KnownNames } from '../../../../harness/grading/rubrics/readRubric.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+const known: KnownNames = {
+  models: ['quorum', 'eventual'],
+  tests: ['stale-read'],
+  workloads: ['register'],
+  faults: ['kill', 'partition'],
+  guarantees: ['linearizable'],
+};
+
+function problemsOf(text: string): string {
+  try {
+    readRubric(text, 'rubric.yaml', known);
+  } catch (error) {
+    assert(error instanceof UsageError);
+    return error.message;
+  }
+  return '';
+}
+
+describe('a rubric', () => {
+  const folder = temporaryFolder();
+
+  it('is YAML, or the same as JSON', () => {
+    const yaml = `
+title: Quorums   # a comment
+model: quorum
+items:
+  - id: reads
+    title: {en: Reads, es: Lecturas}
+    points: 10
+    tests: [stale-read]
+    policy: {atLeast: 1}
+`;
+    const rubric = readRubric(yaml, 'rubric.yaml', known);
+    assert.equal(rubric.items[0]?.points, 10);
+    assert.deepEqual(readRubric(JSON.stringify(rubric), 'rubric.json', known), rubric);
+  });
+
+  it('can be what the manual shows', () => {
+    const manual = readFileSync('harness/grading/README.md', 'utf8');
+    const [, example = ''] = /```yaml\n(.*?)```/s.exec(manual) ?? [];
+    const file = join(folder(), 'rubric.yaml');
+    writeFileSync(file, example);
+    assert.deepEqual(
+      loadRubric(file).items.map(({ id }) => id),
+      ['fresh-reads', 'faults'],
+    );
+  });
+
+  it('is told all its mistakes at once, each with its line', () => {
+    const message = problemsOf(`title: Quorums
+model: quorom
+items:
+  - id: reads
+    title: Reads
+    points: 10
+    tests: [stale-reed]
+  - id: reads
+    title: Reads again
+    points: 5
+    requires: [writes]
+`);
+    assert.match(message, /line 2: model names no model: 'quorom'; did you mean 'quorum'\?/);
+    assert.match(
+      message,
+      /line 7: items\.0\.tests names no directed test: 'stale-reed'; did you mean 'stale-read'\?/,
+    );
+    assert.match(message, /line 8: items\.1\.id reads is there twice/);
+    assert.match(message, /line 11: items\.1\.requires names no item above it: 'writes'/);
+    assert.match(message, /line 8: items\.1 tries nothing/);
+  });
+
+  it('is told where its form is wrong', () => {
+    assert.match(
+      problemsOf('title: Q\nitems:\n  - {id: a, title: A, points: many}'),
+      /line 3: items\.0\.points must be a number/,
+    );
+    assert.match(problemsOf('title: Q\nitem: []\n'), /did you mean 'items'\?/);
+    assert.match(problemsOf('title: "Q\n'), /line \d: /);
+  });
+});

@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict';
+import type { Gradebook, SubmissionGrade } from '../../../../harness/contract/grading.ts';
+import { mergeGradebooks } from '../../../../harness/grading/scoring/gradebook.ts';
+
+const grade = (name: string, hash = 'h'): SubmissionGrade => ({
+  ...{ name, hash, score: 1, max: 2, needsPerson: false, items: [], seconds: 1 },
+  rubric: { title: 'R', hash: 'r', seeds: [1] },
+});
+const book = (submissions: readonly SubmissionGrade[], release = '1'): Gradebook => ({
+  ...{ version: 1, release, sandbox: 'none', submissions },
+});
+
+describe('gradebooks of shards', () => {
+  it('make the one of a single machine', () => {
+    const all = ['a', 'b', 'c', 'd'].map((name) => grade(name));
+    const shards = [0, 1].map((part) => book(all.filter((_, at) => at % 2 === part)));
+    assert.deepEqual(mergeGradebooks(shards), book(all));
+  });
+
+  it('are refused if they do not belong together', () => {
+    assert.throws(
+      () => mergeGradebooks([book([grade('a')]), book([grade('a', 'other')])]),
+      /a was graded twice/,
+    );
+    assert.throws(() => mergeGradebooks([book([]), book([], '2')]), /different releases \(1, 2\)/);
+    assert.throws(() => mergeGradebooks([]), /no gradebook/);
+  });
+});

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import {
+  textIn,
+  type Policy,
+  type RubricItem,
+  type Trial,
+  type TrialOutcome,
+} from '../../../../harness/contract/grading.ts';
+import { failedPrerequisite, gradeOfItem, isDecided } from '../../../../harness/grading/scoring/itemGrade.ts';
+
+const item = (policy?: Policy): RubricItem => ({
+  id: 'a',
+  title: 'A',
+  points: 10,
+  ...(policy !== undefined && { policy }),
+});
+const trialsOf = (...outcomes: readonly TrialOutcome[]): readonly Trial[] =>
+  outcomes.map((outcome, at) => ({ name: `${at}`, outcome, why: outcome, repeat: '', seconds: 1 }));
+const graded = (policy: Policy, ...outcomes: readonly TrialOutcome[]): string => {
+  const { points, status, why } = gradeOfItem(item(policy), trialsOf(...outcomes), outcomes.length);
+  return `${points} ${status}${why === undefined ? '' : `: ${textIn(why, 'en')}`}`;
+};
+
+describe('the points of an item', () => {
+  it('are all there if every trial held', () => {
+    assert.equal(graded('all', 'held', 'held'), '10 passed');
+  });
+
+  it('are gone after one violation, whatever else is open', () => {
+    assert.equal(graded('all', 'held', 'violated'), '0 failed: violated');
+    assert.equal(graded('all', 'undecided', 'violated'), '0 failed: violated');
+  });
+
+  it('wait for a person where a trial is undecided, or the machine was busy', () => {
+    assert.equal(graded('all', 'held', 'undecided'), '0 withheld: undecided');
+    assert.equal(graded({ atLeast: 1 }, 'disturbed', 'violated'), '0 withheld: disturbed');
+  });
+
+  it('are not earned by runs that proved nothing, or did not start', () => {
+    assert.equal(graded('all', 'vacuous', 'vacuous'), '0 vacuous: vacuous');
+    assert.equal(graded('all', 'broken'), '0 broken: broken');
+  });
+
+  it('are shared out among trials where the rubric says so', () => {
+    assert.equal(graded('proportional', 'held', 'held', 'violated'), '6.66 failed: violated');
+    assert.equal(graded('proportional', 'held', 'undecided'), '0 withheld: undecided');
+  });
+
+  it('need only so many trials to hold as luck allows', () => {
+    assert.equal(graded({ atLeast: 2 }, 'held', 'violated', 'held'), '10 passed');
+    assert.equal(graded({ atLeast: 2 }, 'held', 'violated', 'violated'), '0 failed: violated');
+    assert.equal(graded({ atLeast: 1 }, 'held', 'undecided'), '10 passed');
+  });
+});
+
+describe('an item that requires others', () => {
+  const blocking = (points: number, ...outcomes: readonly TrialOutcome[]): string | undefined =>
+    failedPrerequisite({ ...item(), id: 'b', requires: ['a'] }, [
+      gradeOfItem({ ...item(), points }, trialsOf(...outcomes), outcomes.length),
+    ])?.id;
+
+  it('is not tried where one of them earned nothing, also if it has no points to give', () => {
+    assert.deepEqual([blocking(10, 'violated'), blocking(0, 'violated')], ['a', 'a']);
+    assert.deepEqual([blocking(10, 'held'), blocking(0, 'held')], [undefined, undefined]);
+  });
+
+  it('is tried while a person has to decide about that', () => {
+    assert.equal(blocking(10, 'disturbed'), undefined);
+  });
+});
+
+describe('further trials', () => {
+  it('are not run when they cannot change the points', () => {
+    assert(isDecided(item(), trialsOf('violated'), 3));
+    assert(isDecided(item('proportional'), trialsOf('broken'), 3));
+    assert(isDecided(item({ atLeast: 2 }), trialsOf('held', 'held'), 3));
+    assert(isDecided(item({ atLeast: 2 }), trialsOf('violated', 'violated'), 3));
+  });
+
+  it('are run as long as they can', () => {
+    assert(!isDecided(item(), trialsOf('held', 'undecided'), 3));
+    assert(!isDecided(item('proportional'), trialsOf('violated'), 3));
+    assert(!isDecided(item({ atLeast: 2 }), trialsOf('held', 'violated'), 3));
+  });
+});

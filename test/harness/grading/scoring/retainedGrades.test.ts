@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict';
+import type { Rubric } from '../../../../harness/contract/grading.ts';
+import { rubricName } from '../../../../harness/grading/rubrics/identity.ts';
+import { retainedGrades } from '../../../../harness/grading/scoring/gradebook.ts';
+import { itemGrade, submissionGrade } from '../exports/grades.ts';
+
+describe('an earlier grading', () => {
+  const rubric: Rubric = { title: 'R', items: [{ id: 'a', title: 'A', points: 10, tests: ['stale-read'] }] };
+  const grade = (name: string, hash: string) => ({
+    ...submissionGrade(name, [itemGrade('a', 10)]),
+    hash,
+    rubric: rubricName(rubric),
+  });
+  const earlier = [grade('same', 'h'), grade('changed', 'h'), grade('other', 'h')];
+  const now = [
+    { name: 'same', folder: '', hash: 'h', rubric },
+    { name: 'changed', folder: '', hash: 'h2', rubric },
+  ];
+  const names = (keepOthers: boolean): readonly string[] =>
+    retainedGrades(earlier, now, { keepOthers }).map(({ name }) => name);
+
+  it('still holds for the same files and rubric', () => assert.deepEqual(names(false), ['same']));
+  it('holds for all that nobody asked for', () => assert.deepEqual(names(true), ['same', 'other']));
+});

@@ -1,0 +1,207 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { hashFolder } from '../../../../harness/grading/submissions/contentHash.ts';
+import { discoverSubmissions, selectByName } from '../../../../harness/grading/submissions/discover.ts';
+import { BadArchive, unpack } from '../../../../harness/grading/submissions/unpack.ts';
+
+let root: string;
+const path = (...names: readonly string[]): string => join(root, ...names);
+const makeSubmission = (...names: readonly string[]): string => {
+  const folder = path(...names);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'submission.json'), '{}');
+  writeFileSync(join(folder, 'node.py'), 'print(1)');
+  return folder;
+};
+const namesIn = (paths: readonly string[], programs: readonly string[] = []): readonly string[] =>
+  discoverSubmissions(paths, programs).submissions.map(({ name }) => name);
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'ordeal-grade-'));
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+describe('the submissions of a command line', () => {
+  it('are known by their folder or archive, and other files are passed over', () => {
+    const paths = [
+      makeSubmission('ana'),
+      path('bea.tar.gz'),
+      path('README.md'),
+      path('ana', 'submission.json'),
+    ];
+    for (const file of paths.slice(1, 3)) writeFileSync(file, '');
+    const { submissions, skipped } = discoverSubmissions(paths, []);
+    assert.deepEqual(
+      submissions.map(({ name, isArchive }) => [name, isArchive]),
+      [
+        ['ana', false],
+        ['bea', true],
+      ],
+    );
+    assert.deepEqual(skipped, [path('README.md')]);
+  });
+
+  it('may all lie in one folder, unless its folders are the programs of one submission', () => {
+    for (const name of ['quorum', 'eventual']) makeSubmission('class', name);
+    assert.deepEqual(namesIn([path('class')]), ['eventual', 'quorum']);
+    assert.deepEqual(namesIn([path('class')], ['quorum']), ['class']);
+  });
+
+  it('may all lie in one folder, also if each holds several programs', () => {
+    for (const name of ['ana', 'bea']) makeSubmission('class', name, 'quorum');
+    assert.deepEqual(namesIn([path('class')], ['quorum']), ['ana', 'bea']);
+  });
+
+  it('may be the only one of a class, packed or not, beside what cannot be used', () => {
+    makeSubmission('class', 'ana');
+    mkdirSync(path('class', 'bo'));
+    assert.deepEqual(namesIn([path('class')]), ['ana', 'bo']);
+    mkdirSync(path('packed'));
+    writeFileSync(path('packed', 'eva.zip'), '');
+    assert.deepEqual(namesIn([path('packed')]), ['eva']);
+  });
+
+  it('is one where a platform has made its folder, whatever lies beside the program', () => {
+    makeSubmission('submission', 'project');
+    mkdirSync(path('submission', 'notes'));
+    const { submissions } = discoverSubmissions([path('submission')], [], true);
+    assert.deepEqual(
+      submissions.map(({ name }) => name),
+      ['submission'],
+    );
+  });
+
+  it('have the names of their folders where an archive was packed or unpacked into one', () => {
+    makeSubmission('class', 'ana', 'my project');
+    mkdirSync(path('class', 'Bo_123_file'));
+    writeFileSync(path('class', 'Bo_123_file', 'work.zip'), '');
+    const each = [path('class', 'Bo_123_file'), path('class', 'ana')];
+    assert.deepEqual(namesIn(each), ['Bo_123_file', 'ana']);
+    const { submissions } = discoverSubmissions([path('class')], []);
+    assert.deepEqual(
+      submissions.map(({ name, isArchive }) => [name, isArchive]),
+      [
+        ['Bo_123_file', true],
+        ['ana', false],
+      ],
+    );
+  });
+
+  it('are not the folders that the harness has made beside them', () => {
+    makeSubmission('class', 'ana');
+    mkdirSync(path('class', 'grades', 'submissions'), { recursive: true });
+    writeFileSync(path('class', 'grades', 'gradebook.json'), '{}');
+    for (const run of ['latest', '2026-12-24T06-35-13-quorum-register'])
+      mkdirSync(path('class', 'runs', run), { recursive: true });
+    assert.deepEqual(namesIn([path('class')]), ['ana']);
+    const each = ['ana', 'grades', 'runs'].map((name) => path('class', name));
+    assert.deepEqual(discoverSubmissions(each, []).skipped, each.slice(1));
+    assert.deepEqual(namesIn(each), ['ana']);
+  });
+
+  it('are chosen by name, also if a name has a comma', () => {
+    const { submissions } = discoverSubmissions([makeSubmission('García, Ana'), makeSubmission('bo')], []);
+    const chosen = (list: string): readonly string[] =>
+      selectByName(list, submissions).map(({ name }) => name);
+    assert.deepEqual(chosen('García, Ana'), ['García, Ana']);
+    assert.deepEqual(chosen('bo, García, Ana'), ['bo', 'García, Ana']);
+    assert.throws(() => chosen('bo,García'), /--only García: there is no such submission/);
+  });
+
+  it('keep apart what has the same name', () => {
+    const paths = [makeSubmission('ana', 'node'), makeSubmission('bea', 'node')];
+    assert.deepEqual(namesIn(paths), ['ana-node', 'bea-node']);
+  });
+
+  it('are also those that cannot be unpacked, so that nobody is left out', () => {
+    makeSubmission('class', 'ana');
+    writeFileSync(path('class', 'pedro.rar'), '');
+    assert.deepEqual(namesIn([path('class')]), ['ana', 'pedro']);
+  });
+
+  it('are refused where they are not there', () => {
+    assert.throws(() => namesIn([path('nobody')]), /there is no /);
+  });
+});
+
+describe('an archive', () => {
+  it('becomes the folder that it was made of', async () => {
+    makeSubmission('ana');
+    const run = 'import shutil, sys; shutil.make_archive(sys.argv[1], sys.argv[2], sys.argv[3])';
+    for (const [format, ending] of [
+      ['zip', '.zip'],
+      ['gztar', '.tar.gz'],
+    ] as const) {
+      execFileSync('python3', ['-c', run, path('packed'), format, path('ana')]);
+      await unpack(path(`packed${ending}`), path(format));
+      assert.equal(hashFolder(path(format)), hashFolder(path('ana')));
+    }
+  });
+
+  it('writes nothing outside of its folder', async () => {
+    const run = 'import sys, zipfile; zipfile.ZipFile(sys.argv[1], "w").writestr("../outside", "x")';
+    execFileSync('python3', ['-c', run, path('bad.zip')]);
+    await assert.rejects(unpack(path('bad.zip'), path('into')), BadArchive);
+    assert.equal(statSync(path('outside'), { throwIfNoEntry: false }), undefined);
+  });
+
+  for (const [ending, pack] of [
+    [
+      'tar',
+      "i = tarfile.TarInfo('python3'); i.type = tarfile.SYMTYPE; i.linkname = to; tarfile.open(file, 'w').addfile(i)",
+    ],
+    [
+      'zip',
+      "i = zipfile.ZipInfo('python3'); i.create_system = 3; i.external_attr = 0o120777 << 16; zipfile.ZipFile(file, 'w').writestr(i, to)",
+    ],
+  ] as const)
+    it(`keeps the links of a virtual environment as they are: ${ending}`, async () => {
+      const run = `import sys, tarfile, zipfile; _, file, to = sys.argv; ${pack}`;
+      execFileSync('python3', ['-c', run, path(`a.${ending}`), '/usr/bin/env']);
+      await unpack(path(`a.${ending}`), path('into'));
+      assert.equal(readlinkSync(path('into', 'python3')), '/usr/bin/env');
+    });
+
+  it('writes nothing through a link that it brings', async () => {
+    const run = `import sys, tarfile
+t = tarfile.open(sys.argv[1], 'w')
+for name, to in (('out', sys.argv[2]), ('out/more', 'x')):
+    i = tarfile.TarInfo(name); i.type = tarfile.SYMTYPE; i.linkname = to; t.addfile(i)
+t.close()`;
+    mkdirSync(path('outside'));
+    execFileSync('python3', ['-c', run, path('bad.tar'), path('outside')]);
+    await unpack(path('bad.tar'), path('into'));
+    assert.deepEqual(readdirSync(path('outside')), []);
+  });
+
+  it('of another kind is refused with those that can be unpacked', async () => {
+    writeFileSync(path('a.rar'), '');
+    await assert.rejects(unpack(path('a.rar'), path('into')), /hand it in as \.zip/);
+  });
+
+  it('that is none is refused with a reason', async () => {
+    writeFileSync(path('page.zip'), '<html>log in first</html>');
+    await assert.rejects(unpack(path('page.zip'), path('into')), /cannot be unpacked: /);
+  });
+});
+
+describe('the hash of a submission', () => {
+  it('changes with names and contents, not with the place', () => {
+    const [ana, bea] = [makeSubmission('ana'), makeSubmission('bea')];
+    assert.equal(hashFolder(ana), hashFolder(bea));
+    writeFileSync(join(bea, 'node.py'), `${readFileSync(join(ana, 'node.py'), 'utf8')} `);
+    assert.notEqual(hashFolder(ana), hashFolder(bea));
+  });
+});

@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { create } from 'tar';
+import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+describe('a submission, before it runs', () => {
+  const folder = temporaryFolder();
+
+  it('lies in a folder of its name, also if it was an archive: that is what repeating lines say', async () => {
+    const place = folder();
+    writeFileSync(join(place, 'node.py'), '');
+    const path = join(place, 'ana.tar');
+    await create({ file: path, cwd: place }, ['node.py']);
+    const found = { name: 'ana', path, isArchive: true };
+    assert.equal(basename((await prepareSubmission(found, undefined, join(place, 'out'))).folder), 'ana');
+  });
+
+  it('is refused in words for its author, who has no use for paths of who grades', async () => {
+    const path = join(folder(), 'eva');
+    mkdirSync(path, { recursive: true });
+    writeFileSync(join(path, 'submission.json'), '{"rnu": 1 "model": "quorrum"}');
+    const { problem = '', model } = await prepareSubmission(
+      { name: 'eva', path, isArchive: false },
+      undefined,
+      folder(),
+    );
+    assert.match(problem, /^submission\.json:\n/);
+    assert.equal(model, 'quorum');
+  });
+});

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Trial, TrialOutcome } from '../../../../harness/contract/grading.ts';
+import { Journal } from '../../../../harness/grading/trials/journal.ts';
+
+describe('the journal of a grading', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ordeal-journal-'));
+  const file = join(folder, 'journal.jsonl');
+  const keep = (journal: Journal, key: string, outcome: TrialOutcome, more: Partial<Trial> = {}): void => {
+    const trial = { name: 't', outcome, repeat: '', seconds: 1, ...more };
+    journal.append({ key, submission: 's', item: 'i', trial });
+  };
+  after(() => rmSync(folder, { recursive: true, force: true }));
+
+  it('knows what was decided, also after a line that was cut off', () => {
+    const first = new Journal(file);
+    keep(first, 'a', 'held');
+    keep(first, 'b', 'violated');
+    keep(first, 'c', 'disturbed');
+    first.close();
+    appendFileSync(file, '{"key": "d", "tri');
+    const second = new Journal(file);
+    const outcomes = ['a', 'b', 'c', 'd'].map((key) => second.lookUp(key)?.outcome);
+    assert.deepEqual(outcomes, ['held', 'violated', undefined, undefined]);
+    keep(second, 'd', 'held');
+    second.close();
+  });
+
+  it('tries again what did not hold, but no violation that was proven', () => {
+    const first = new Journal(file);
+    keep(first, 'e', 'broken');
+    keep(first, 'f', 'violated', { isLate: true });
+    first.close();
+    const second = new Journal(file, { rerunFailed: true });
+    const outcomes = ['a', 'b', 'e', 'f'].map((key) => second.lookUp(key)?.outcome);
+    assert.deepEqual(outcomes, ['held', 'violated', undefined, undefined]);
+    second.close();
+  });
+});

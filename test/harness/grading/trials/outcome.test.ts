@@ -1,0 +1,70 @@
+import assert from 'node:assert/strict';
+import type { Results } from '../../../../harness/contract/results.ts';
+import { History } from '../../../../harness/history/columns/history.ts';
+import { outcomeOf, sawWritten, type Observations } from '../../../../harness/grading/trials/outcome.ts';
+import type { PlannedTrial } from '../../../../harness/grading/trials/plan.ts';
+
+const trial: PlannedTrial = {
+  name: 'seed 1',
+  options: { seed: 1 },
+  hasFaults: true,
+  seconds: 9,
+};
+const quiet: Observations = { sawWritten: true, isDisturbed: false };
+const fault = { injected: 1, unavailable: 0, activeMs: 500, leaderHit: 0, effective: true };
+
+function outcome(results: object, around: Partial<Observations> = {}): string {
+  const usual = { valid: true, reasons: [], operations: { ok: 500 }, checkers: {}, faults: { kill: fault } };
+  return outcomeOf(trial, { ...usual, ...results } as unknown as Results, { ...quiet, ...around }).outcome;
+}
+
+const anomaly = (kind: string): object => ({
+  valid: false,
+  reasons: ['it is wrong'],
+  checkers: { a: { valid: false, anomalies: [{ kind }] } },
+});
+
+describe('the outcome of a trial', () => {
+  it('is that of the judge where something was shown', () => {
+    assert.equal(outcome({}), 'held');
+    assert.equal(outcome({ valid: 'unknown' }), 'undecided');
+    assert.equal(outcome(anomaly('lost-write')), 'violated');
+  });
+
+  it('is vacuous where nothing was shown', () => {
+    assert.equal(outcome({ operations: { ok: 3 } }), 'vacuous');
+    assert.equal(outcome({}, { sawWritten: false }), 'vacuous');
+    assert.equal(outcome({ faults: { kill: { ...fault, effective: false } } }), 'vacuous');
+    assert.equal(outcome({ valid: 'unknown', checkers: { stats: { valid: 'unknown' } } }), 'vacuous');
+  });
+
+  it('blames a busy machine for what came late, never for a proof', () => {
+    assert.equal(outcome(anomaly('diverged'), { isDisturbed: true }), 'disturbed');
+    assert.equal(outcome(anomaly('lost-write'), { isDisturbed: true }), 'violated');
+    assert.equal(
+      outcome({ valid: 'unknown', problem: { kind: 'start' } }, { isDisturbed: true }),
+      'disturbed',
+    );
+    assert.equal(outcome({ valid: 'unknown', problem: { kind: 'start' } }), 'broken');
+    assert.equal(outcome({ operations: { ok: 3 } }, { isDisturbed: true }), 'disturbed');
+  });
+});
+
+describe('whether a read saw a written value', () => {
+  const reading = (value: unknown, f = 'read'): boolean | null =>
+    sawWritten(
+      History.of([
+        { index: 0, timeNs: 0, type: 'invoke', process: 0, f, value: null },
+        { index: 1, timeNs: 1, type: 'ok', process: 0, f, value: value as null },
+      ]),
+    );
+
+  it('is known from any answer that is more than nothing', () => {
+    assert.deepEqual([reading(5), reading('x'), reading([1])], [true, true, true]);
+    assert.deepEqual([reading(null), reading(0), reading([])], [false, false, false]);
+  });
+
+  it('is not asked where nobody reads', () => {
+    assert.equal(reading(5, 'acquire'), null);
+  });
+});

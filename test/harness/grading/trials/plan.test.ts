@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import type { Rubric } from '../../../../harness/contract/grading.ts';
+import { runsWithin, secondsOfAll, withRuns } from '../../../../harness/grading/rubrics/budget.ts';
+import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
+import { flagsOf } from '../../../../harness/grading/trials/trialOptions.ts';
+
+const rubric: Rubric = {
+  title: 'Quorums',
+  model: 'quorum',
+  options: { r: 2 },
+  seeds: { public: [7, 8], hidden: [8, 9] },
+  items: [
+    { id: 'one', title: 'One', points: 1, tests: ['stale-read'], options: { w: 2 } },
+    { id: 'two', title: 'Two', points: 1, random: { runs: 3, seconds: 5, faults: [] }, guarantee: 'regular' },
+    { id: 'three', title: 'Three', points: 1, random: { runs: 2, seconds: 5 } },
+  ],
+};
+const [one, two] = rubric.items.map((item) => trialsOf(rubric, item));
+
+describe('the trials of a rubric', () => {
+  it('are runs that anybody can repeat', () => {
+    assert.deepEqual(flagsOf(one?.[0]?.options ?? {}), [
+      '--test',
+      'stale-read',
+      '--seed',
+      '7',
+      '--set',
+      'r=2',
+      '--set',
+      'w=2',
+    ]);
+    assert.deepEqual(flagsOf(two?.[2]?.options ?? {}), [
+      ...['--seed', '9', '--time-limit', '5', '--faults', 'none', '--set', 'r=2'],
+      ...['--guarantee', 'regular'],
+    ]);
+  });
+
+  it('are trimmed for a whole class alike where there is less time, and each item keeps one', () => {
+    const short = { ...rubric, items: rubric.items.slice(2) };
+    const within = (budget: number) => runsWithin([rubric, short], 2, budget);
+    const seconds = secondsOfAll([rubric, short], 2);
+    assert.equal(seconds, (5 + 5 * 11 + 2 * 11) / 2);
+    assert.deepEqual(within(seconds), { runsMax: null, seconds });
+    assert.deepEqual(within(seconds - 1), { runsMax: 2, seconds: seconds - 11 / 2 });
+    assert.deepEqual(
+      withRuns(rubric, 2).items.map(({ random }) => random?.runs),
+      [undefined, 2, 2],
+    );
+    // It takes longer than it may, and says so.
+    assert.deepEqual(within(1), { runsMax: 1, seconds: (5 + 3 * 11) / 2 });
+  });
+});

@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { runTrial } from '../../../../harness/grading/trials/runTrial.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+describe('a trial', () => {
+  const folder = temporaryFolder();
+  const trial = { name: 'seed 1', options: { timeLimit: 600 }, hasFaults: true, seconds: 1 };
+
+  it('that has no end is stopped, and left to a person: the others go on', async () => {
+    const out = folder();
+    const done = await runTrial(trial, {
+      ...{ program: { model: 'eventual' }, out, runs: join(out, 'runs') },
+      ...{ signal: new AbortController().signal, timeoutMs: 5000 },
+    });
+    assert.deepEqual([done?.name, done?.outcome], ['seed 1', 'disturbed']);
+    assert.ok(readdirSync(out).length <= 1);
+  });
+
+  it('that cannot start has a repeat command in which a shell expands nothing', async () => {
+    const out = folder();
+    const name = "ana's $HOME $& `id`";
+    const program = { submission: join(out, name), rules: '{"api":"$PATH"}' };
+    const done = await runTrial(trial, { program, out, runs: join(out, 'runs') });
+    assert.equal(done?.outcome, 'undecided');
+    const script = done.repeat.replace('npm run jepsen --', "printf '%s\\n'");
+    assert.deepEqual(execFileSync('sh', ['-c', script], { encoding: 'utf8' }).trimEnd().split('\n'), [
+      ...['--submission', name, '--rules', program.rules, '--time-limit', '600'],
+    ]);
+  });
+});
