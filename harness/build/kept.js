@@ -3,6 +3,9 @@
  * This file is plain JavaScript, because it runs before anything could load another language.
  */
 import {
+  accessSync,
+  chmodSync,
+  constants,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -43,12 +46,14 @@ export async function kept({ what, folders, root = ownRoot }, make) {
   // Inside of node_modules, so that an import of a package finds it from there.
   const cache = join(root, 'node_modules', '.cache', 'ordeal', 'compiled');
   const folder = join(cache, fingerprint(what, folders, root));
-  if (existsSync(folder)) return inUse(folder);
+  if (existsSync(folder)) return isReadable(folder) ? inUse(folder) : passing(root, make);
   let making;
   try {
     mkdirSync(cache, { recursive: true });
     removeOld(cache);
     making = mkdtempSync(join(cache, 'making-'));
+    // mkdtemp makes a private folder, but everyone who can read the checkout may run it.
+    chmodSync(making, statSync(cache).mode);
   } catch (error) {
     const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
     // ENOENT is what Node says when it cannot make folders in one that is read-only.
@@ -72,11 +77,24 @@ export async function kept({ what, folders, root = ownRoot }, make) {
  * @param {(folder: string) => Promise<void>} make
  */
 async function passing(root, make) {
-  const folder = mkdtempSync(join(tmpdir(), 'ordeal-compiled-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  const parent = mkdtempSync(join(tmpdir(), 'ordeal-compiled-'));
+  process.once('exit', () => rmSync(parent, { recursive: true, force: true }));
+  // Beside the output, not in it: a recursive listing of the output would follow the link.
+  symlinkSync(join(root, 'node_modules'), join(parent, 'node_modules'));
+  const folder = join(parent, 'compiled');
+  mkdirSync(folder);
   await make(folder);
   return folder;
+}
+
+/** @param {string} folder */
+function isReadable(folder) {
+  try {
+    accessSync(folder, constants.R_OK | constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /**

@@ -1,6 +1,14 @@
 /** What is compiled is what the sources are now. */
 import assert from 'node:assert/strict';
-import { mkdirSync, readdirSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compiled } from '../../../harness/build/compiled.js';
@@ -70,6 +78,21 @@ describe('compiled commands', () => {
     const folder = await make();
     assert.equal((await told(folder))[0], 'passing');
     assert.ok(!folder.startsWith(temporary()), folder);
+  });
+
+  it('are as readable for other users as any new folder', async () => {
+    const folder = await repository("export const said = 'shared';").make();
+    assert.equal(statSync(folder).mode, statSync(join(temporary(), 'code')).mode);
+  });
+
+  it('leave the installed packages alone where nothing can be kept', async () => {
+    const root = temporary();
+    repository("export const said = 'passing';");
+    mkdirSync(join(root, 'node_modules'));
+    symlinkSync('/proc/nothing/there', join(root, 'node_modules/.cache'));
+    writeFileSync(join(root, 'node_modules/other.cjs'), '// é');
+    await compiled({ entries: ['code/first.ts'], folders: ['code'], format: 'cjs', root });
+    assert.equal(readFileSync(join(root, 'node_modules/other.cjs'), 'utf8'), '// é');
   });
 
   it('are removed a day later, when others are made', async () => {
