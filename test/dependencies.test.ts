@@ -6,8 +6,11 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
+import { parse } from 'yaml';
 
 interface Manifest {
+  readonly workspaces?: readonly string[];
+  readonly allowScripts?: Readonly<Record<string, boolean>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
@@ -18,8 +21,8 @@ const lock = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
   readonly packages: Readonly<Record<string, Manifest & { readonly dev?: true }>>;
 };
 
-/** Makes the package, which takes a clone with everything in it. */
-const forBuilding = ['packageMain.ts'];
+/** These build the package, which takes a clone with the development dependencies. */
+const forBuilding = ['build/packageMain.ts', 'build/shell.ts', 'build/loader.js'];
 
 /** The packages that the files of these folders name when they run. */
 function packagesOf(folders: readonly string[]): ReadonlySet<string> {
@@ -48,6 +51,15 @@ describe('what is installed', () => {
     needed.forEach((name) => assert(name in dependencies, `${name} is no dependency`));
     for (const name of Object.keys(dependencies))
       assert(needed.has(name), `nothing that runs imports ${name}`);
+  });
+
+  it('by pnpm is the same workspace, with the same scripts turned off', () => {
+    const { workspaces, allowScripts = {} } = manifestIn('package.json');
+    assert.deepEqual(parse(readFileSync('pnpm-workspace.yaml', 'utf8')), {
+      packages: workspaces,
+      ignoredBuiltDependencies: Object.keys(allowScripts),
+      nodeLinker: 'hoisted',
+    });
   });
 
   it('with the package is nothing', () => {

@@ -56,7 +56,7 @@ const mayImport: Record<string, readonly string[]> = {
     ...rooms('contract', 'specs', 'faults', 'checkers', 'verdict', 'generator', 'client', 'run'),
     'workloads/index.ts',
   ],
-  'harness/build': ['nodes/', 'harness/contract', 'node:', 'esbuild', 'ajv'],
+  'harness/build': ['nodes/', 'harness/contract', 'node:', 'esbuild', 'ajv', 'tsx', 'zx'],
   'harness/runtime': [
     'nodes/',
     ...rooms('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build'),

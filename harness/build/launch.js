@@ -16,6 +16,8 @@ export async function launch() {
 async function compiledSources(program) {
   const { compiled, sourceFolders } = await import('./compiled.js');
   const entries = ['harness/cli/main.ts', 'harness/cli/checkMain.ts'];
-  const folder = await compiled({ entries, folders: sourceFolders, format: 'cjs' });
+  const folder = await compiled({ entries, folders: sourceFolders, format: 'cjs' }).catch(async (error) =>
+    (await import('./installed.js')).exitIfNotInstalled(error),
+  );
   return join(folder, `harness/cli/${program}.cjs`);
 }

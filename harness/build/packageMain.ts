@@ -1,51 +1,52 @@
 /**
- * What is packed, in `dist`: the library as a package of its own, which is what `npm run build` makes; and with the argument
- * `programs` all compiled programs too, which the package of the whole project runs. Neither depends on another package.
+ * Builds `dist`. `npm run build` makes the library, as a package of its own. With the argument `programs`, which `npm pack`
+ * passes, it also compiles the programs that the full package runs. Neither package has dependencies.
  */
-import { execFileSync } from 'node:child_process';
-import { copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { build, type Metafile } from 'esbuild';
+import { cd, fs } from 'zx';
 import { settingsFor } from './compiled.js';
+import { ownRoot } from './kept.js';
+import { licenseNotices } from './licenses.ts';
 import { bundlePrograms } from './programBundle.ts';
+import { $ } from './shell.ts';
 
-const root = fileURLToPath(new URL('../../', import.meta.url));
-const dist = `${root}dist`;
+cd(ownRoot);
+await fs.emptyDir('dist');
+const [library, programs] = await Promise.all([
+  bundleLibrary(),
+  process.argv.includes('programs') ? bundlePrograms(`${ownRoot}dist/programs`) : [],
+  emitTypes(),
+  describeLibrary(),
+]);
+await fs.writeFile('dist/LICENSES.txt', licenseNotices(ownRoot, [...library, ...programs]));
 
-rmSync(dist, { recursive: true, force: true });
-await buildLibrary();
-if (process.argv.includes('programs')) await bundlePrograms(`${dist}/programs`);
+/** One file of plain JavaScript for each module format. */
+async function bundleLibrary(): Promise<Metafile[]> {
+  const common = { ...settingsFor('esm'), absWorkingDir: ownRoot, entryPoints: ['harness/index.ts'] };
+  const builds = await Promise.all([
+    build({ ...common, outfile: 'dist/index.js', outExtension: {}, metafile: true }),
+    build({ ...common, outfile: 'dist/index.cjs', format: 'cjs', outExtension: {}, metafile: true }),
+  ]);
+  return builds.map(({ metafile }) => metafile);
+}
 
-/** One file of plain JavaScript for each kind of module, the types beside them, and a manifest without dependencies. */
-async function buildLibrary(): Promise<void> {
-  const library = { ...settingsFor('esm'), absWorkingDir: root, entryPoints: ['harness/index.ts'] };
-  await build({ ...library, outfile: 'dist/index.js', outExtension: {} });
-  await build({ ...library, outfile: 'dist/index.cjs', format: 'cjs', outExtension: {} });
-  execFileSync(process.execPath, ['node_modules/typescript/bin/tsc', '--project', 'tsconfig.library.json'], {
-    cwd: root,
-    stdio: ['ignore', 2, 2],
-  });
-  // TypeScript takes the kind of a module from the manifest above its types.
-  const forCommonJs = `${dist}/types/commonjs`;
-  for (const folder of ['harness', 'nodes'])
-    cpSync(`${dist}/types/${folder}`, `${forCommonJs}/${folder}`, { recursive: true });
-  writeFileSync(`${forCommonJs}/package.json`, '{ "type": "commonjs" }\n');
+async function emitTypes(): Promise<void> {
+  await $`${process.execPath} node_modules/typescript/bin/tsc --project tsconfig.library.json >&2`;
+  // TypeScript takes the module format from the nearest package.json, so CommonJS needs its own copy of the types.
+  for (const folder of await fs.readdir('dist/types'))
+    await fs.copy(`dist/types/${folder}`, `dist/types/commonjs/${folder}`);
+  await fs.outputJson('dist/types/commonjs/package.json', { type: 'commonjs' });
+}
 
-  const manifest = JSON.parse(readFileSync(`${root}package.json`, 'utf8')) as Readonly<
-    Record<string, unknown>
-  >;
-  const { name, version, description, license, type, engines } = manifest;
-  const entries = JSON.parse(
-    JSON.stringify({
-      main: manifest['main'],
-      types: manifest['types'],
-      exports: manifest['exports'],
-    }).replaceAll('./dist/', './'),
-  ) as object;
-  const own = { name, version, description, license, type, engines, ...entries };
-  writeFileSync(`${dist}/package.json`, `${JSON.stringify(own, null, 2)}\n`);
-  copyFileSync(`${root}LICENSE`, `${dist}/LICENSE`);
-  // Its links lead to pages that are not packed with it.
-  const manual = readFileSync(`${root}harness/library.md`, 'utf8').replaceAll(/\[([^\]]+)\]\([^)]+\)/g, '$1');
-  writeFileSync(`${dist}/README.md`, manual);
+/** The manifest, license and README of the library package. */
+async function describeLibrary(): Promise<void> {
+  const text = (await fs.readFile('package.json', 'utf8')).replaceAll('"./dist/', '"./');
+  const manifest = JSON.parse(text) as Readonly<Record<string, unknown>>;
+  const fields = ['name', 'version', 'description', 'license', 'type', 'engines', 'main', 'types', 'exports'];
+  const entries = fields.map((field) => [field, manifest[field]]);
+  await fs.outputJson('dist/package.json', Object.fromEntries(entries), { spaces: 2 });
+  await fs.copy('LICENSE', 'dist/LICENSE');
+  // The pages that the manual links to are not in this package.
+  const manual = await fs.readFile('harness/library.md', 'utf8');
+  await fs.writeFile('dist/README.md', manual.replaceAll(/\[([^\]]+)\]\([^)]+\)/g, '$1'));
 }

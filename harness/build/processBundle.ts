@@ -4,7 +4,7 @@
  */
 import { Ajv } from 'ajv';
 import standaloneCode from 'ajv/dist/standalone/index.js';
-import { build, type Plugin } from 'esbuild';
+import { build, type Metafile, type Plugin } from 'esbuild';
 import { copyFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -36,11 +36,13 @@ const requireForPackages =
   "import * as forPackages from 'node:module'; const require = forPackages.createRequire(import.meta.url);";
 
 /** Writes `<name>.mjs` for each entry, with what they share and what only some nodes load in files of their own. */
-export async function bundleProcesses(folder: string, settings: ProcessSettings): Promise<void> {
+export async function bundleProcesses(folder: string, settings: ProcessSettings): Promise<Metafile> {
   const { entries, models: described = [...models, ...frontModels] } = settings;
   try {
-    await build({
+    const { metafile } = await build({
       ...settingsFor('esm'),
+      absWorkingDir: pathOf('../..'),
+      metafile: true,
       entryPoints: { ...entries },
       outdir: folder,
       splitting: true,
@@ -53,6 +55,7 @@ export async function bundleProcesses(folder: string, settings: ProcessSettings)
       described.map((model) => compileSchemas(join(folder, `${model.name}.schemas.cjs`), model)),
     );
     copyFileSync(grpcDefinition, join(folder, 'kv.proto'));
+    return metafile;
   } catch (error) {
     throw new HarnessError(`the node program could not be compiled: ${(error as Error).message}`);
   }

@@ -3,7 +3,7 @@
  * the package as their sources do in a checkout, so that paths to files elsewhere are the same.
  */
 import { build, type Metafile, type Plugin } from 'esbuild';
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { escapeIn, settingsFor } from './compiled.js';
@@ -26,8 +26,8 @@ const filesBeside = [
   'harness/bench/porcupine.go',
 ];
 
-/** Fills the folder, which lies in the root of the package or one deeper. */
-export async function bundlePrograms(folder: string): Promise<void> {
+/** Fills the folder, which lies in the root of the package or one deeper. Returns what went into each build. */
+export async function bundlePrograms(folder: string): Promise<Metafile[]> {
   const common = { ...settingsFor('cjs'), absWorkingDir: root, outdir: folder, metafile: true as const };
   const commands = await build({
     ...common,
@@ -44,9 +44,9 @@ export async function bundlePrograms(folder: string): Promise<void> {
   const byName = Object.entries(seldomNeeded).map(([name, file]) => ({ in: name, out: file }));
   const packages = await build({ ...common, entryPoints: byName });
   escapeIn(folder);
-  await bundleProcesses(folder, { entries: processEntries });
+  const processes = await bundleProcesses(folder, { entries: processEntries });
   for (const file of filesBeside) copyFileSync(join(root, file), join(folder, basename(file)));
-  writeFileSync(join(folder, 'LICENSES.txt'), licensesOf([commands.metafile, packages.metafile]));
+  return [commands.metafile, packages.metafile, processes];
 }
 
 const besidePrograms: Plugin = {
@@ -58,22 +58,3 @@ const besidePrograms: Plugin = {
     });
   },
 };
-
-/** Those of all packages that were compiled in, as they ask. */
-function licensesOf(metafiles: readonly Metafile[]): string {
-  const folders = metafiles
-    .flatMap(({ inputs }) => Object.keys(inputs))
-    .map((input) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(input)?.[0])
-    .filter((folder) => folder !== undefined);
-  return [...new Set(folders)]
-    .sort()
-    .map((folder) => `${folder.replace(/^.*node_modules\//, '')}\n\n${licenseIn(join(root, folder))}`)
-    .join(`\n\n${'-'.repeat(80)}\n\n`);
-}
-
-function licenseIn(folder: string): string {
-  const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
-  if (file !== undefined) return readFileSync(join(folder, file), 'utf8').trim();
-  const { license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { license?: string };
-  return license ?? 'no license is stated';
-}

@@ -17,6 +17,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { glob } from 'zx';
 import { temporaryFolder } from './folder.ts';
 
 interface Results {
@@ -157,6 +158,19 @@ describe('the installed package', () => {
     assert.match(ordeal('--help').stdout, /^Manual: node_modules\/ordeal\/README\.md$/m);
   });
 
+  it('has every file of the example submissions', async () => {
+    const filesIn = async (cwd: string): Promise<string[]> =>
+      (await glob('test/submissions/*/*', { cwd })).sort();
+    assert.deepEqual(await filesIn(join(project, 'node_modules/ordeal')), await filesIn('.'));
+  });
+
+  it('has the license text of the packages that it bundles', () => {
+    const notices = readFileSync(join(project, 'node_modules/ordeal/dist/LICENSES.txt'), 'utf8');
+    assert.match(notices, /^commander\n\n\(The MIT License\)/m);
+    assert.match(notices, /^pgpass\n\nCopyright .*\s+Permission is hereby granted/m);
+    assert.match(notices, /^@assemblyscript\/loader\n\nApache License\s+Version 2\.0/m);
+  });
+
   it('has every file that its sources ask for beside them', () => {
     const asked = ['harness', 'nodes'].flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -242,6 +256,7 @@ describe('the library alone', () => {
     unpackInto(project);
     assert.deepEqual(readdirSync(join(project, 'node_modules', 'ordeal')).sort(), [
       'LICENSE',
+      'LICENSES.txt',
       'README.md',
       'index.cjs',
       'index.js',
@@ -257,6 +272,7 @@ describe('the library alone', () => {
       'what the commands need is not installed with the library',
     );
     assert.match(readFileSync(join(project, 'node_modules/ordeal/README.md'), 'utf8'), /^# The library\n/);
+    assert.match(readFileSync(join(project, 'node_modules/ordeal/LICENSES.txt'), 'utf8'), /^ajv\n\nThe MIT/m);
     cpSync('test/samples/stale-read.edn', join(project, 'history.edn'));
     const [printed = '', ...others] = shown.map((program) => {
       writeFileSync(join(project, 'shown.mjs'), program);
