@@ -69,6 +69,7 @@ const mayImport: Record<string, readonly string[]> = {
     ...rooms('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build', 'runtime'),
     'node:',
     'ioredis',
+    'jsonc-parser',
     'mysql2',
     'pg',
   ],

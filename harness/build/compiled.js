@@ -40,7 +40,7 @@ export function compiled({ entries, folders, format = 'esm', root = ownRoot }) {
       outbase: '.',
       // Modules that several entries share exist once.
       splitting: format === 'esm',
-      ...(format === 'esm' ? { packages: 'external' } : { external: aloof }),
+      ...(format === 'esm' ? { packages: 'external', alias: {} } : { external: aloof }),
       // Stack traces name the sources.
       sourcemap: true,
       sourcesContent: false,
@@ -82,6 +82,8 @@ export function settingsFor(format) {
     outExtension: { '.js': format === 'esm' ? '.mjs' : '.cjs' },
     // A script whose bytecode was kept cannot import: Node forgets for whom it would load.
     supported: { 'dynamic-import': format === 'esm' },
+    // Its default build is UMD, whose `require` calls a bundler cannot follow.
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     logLevel: 'silent',
   };
 }

@@ -1,9 +1,11 @@
 /**
- * JSON without loss. Its numbers may have any digits (RFC 8259 §6), which JSON.parse rounds to doubles: two 64-bit
- * integers may become one. Here a number that its double does not give back becomes a string: its digits, with the N or
- * M that Clojure writes behind such integers and decimals. `exactText` makes it a number again.
+ * Lossless JSON. JSON.parse rounds numbers to doubles, so two 64-bit integers can become equal (RFC 8259 §6). Here a number
+ * that does not survive that round trip becomes a string: its digits plus Clojure's suffix, N for integers and M for
+ * decimals. `exactText` turns it back into a number. A real string that looks like such a number gets one more suffix
+ * letter, so distinct values stay distinct.
  *
- * A string that would be taken for one of these gets one more letter, and loses it again: no two values become one.
+ * The parser is ours because every line of a foreign JSON history goes through it: on 100,000 events, lossless-json 4.3
+ * takes 1.8 times its CPU time, before the extra pass that it would need to escape those strings.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 

@@ -205,6 +205,7 @@ const files: Catalog = [
   ['line {1}, column {2}: <a>', 'línea {1}, columna {2}: <a>'],
   ['JSON has no comments', 'JSON no tiene comentarios'],
   ['no comma belongs after the last one', 'después del último no va ninguna coma'],
+  ['the JSON is nested too deeply', 'el JSON tiene demasiados niveles de anidamiento'],
   ['the file is empty', 'el archivo está vacío'],
   ['the file ends too early: a } or ] is missing', 'el archivo acaba demasiado pronto: falta un } o un ]'],
   [

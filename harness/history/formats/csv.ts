@@ -1,7 +1,10 @@
 /**
- * Tables, as spreadsheets and programs write them: cells between commas, semicolons, tabs or bars, perhaps in quotes, under
- * a line with their names. A row is an operation with a begin and an end, or an event.
- * Source: RFC 4180, and what spreadsheets make of it.
+ * Reads tables: a header, then one operation or event per row. Cells are separated by commas, semicolons, tabs or bars and
+ * may be quoted as in RFC 4180.
+ *
+ * Cells are split here and not by Papa Parse 5.7. It does not recognise a quote after padding, so `a, "[1, 2]", b` becomes
+ * four cells. It is also slower: 100,000 rows of eight cells take it 2 times our CPU time as one string, and 5.5 times line
+ * by line, which error messages need for their line numbers. Loading it would add 5 ms to every `check`.
  */
 import { usualReading } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';

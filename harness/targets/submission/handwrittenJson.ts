@@ -1,88 +1,92 @@
 /**
- * JSON as people write it by hand: every comment and every comma too many is named, and then what is left is read, so that
- * all other mistakes can be named at the same time. Pure.
+ * Parses hand-written JSON and explains its syntax errors. Comments and trailing commas are reported but do not stop the
+ * parse, so that problems with the content can be reported in the same pass.
  */
+import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { parseExactly } from '../../contract/exactJson.ts';
-import { messageOf } from '../../contract/exit.ts';
 
 export interface Handwritten {
-  /** Undefined where it cannot be read. */
+  /** Undefined if the text cannot be parsed. */
   readonly value: Json | undefined;
   /** Each with its line and column. */
   readonly mistakes: readonly string[];
 }
 
-/** Strings are taken whole, so that nothing is looked for in them. */
+/** Includes `#` comments, which jsonc-parser does not know. Strings are matched so that their contents are skipped. */
 const commentOrString = /"(?:[^"\\\n]|\\.)*"|\/\/[^\n]*|\/\*[^]*?(?:\*\/|$)|#[^\n]*/g;
-const commaOrString = /"(?:[^"\\\n]|\\.)*"|,(?=\s*[}\]])/g;
 
 export function readHandwritten(text: string): Handwritten {
-  const mistakes: { readonly at: number; readonly what: string }[] = [];
-  const without = (rest: string, pattern: RegExp, what: string): string =>
-    rest.replace(pattern, (found: string, at: number) => {
-      if (found.startsWith('"')) return found;
-      mistakes.push({ at, what });
-      return found.replace(/[^\n]/g, ' ');
-    });
-  const uncommented = without(text, commentOrString, 'JSON has no comments');
-  const plain = without(uncommented, commaOrString, 'no comma belongs after the last one');
-  const { value, at } = read(plain);
-  if (at !== null) mistakes.push({ at, what: mistakeAt(plain, at) });
+  const byOffset = new Map<number, string>();
+  const plain = text.replace(commentOrString, (token: string, offset: number) => {
+    if (token.startsWith('"')) return token;
+    byOffset.set(offset, 'JSON has no comments');
+    return token.replace(/[^\n]/g, ' ');
+  });
+  const { value, errors } = parsed(plain);
+  const fatal = errors.find((error) => {
+    const comma = trailingComma(plain, error);
+    if (comma !== undefined) byOffset.set(comma, 'no comma belongs after the last one');
+    return comma === undefined;
+  });
+  if (fatal) byOffset.set(fatal.offset, describe(plain, fatal));
   return {
-    value,
-    mistakes: mistakes
-      .sort((one, other) => one.at - other.at)
-      .map(({ at: position, what }) => `${placeOf(text, position)}: ${what}`),
+    value: fatal ? undefined : value,
+    mistakes: [...byOffset]
+      .sort(([one], [other]) => one - other)
+      .map(([offset, mistake]) => `${positionOf(text, offset)}: ${mistake}`),
   };
 }
 
-/** The value, or where it stops being JSON. */
-function read(text: string): { readonly value: Json | undefined; readonly at: number | null } {
+interface SyntaxProblem {
+  readonly code: ReturnType<typeof printParseErrorCode> | 'TooDeep';
+  readonly offset: number;
+}
+
+/** Valid JSON goes through JSON.parse, which needs no stack and treats `__proto__` as an ordinary name. */
+function parsed(text: string): { readonly value?: Json; readonly errors: readonly SyntaxProblem[] } {
   try {
-    return { value: JSON.parse(text) as Json, at: null };
+    return { value: JSON.parse(text) as Json, errors: [] };
   } catch {
-    return { value: undefined, at: endOfJson(text) };
+    const errors: ParseError[] = [];
+    try {
+      const value = parse(text, errors) as Json;
+      return {
+        value,
+        errors: errors.map(({ error, offset }) => ({ code: printParseErrorCode(error), offset })),
+      };
+    } catch {
+      return { errors: [{ code: 'TooDeep', offset: 0 }] };
+    }
   }
 }
 
-/** JSON.parse does not always say it. */
-function endOfJson(text: string): number {
-  try {
-    parseExactly(text);
-    return 0;
-  } catch (error) {
-    return Number(/at position (\d+)$/.exec(messageOf(error))?.[1] ?? 0);
-  }
+/** The offset of the trailing comma that caused this error, if one did. */
+function trailingComma(text: string, { code, offset }: SyntaxProblem): number | undefined {
+  if (!['ValueExpected', 'PropertyNameExpected'].includes(code) || !/[}\]]/.test(text[offset] ?? ''))
+    return undefined;
+  const before = text.slice(0, offset).trimEnd();
+  return before.endsWith(',') ? before.length - 1 : undefined;
 }
 
-function mistakeAt(text: string, at: number): string {
-  const rest = text.slice(at);
-  const before = text.slice(0, at).trimEnd().at(-1) ?? '';
+function describe(text: string, { code, offset }: SyntaxProblem): string {
+  const rest = text.slice(offset);
   if (text.trim() === '') return 'the file is empty';
+  if (code === 'TooDeep') return 'the JSON is nested too deeply';
   if (rest.trim() === '') return 'the file ends too early: a } or ] is missing';
   if (/^['‘’“”«`]/.test(rest)) return 'names and texts stand in straight double quotes: "';
   if (/^(True|False|None)\b/.test(rest)) return 'JSON writes true, false and null';
-  if (/^["[{\d]/.test(rest) && /["\]}\w]/.test(before)) return 'a comma or a colon is missing before this';
+  if (code === 'CommaExpected' && /^[}\]]/.test(rest))
+    return `a ${rest.startsWith('}') ? ']' : '}'} is missing before this`;
+  if (code === 'CommaExpected' || code === 'ColonExpected')
+    return 'a comma or a colon is missing before this';
   if (/^[A-Za-z_]/.test(rest)) return `${/^\w+/.exec(rest)?.[0]} has to stand in double quotes`;
   if (/^"[^"\n]*\t/.test(rest)) return 'this text holds a tab: write \\t, or a space';
-  if (rest.startsWith('"')) return 'this text has no end on its line, or holds a \\ too much';
-  const missing = closingOf(text.slice(0, at));
-  if (/^[}\]]/.test(rest) && missing !== undefined) return `a ${missing} is missing before this`;
+  if (rest.startsWith('"') && code !== 'EndOfFileExpected')
+    return 'this text has no end on its line, or holds a \\ too much';
   return `${JSON.stringify(rest.slice(0, 1))} does not belong here`;
 }
 
-/** What would close the innermost list or object that is open at the end of a text. */
-function closingOf(text: string): string | undefined {
-  const open: string[] = [];
-  for (const [sign] of text.matchAll(/"(?:[^"\\\n]|\\.)*"|[[\]{}]/g)) {
-    if (sign === '[' || sign === '{') open.push(sign === '[' ? ']' : '}');
-    else if (sign === ']' || sign === '}') open.pop();
-  }
-  return open.at(-1);
-}
-
-function placeOf(text: string, at: number): string {
-  const lines = text.slice(0, at).split('\n');
+function positionOf(text: string, offset: number): string {
+  const lines = text.slice(0, offset).split('\n');
   return `line ${lines.length}, column ${(lines.at(-1) ?? '').length + 1}`;
 }

@@ -172,6 +172,7 @@ describe('submission.json', () => {
       ['{ "name": "x" } }', 'column 17: "}" does not belong here'],
       ['{ "name": "x\ty" }', 'column 11: this text holds a tab'],
       ['{ "run": ["a]", "b" }', 'column 21: a ] is missing before this'],
+      ['['.repeat(50_000), 'nested too deeply'],
       ['{ "env": { "A": "b" ] }', 'column 21: a } is missing before this'],
     ] as const)
       assert.ok(refusalOf(text).includes(what), `${what} in\n${refusalOf(text)}`);
