@@ -1,4 +1,4 @@
-/** What the package exports: the checkers as a library, the specs and levels that they know, and the types of both. */
+/** What the package exports: `runTest`, the checkers with their specs and guarantees, and the types of all of them. */
 export { guarantees, type Guarantee } from '../nodes/kernel/model.ts';
 export type { Json } from '../nodes/kernel/wire.ts';
 export {
@@ -20,7 +20,9 @@ export type { Outcomes } from './checkers/stats.ts';
 export { findStrongest, type LevelsAsked, type LevelsFound } from './verdict/strongest.ts';
 export type { Reading } from './history/columns/events.ts';
 export { History } from './history/columns/history.ts';
-export { UsageError } from './contract/exit.ts';
+export { HarnessError, Interrupted, UsageError } from './contract/exit.ts';
+export type { RunProgress, RunResult, RunTestOptions } from './contract/runOptions.ts';
+export { runTest } from './engine/runTest.ts';
 export type { EventInput, HistoryInput } from './history/eventInput.ts';
 export { MalformedHistory, type Op, type Operation, type OpType, type Process } from './contract/event.ts';
 export { readHistory, type ReadOptions } from './history/readHistory.ts';

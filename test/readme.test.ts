@@ -8,9 +8,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { commandNamed } from '../harness/cli/commands.ts';
-import { planDatabase } from '../harness/targets/database/target.ts';
-import type { PlanFlags } from '../harness/cli/jepsen/planFlags.ts';
-import { planRun } from '../harness/engine/plan.ts';
+import { settingsIn } from '../harness/cli/jepsen/flags.ts';
+import { planTest } from '../harness/engine/planTest.ts';
 import { campaignOf, type CampaignOptions } from '../harness/engine/sim/campaign.ts';
 import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
@@ -127,7 +126,7 @@ async function problemOf([name = '', ...args]: readonly string[]): Promise<strin
   return problemIn(await commandNamed(name), args);
 }
 
-function problemIn(command: Command, args: readonly string[]): string | null {
+async function problemIn(command: Command, args: readonly string[]): Promise<string | null> {
   const inner = command.commands.find((one) => one.name() === args[0]);
   if (inner !== undefined) return problemIn(inner, args.slice(1));
   const name = command.name();
@@ -137,9 +136,8 @@ function problemIn(command: Command, args: readonly string[]): string | null {
     const { submission, system, maelstrom } = command.opts<Readonly<Record<string, string | undefined>>>();
     const isOther = submission !== undefined || maelstrom !== undefined;
     if (name === 'jepsen' && operands.length === 0 && !isOther) {
-      if (system === undefined) planRun(command.opts<PlanFlags>());
-      else if (lackingFor(system).length === 0)
-        planDatabase(system, { ...command.opts<PlanFlags>(), network: 'netns' });
+      if (lackingFor(system ?? '').length === 0)
+        await planTest({ ...settingsIn(command), ...(system !== undefined && { network: 'netns' }) });
     }
     if (name === 'sim') campaignOf(command.opts<CampaignOptions>());
     return null;

@@ -42,7 +42,11 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/history': ['nodes/kernel', ...rooms('contract', 'specs'), 'node:'],
   'harness/checkers': ['nodes/kernel', ...rooms('contract', 'specs', 'history')],
   'harness/verdict': ['nodes/kernel', ...rooms('contract', 'specs', 'history', 'checkers')],
-  'harness/index.ts': ['nodes/kernel', ...rooms('contract', 'specs', 'history', 'checkers', 'verdict')],
+  'harness/index.ts': [
+    'nodes/kernel',
+    ...rooms('contract', 'specs', 'history', 'checkers', 'verdict'),
+    'harness/engine/runTest.ts',
+  ],
   'harness/generator': ['nodes/kernel', 'harness/contract', 'harness/checkers/checker.ts'],
   'harness/client': ['nodes/kernel', ...rooms('contract', 'specs', 'generator')],
   workloads: ['nodes/kernel', ...rooms('contract', 'specs', 'checkers', 'verdict', 'generator')],

@@ -22,12 +22,24 @@ await fs.writeFile('dist/LICENSES.txt', licenseNotices(ownRoot, [...library, ...
 
 /** One file of plain JavaScript for each module format. */
 async function bundleLibrary(): Promise<Metafile[]> {
-  const common = { ...settingsFor('esm'), absWorkingDir: ownRoot, entryPoints: ['harness/index.ts'] };
-  const builds = await Promise.all([
-    build({ ...common, outfile: 'dist/index.js', outExtension: {}, metafile: true }),
-    build({ ...common, outfile: 'dist/index.cjs', format: 'cjs', outExtension: {}, metafile: true }),
-  ]);
-  return builds.map(({ metafile }) => metafile);
+  const formats = [
+    { format: 'esm', outfile: 'dist/index.js', url: 'import.meta.url' },
+    { format: 'cjs', outfile: 'dist/index.cjs', url: "require('node:url').pathToFileURL(__filename)" },
+  ] as const;
+  const builds = formats.map(({ format, outfile, url }) =>
+    build({
+      ...settingsFor(format),
+      ...{ absWorkingDir: ownRoot, entryPoints: ['harness/index.ts'], outfile, outExtension: {} },
+      // Sources find the root of the package two folders up, as from dist/programs. The getter keeps `check` working for
+      // users who bundle the library into a format without `import.meta`.
+      define: { 'import.meta.url': 'ownPlace.url' },
+      banner: {
+        js: `'use strict'; const ownPlace = { get url() { return new URL('programs/', ${url}); } };`,
+      },
+      metafile: true,
+    }),
+  );
+  return (await Promise.all(builds)).map(({ metafile }) => metafile);
 }
 
 async function emitTypes(): Promise<void> {

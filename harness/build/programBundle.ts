@@ -31,9 +31,13 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
   const common = { ...settingsFor('cjs'), absWorkingDir: root, outdir: folder, metafile: true as const };
   const commands = await build({
     ...common,
-    entryPoints: ['cli/main', 'cli/checkMain', 'engine/sim/simMain', 'cli/benchSimMain'].map(
-      (name) => `harness/${name}.ts`,
-    ),
+    entryPoints: [
+      'cli/main',
+      'cli/checkMain',
+      'engine/workerMain',
+      'engine/sim/simMain',
+      'cli/benchSimMain',
+    ].map((name) => `harness/${name}.ts`),
     entryNames: '[name]',
     // Nothing is compiled any more.
     external: ['esbuild', './processBundle.ts'],

@@ -22,3 +22,8 @@ export function seconds(max: number): (text: string) => number {
     return value;
   };
 }
+
+/** Collects the values of a repeatable flag. */
+export function repeated(value: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, value];
+}

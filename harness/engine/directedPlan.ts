@@ -1,55 +1,51 @@
-/** `--test NAME`: the plan of a run that a directed test leads, instead of random operations and faults. */
-import { models } from '../../nodes/index.ts';
-import type { NodeModel, System } from '../../nodes/kernel/model.ts';
-import type { Submission } from '../contract/submission.ts';
+/** `--test NAME`: plans a run that a directed test drives, instead of random operations and faults. */
+import type { System } from '../../nodes/kernel/model.ts';
+import { choose } from '../contract/choice.ts';
 import { UsageError } from '../contract/exit.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
 import { nodesUsual } from '../directed/directedTest.ts';
 import { directedTests, expecting, faultsIn, type DirectedTest } from '../directed/index.ts';
 import { neededOptions } from '../directed/suited.ts';
-import { nodesDefault } from '../targets/submission/asModel.ts';
+import { optionName } from '../targets/modelOptions.ts';
+import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { implies } from '../verdict/levels.ts';
-import { choose } from '../contract/choice.ts';
-import type { PlanFlags } from '../cli/jepsen/planFlags.ts';
 import { planRun, type Plan } from './plan.ts';
-import { refuseImpossible } from '../targets/submission/target.ts';
 
-/** Far more than any test takes: whatever hangs ends then. */
+/** Far longer than any test takes. It only ends one that hangs. */
 const timeLimitSeconds = 120;
-/** The seed decides next to nothing here. */
-const seedUsual = 1;
+/** The seed has almost no effect on a directed test. */
+const defaultSeed = 1;
 
-/** Throws UsageError for a test that is not made for the model, or that the flags contradict. */
-export function planTest(name: string, flags: PlanFlags, submission?: Submission): Plan<NodeModel> {
+/** Throws UsageError if the test does not apply to the model, or the settings contradict it. */
+export function planDirected<Model extends System>(
+  target: SystemUnderTest<Model>,
+  name: string,
+): Plan<Model> {
+  const { settings, baseModel } = target;
   const test = choose('directed test', directedTests, name);
-  const { level: about, workload: played } = test;
-  const level = about === 'none' ? undefined : about;
-  const base = models.find((model) => model.name === (submission?.manifest.model ?? flags.model));
-  if (base !== undefined) refuseOthers(test, base.name);
+  requireApplicable(test, baseModel.name);
+  const level = test.level === 'none' ? undefined : test.level;
   const { nodesMin = nodesUsual } = test;
-  const usual = submission === undefined ? base?.nodesDefault : (submission.manifest.nodes ?? nodesDefault);
-  const plan = planRun(
-    {
-      ...flags,
-      nodes: flags.nodes ?? Math.max(nodesMin, usual ?? 0),
-      workload: played,
-      faults: 'none',
-      set: withNeeded(test, flags, base),
-      rate: 0,
-      timeLimit: timeLimitSeconds,
-      seed: flags.seed ?? seedUsual,
-      ...(level !== undefined && { guarantee: flags.guarantee ?? level }),
-    },
-    submission,
-  );
+  const plan = planRun(target, {
+    nodes: Math.max(nodesMin, target.model.nodesDefault),
+    seed: defaultSeed,
+    ...(level !== undefined && { guarantee: level }),
+    ...settings,
+    workload: test.workload,
+    faults: 'none',
+    set: withRequiredOptions(test, settings, baseModel),
+    rate: 0,
+    timeLimit: timeLimitSeconds,
+  });
   const { config, model, workload } = plan;
   const { nodes } = config;
   if (nodes < nodesMin)
-    throw new UsageError(`the directed test ${name} takes ${nodesMin} nodes, not ${nodes}`);
+    throw new UsageError(`the directed test ${name} needs ${nodesMin} nodes, not ${nodes}`);
   const faults = faultsIn(test);
-  if (submission !== undefined) refuseImpossible(submission, faults, config.network);
+  target.validateFaults(faults, { hasProxies: false, isScripted: true });
   const claimed = model.claim(config.options).guarantees;
   const isClaimed = level === undefined || claimed.some((one) => implies(one, level));
-  const guarantee = flags.guarantee === undefined && isClaimed ? null : config.guarantee;
+  const guarantee = settings.guarantee === undefined && isClaimed ? null : config.guarantee;
   return {
     ...plan,
     workload: expecting(workload, test),
@@ -58,31 +54,25 @@ export function planTest(name: string, flags: PlanFlags, submission?: Submission
   };
 }
 
-function refuseOthers({ name, models: made }: DirectedTest, model: string): void {
-  if (made.includes(model)) return;
-  const others = directedTests.filter((test) => test.models.includes(model)).map((test) => test.name);
+function requireApplicable({ name, models }: DirectedTest, model: string): void {
+  if (models.includes(model)) return;
+  const applicable = directedTests.filter((test) => test.models.includes(model)).map((test) => test.name);
   throw new UsageError(
-    `the directed test ${name} is made for ${made.join(', ')}, not for ${model}, which has ${others.join(', ')}`,
+    `the directed test ${name} applies to ${models.join(', ')}, not to ${model}. Tests for ${model}: ${applicable.join(', ')}`,
   );
 }
 
-/** The options that were given, and those that the test needs. Throws UsageError if they contradict each other. */
-function withNeeded(test: DirectedTest, flags: PlanFlags, model: System | undefined): readonly string[] {
-  const own = (['workload', 'faults', 'schedule'] as const).filter((flag) => flags[flag] !== undefined);
-  if (own.length > 0)
+function withRequiredOptions(test: DirectedTest, settings: RunSettings, model: System): readonly string[] {
+  const fixed = (['workload', 'faults', 'schedule'] as const).filter((flag) => settings[flag] !== undefined);
+  if (fixed.length > 0)
     throw new UsageError(
-      `--test brings its own operations and faults: leave out ${own.map((flag) => `--${flag}`).join(', ')}`,
+      `--test brings its own operations and faults: leave out ${fixed.map((flag) => `--${flag}`).join(', ')}`,
     );
-  const needed = Object.entries(model === undefined ? {} : neededOptions(test, model)).map(
-    ([option, value]) => `${option}=${value}`,
-  );
-  for (const pair of flags.set)
-    for (const need of needed)
-      if (optionIn(pair) === optionIn(need) && pair !== need)
+  const { set = [] } = settings;
+  const required = Object.entries(neededOptions(test, model)).map(([option, value]) => `${option}=${value}`);
+  for (const pair of set)
+    for (const need of required)
+      if (optionName(pair) === optionName(need) && pair !== need)
         throw new UsageError(`the directed test ${test.name} needs ${need}: leave out --set ${pair}`);
-  return [...flags.set, ...needed.filter((need) => !flags.set.includes(need))];
-}
-
-function optionIn(pair: string): string {
-  return pair.slice(0, pair.indexOf('='));
+  return [...set, ...required.filter((need) => !set.includes(need))];
 }

@@ -18,7 +18,7 @@ interface Length {
   readonly bytes: number;
 }
 
-export class PrintedOutput {
+export class NodeOutput {
   private readonly folder: string;
   private readonly lengths = new Map<string, Length[]>();
 

@@ -1,95 +1,81 @@
-/** What a run has shown: judged, and written to its folder. */
-import { linkWarnings } from '../runtime/process/linkReport.ts';
-import { serviceOf } from '../client/profile.ts';
-import { failureWarnings } from '../run/failureWarnings.ts';
-import { outcomesOf } from '../checkers/stats.ts';
-import { History } from '../history/columns/history.ts';
-import { faultReports } from '../faults/faultReports.ts';
-import { judge, meaningsOf } from '../run/judgeRun.ts';
-import type { Results } from '../contract/results.ts';
-import type { RunFolder } from '../run/runFolder.ts';
+/** Checks the history of a run, and writes the results and the report to its folder. */
 import { deadlineBudget } from '../checkers/budget.ts';
-import type { Conducted, Misconducted } from './execute.ts';
-import { networkWarnings } from '../targets/database/target.ts';
-import { withTraffic } from '../targets/maelstrom/target.ts';
-import { messagesIn } from './messageLog.ts';
+import type { Budget } from '../checkers/checker.ts';
+import { outcomesOf } from '../checkers/stats.ts';
+import { serviceOf } from '../client/profile.ts';
+import type { Results } from '../contract/results.ts';
+import { faultReports } from '../faults/faultReports.ts';
+import { History } from '../history/columns/history.ts';
+import { failureWarnings } from '../run/failureWarnings.ts';
+import { judge, meaningsOf } from '../run/judgeRun.ts';
+import type { RunFolder } from '../run/runFolder.ts';
+import { linkWarnings } from '../runtime/process/linkReport.ts';
 import { environment } from './environment.ts';
+import type { Execution, RunFailure } from './execute.ts';
+import { messagesIn } from './messageLog.ts';
 import type { Plan } from './plan.ts';
-import { spelled } from '../cli/spelling.ts';
-import { submissionWarnings } from '../targets/submission/asModel.ts';
 
-/** How long checkers may search before they answer `unknown`. */
+/** How long the checkers may search before they return `unknown`. */
 const checkBudgetMs = 60_000;
 
-export function resultsOf(plan: Plan, conducted: Conducted | Misconducted): Results {
-  return 'problem' in conducted ? undecided(plan, conducted) : decide(plan, conducted);
+export function resultsOf(plan: Plan, outcome: Execution | RunFailure): Results {
+  const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
+  return 'problem' in outcome ? uncheckedResults(plan, outcome, budget) : check(plan, outcome, budget);
 }
 
-function decide({ config, model, workload, profile }: Plan, conducted: Conducted): Results {
-  const { history, view, interrupted, linkProbes, printed } = conducted;
+function check({ target, config, model, workload, profile }: Plan, run: Execution, budget: Budget): Results {
+  const { history, view, interrupted, linkProbes, output } = run;
   const faults = faultReports(history, config);
-  const claim = model.claim(config.options);
+  const service = serviceOf(profile);
   const results = judge({
-    history,
-    config,
-    claim,
-    workload,
-    budget: deadlineBudget(() => performance.now(), checkBudgetMs),
-    faults,
+    ...{ history, config, model, workload, budget, faults },
+    claim: model.claim(config.options),
     probes: { ...view.probes, ...linkProbes },
     warnings: [
-      ...(interrupted ? ['interrupted: the plan was not carried out to its end'] : []),
-      ...(config.submission
-        ? submissionWarnings(config.submission.manifest, config.faults, claim.guarantees, config.network)
-        : []),
+      ...(interrupted ? ['interrupted: the run ended early, and only the history so far was checked'] : []),
+      ...(target.warnings?.(config) ?? []),
       ...view.warnings,
-      ...(config.system === undefined ? [] : networkWarnings(config.network)),
-      ...failureWarnings(
-        history,
-        profile,
-        (invocation) => workload.action(invocation, serviceOf(profile)),
-        printed.by,
-      ),
+      ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), output.by),
       ...linkWarnings(linkProbes, (fault) => faults[fault]?.injected ?? 0),
     ],
-    model,
   });
-  return { ...withTraffic(results, config), repro: spelled(results.repro) };
+  return target.extendResults?.(results) ?? results;
 }
 
-/** Nothing is judged of a program that was not spoken to as it wants to be: what clients saw says nothing about it. */
-function undecided({ config, model, workload }: Plan, { history, problem }: Misconducted): Results {
+/** If the program did not understand its requests, the responses say nothing about its consistency. */
+function uncheckedResults(
+  { config, model, workload }: Plan,
+  { history, problem }: RunFailure,
+  budget: Budget,
+): Results {
   const [reason = ''] = problem.explanation.split('\n');
   const claim = model.claim(config.options);
-  const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
-  const results = judge({ history: [], config, claim, workload, budget, faults: {}, model });
   return {
-    ...results,
+    ...judge({ history: [], config, claim, workload, budget, faults: {}, model }),
     valid: 'unknown',
     reasons: [reason],
     problem,
     operations: outcomesOf(History.of(history)),
     warnings: [],
-    repro: spelled(results.repro),
   };
 }
 
-/** Writes the verdict and the report into the folder of the run. */
-export async function writeOut(
-  plan: Plan,
+export async function writeResults(
+  { config, model, workload }: Plan,
   folder: RunFolder,
-  { history, printed }: Pick<Conducted, 'history'> & Partial<Pick<Conducted, 'printed'>>,
+  outcome: Execution | RunFailure,
   results: Results,
 ): Promise<void> {
   folder.writeResults(results);
-  // Loading the renderer takes as long as rendering: only now, not while the run starts.
+  // Loading the renderer takes as long as rendering, so it must not delay the start of the run.
   const { renderReport } = await import('../../reports/report.tsx');
-  const { config, model, workload } = plan;
-  const meanings = meaningsOf({ config, workload, claim: model.claim(config.options) });
-  const printedBy = printed === undefined ? {} : { printedBy: printed.by };
   const messages = messagesIn(folder.paths.messages);
-  const known = { ...printedBy, ...(messages !== undefined && { messages }) };
   folder.writeReport(
-    renderReport({ config, history, results, environment: environment(), meanings, ...known }),
+    renderReport({
+      ...{ config, results, history: outcome.history, environment: environment() },
+      meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
+      ...('output' in outcome && { printedBy: outcome.output.by }),
+      ...(messages !== undefined && { messages }),
+    }),
   );
 }

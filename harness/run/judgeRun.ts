@@ -8,6 +8,7 @@ import { outcomesOf } from '../checkers/stats.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
 import type { FaultReport, Results } from '../contract/results.ts';
+import { describeTarget } from '../contract/target.ts';
 import type { Validity, Verdict } from '../contract/verdict.ts';
 import { faultWarnings } from '../faults/faultReports.ts';
 import { survivedBy } from '../faults/index.ts';
@@ -56,10 +57,7 @@ export function judge(input: JudgeInput): Results {
       ...deciding.flatMap((name) => reasonOf(name, checkers.get(name))),
     ],
     model: config.model,
-    ...(config.submission && { submission: config.submission.manifest.name }),
-    ...(config.system && {
-      system: { version: config.system.version, promise: config.system.claim.because },
-    }),
+    ...describeTarget(config).resultFields,
     workload: config.workload,
     seed: config.seed,
     guarantee: {

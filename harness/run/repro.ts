@@ -3,6 +3,7 @@ import type { System } from '../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../nodes/kernel/options.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { shellQuote } from '../contract/shellQuote.ts';
+import { describeTarget } from '../contract/target.ts';
 import { faultsDefault, survivedBy } from '../faults/index.ts';
 
 /** What a run does when nobody says otherwise, whatever the model. */
@@ -25,20 +26,19 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
   // A directed test has its own operations and faults.
   const unlessDirected = (...flags: readonly string[]): readonly string[] =>
     config.test === undefined ? flags : [];
+  const target = describeTarget(config);
+  const namesWorkload = target.flags.some(([name]) => name === 'workload');
   const flags = [
-    ...testedFlags(config),
-    flag('rules', config.submission?.rules === undefined ? null : JSON.stringify(config.submission.rules)),
+    ...target.flags.map(([name, value]) => flag(name, value)),
     flag('test', config.test ?? null),
-    ...unlessDirected(
-      config.maelstrom === undefined ? flag('workload', config.workload, defaults?.workloads[0]) : '',
-    ),
+    ...unlessDirected(namesWorkload ? '' : flag('workload', config.workload, defaults?.workloads[0])),
     flag('nodes', config.nodes, defaults?.nodesDefault),
     ...unlessDirected(
       flag('concurrency', config.concurrency, runDefaults.concurrency),
       flag('rate', config.rate ?? 0, runDefaults.rate),
       flag('time-limit', config.timeLimitSeconds, runDefaults.timeLimitSeconds),
     ),
-    flag('network', config.network, config.system === undefined ? 'links' : 'netns'),
+    flag('network', config.network, target.defaultNetwork),
     config.sandbox === true ? '--sandbox' : '',
     flag('latency', config.latency ?? null),
     ...unlessDirected(...faultFlags(config, defaults)),
@@ -46,29 +46,9 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
     flag('guarantee', config.guarantee),
     flag('bug', config.bug),
     ...unlessDirected(flag('seed', config.seed)),
-    ...argumentsOf(config.maelstrom),
+    ...(target.args.length === 0 ? [] : ['--', ...target.args.map(shellQuote)]),
   ];
   return ['npm run jepsen --', ...flags.filter((text) => text !== '')].join(' ');
-}
-
-function testedFlags({ model, submission, system, maelstrom }: RunConfig): readonly string[] {
-  if (system !== undefined) return [flag('system', system.given)];
-  if (submission !== undefined) return [flag('submission', submission.folder)];
-  if (maelstrom === undefined) return [flag('model', model)];
-  const { program, isSubmission, workload, topology, challenge = null, failIf = [] } = maelstrom;
-  return [
-    flag(isSubmission ? 'submission' : 'maelstrom', program),
-    flag('workload', workload),
-    flag('topology', topology, 'grid'),
-    flag('challenge', challenge),
-    ...failIf.map((figure) => flag('fail-if', figure)),
-  ];
-}
-
-/** What the program itself is told, last. */
-function argumentsOf(maelstrom: RunConfig['maelstrom']): readonly string[] {
-  const args = maelstrom?.args ?? [];
-  return args.length === 0 ? [] : ['--', ...args.map(shellQuote)];
 }
 
 /** Faults come from a file, or are drawn. */

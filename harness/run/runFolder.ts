@@ -12,10 +12,10 @@
  */
 import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { textOf } from '../contract/encoding.ts';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
+import { describeTarget, type TargetConfig } from '../contract/target.ts';
 import { HistoryWriter } from '../history/historyWriter.ts';
 import { makeFolder } from './makeFolder.ts';
 import type { Problem, Results } from '../contract/results.ts';
@@ -53,13 +53,6 @@ export class RunFolder {
     this.paths = runPaths(folder);
   }
 
-  /** The folder of a node's output and data; made when it does not exist. */
-  nodeFolder(node: NodeId): string {
-    const folder = join(this.paths.nodes, node);
-    makeFolder(folder, cannotWrite);
-    return folder;
-  }
-
   openHistory(): HistoryWriter {
     return writing(this.paths.history, () => new HistoryWriter(this.paths.history));
   }
@@ -82,12 +75,11 @@ export class RunFolder {
  * started: a folder that cannot be written is a HarnessError, a file in its place a UsageError.
  */
 export function createRunFolder(
-  config: Pick<RunConfig, 'model' | 'workload' | 'seed' | 'submission'>,
+  config: TargetConfig & Pick<RunConfig, 'workload' | 'seed'>,
   options: { readonly out?: string; readonly startedAt: Date },
 ): RunFolder {
-  const { model, workload, seed, submission } = config;
-  // A program of others sees where it lies, and must not know what comes.
-  const name = [model, workload, ...(submission === undefined ? [seed] : [])].join('-');
+  const { model, workload, seed } = config;
+  const name = [model, workload, ...(describeTarget(config).hidesSeed ? [] : [seed])].join('-');
   const run = new RunFolder(newFolder(name, 'latest', options));
   writing(run.paths.nodes, () => mkdirSync(run.paths.nodes));
   return run;

@@ -1,93 +1,104 @@
-/** What a plan must know of whatever is tested: a reference model, a submission, or a database (database.ts). */
-import type { Guarantee, NodeModel, OptionValues, System } from '../../nodes/kernel/model.ts';
-import { clientProfileOf } from '../client/profiles/index.ts';
+/**
+ * The interface between the engine and whatever it tests: a reference model, a submission, a Maelstrom program or a database.
+ * Code outside a target uses these capabilities and never tests which kind it has.
+ */
+import type { Claim, Guarantee, OptionValues, System } from '../../nodes/kernel/model.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { NetworkKind, RunConfig } from '../contract/config.ts';
-import { UsageError } from '../contract/exit.ts';
+import type { Op } from '../contract/event.ts';
+import type { Problem, Results } from '../contract/results.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import type { Submission } from '../contract/submission.ts';
-import { faultsOf, survivedBy } from '../faults/index.ts';
-import { chosenModel, type ModelFlags } from '../cli/modelFlags.ts';
-import {
-  namedBy,
-  refuseImpossible,
-  refuseOtherSize,
-  submissionProfile,
-  submittedModel,
-  survivedHere,
-} from './submission/target.ts';
+import type { Run } from '../contract/world.ts';
+import type { Workload } from '../generator/workload.ts';
+import type { RunPaths } from '../run/runFolder.ts';
+import type { RunnerOptions } from '../run/runnerOptions.ts';
+import type { RunJob } from '../runtime/process/job.ts';
+import type { NodeClient } from '../runtime/process/nodeClient.ts';
+import type { ProcessCluster } from '../runtime/process/processCluster.ts';
 
-export interface Tested<Model extends System = System> {
+/** Methods that validate throw UsageError. */
+export interface SystemUnderTest<Model extends System = System> {
+  /** Its options, claims and workloads. */
   readonly model: Model;
-  readonly bug: string | null;
-  /** Whose workloads it runs: a submission those of the model that it names. */
-  readonly offering: System;
-  profileOf(options: OptionValues): ApiProfile;
-  /** The faults that are injected unless somebody asks for others, as far as they are usual. */
-  survived(options: OptionValues): readonly string[];
-  /** How many nodes it has, where its options decide that. */
-  nodesWith?(options: OptionValues): number | undefined;
-  /** Throws UsageError for a number of nodes that it cannot have. */
-  refuseSize?(nodes: number): void;
-  /** Throws UsageError for faults that cannot be injected. */
-  refuseFaults(faults: readonly string[], chosen: ChosenFaults): void;
-  /** The level that is judged unless somebody asks for another; the claim when absent, or null. */
-  judged?(workload: string, options: OptionValues): Guarantee | null;
-  /** The schedule as it will come out here. */
-  played?(schedule: readonly ScheduleEntry[]): readonly ScheduleEntry[];
-  /** What config.json says of it besides. */
-  named(options: OptionValues, workload: string): Pick<RunConfig, 'submission' | 'system' | 'maelstrom'>;
-  /** Whether it must cope with a message that comes twice, which TCP never does to other programs. */
-  readonly takesDuplicates?: true;
+  /** The model whose workloads and directed tests apply. For a submission, the reference model that it names. */
+  readonly baseModel: System;
+  /** The user's settings, completed with the defaults of this system. */
+  readonly settings: RunSettings;
+  readonly network: NetworkKind;
+  /** `model` is its actual code, so it also runs in virtual time. */
+  readonly isSimulatable?: true;
+  /** It must tolerate duplicated messages, which TCP never delivers to other programs. */
+  readonly toleratesDuplicates?: true;
+  /** How long a node may take to start, where that extends the deadline of a run. */
+  readonly startupMs?: number;
+
+  /** How clients talk to it. */
+  profile(options: OptionValues): ApiProfile;
+  /** The faults that it claims to survive and that this machine can inject. */
+  survivedFaults(options: OptionValues): readonly string[];
+  validateFaults(faults: readonly string[], context: FaultContext): void;
+  /** The cluster size, where its options determine one. */
+  requiredNodes?(options: OptionValues): number | undefined;
+  validateSize?(nodes: number): void;
+  /** Replaces the claim of `model`, where the claim depends on the workload. */
+  claimFor?(options: OptionValues, workload: string): Claim;
+  /** The guarantee to check by default, where that is not the claim. */
+  defaultGuarantee?(options: OptionValues, workload: string): Guarantee | null;
+  /** The schedule as its network will carry it out. */
+  adaptSchedule?(schedule: readonly ScheduleEntry[]): readonly ScheduleEntry[];
+  /** The fields of config.json that identify it. `describeTarget` reads them back. */
+  describe(options: OptionValues, workload: string): TargetFields;
+
+  /** Resolves once all nodes are ready. Throws ProgramError if they do not start, and then leaves nothing running. */
+  start(config: RunConfig, context: StartContext): Promise<RunningSystem>;
+  /** Timeouts that differ from the defaults, and the leader if it is fixed. */
+  runnerOptions?(config: RunConfig): Pick<RunnerOptions, 'timings' | 'leader'>;
+  /** For programs that may not speak the protocol that they were declared to. */
+  preflight?(run: Run, plan: RunPlan, paths: RunPaths): Preflight;
+  /** Caveats that apply to any run with this configuration. */
+  warnings?(config: RunConfig): readonly string[];
+  /** Adds its own metrics to the results. */
+  extendResults?(results: Results): Results;
 }
 
-interface ChosenFaults {
-  /** Clients talk to processes in front of the nodes. */
-  readonly isFronted: boolean;
-  /** They are those of a file. */
-  readonly isGiven: boolean;
+export type TargetFields = Partial<Pick<RunConfig, 'bug' | 'submission' | 'system' | 'maelstrom'>>;
+
+export interface FaultContext {
+  /** Clients talk to proxies in front of the nodes. */
+  readonly hasProxies: boolean;
+  /** The faults come from a schedule file or a directed test, not from the seed. */
+  readonly isScripted: boolean;
 }
 
-export function testedModel(flags: ModelFlags): Tested<NodeModel> {
-  const { model, bug } = chosenModel(flags);
-  return {
-    model,
-    bug,
-    offering: model,
-    profileOf: (options) => clientProfileOf(model, options),
-    survived: (options) => survivedBy(model, options),
-    refuseFaults: (faults, { isFronted, isGiven }) => {
-      if (!isGiven) refuseFixedMembers(model, isFronted, faults);
-    },
-    named: () => ({}),
-    takesDuplicates: true,
-  };
+/** Everything about a run that is decided before it starts. */
+export interface RunPlan<Model extends System = System> {
+  readonly model: Model;
+  readonly workload: Workload;
+  readonly config: RunConfig;
+  readonly profile: ApiProfile;
 }
 
-/** A submission stands in the place of the model that it names. */
-export function testedSubmission(
-  submission: Submission,
-  flags: ModelFlags,
-  network: NetworkKind,
-): Tested<NodeModel> {
-  const model = submittedModel(submission, flags, network);
-  return {
-    model,
-    bug: null,
-    offering: namedBy(submission),
-    profileOf: (options) => submissionProfile(submission, options),
-    survived: (options) => survivedHere(model, options),
-    refuseSize: (nodes) => refuseOtherSize(submission, nodes),
-    refuseFaults: (faults) => refuseImpossible(submission, faults, network),
-    named: () => ({ submission }),
-  };
+export interface StartContext {
+  /** Receives the nodes' data and logs. */
+  readonly folder: string;
+  readonly signal: AbortSignal;
+  /** Runs a job on the host's network, which a build needs. Present only inside namespaces, which have no route out. */
+  readonly runOnHost?: RunJob | undefined;
 }
 
-/** Members that cannot be changed would make a run without faults of one that was asked to change them. */
-function refuseFixedMembers(model: System, isFronted: boolean, chosen: readonly string[]): void {
-  const changing = chosen.filter((name) => faultsOf('members').includes(name));
-  if (changing.length === 0 || (model.membership !== undefined && !isFronted)) return;
-  const why =
-    model.membership === undefined ? `the members of ${model.name} are` : 'behind proxies members are';
-  throw new UsageError(`${changing.join(', ')} cannot be injected: ${why} fixed`);
+export interface RunningSystem {
+  readonly cluster: ProcessCluster;
+  /** A client, which the caller closes. Maelstrom programs and databases have a single one, and return it each time. */
+  connect(): Promise<NodeClient>;
+  /** Problems noticed during the run. Call it before `close`. */
+  warnings?(): Promise<readonly string[]>;
+  close(): Promise<void>;
+}
+
+export interface Preflight {
+  /** The original run, which now ends early if its history could not be checked. */
+  readonly run: Run;
+  /** Why the history cannot be checked, or null if it can. Call it when the run has ended. */
+  diagnose(history: readonly Op[], cluster: ProcessCluster): Problem | null;
 }

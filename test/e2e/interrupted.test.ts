@@ -19,14 +19,20 @@ describe('a harness that is killed', () => {
       const faults = ['--faults', 'pause', '--fault-interval', '1', '--nodes', '3', '--seed', '5'];
       const args = ['jepsen', '--model', 'raft', '--time-limit', '120', ...faults, '--out', folder()];
       const { child, ended } = startCommand(args);
-      // Everything that a harness starts carries its mark, which begins with its process id.
-      const mark = `${child.pid}-`;
-      const cluster = (): ReturnType<typeof processesWith> =>
-        processesWith(mark).filter((found) => found.pid !== child.pid);
+      // Everything that a run starts carries its mark, which starts with the process id of its worker.
+      const children = `/proc/${child.pid}/task/${child.pid}/children`;
+      const isWorker = ({ pid }: { pid: number }): boolean =>
+        readFileSync(children, 'utf8').split(' ').includes(String(pid));
+      await eventually('the worker', () => processesWith('startWorker.js').some(isWorker));
+      const worker = processesWith('startWorker.js').find(isWorker)?.pid;
+      const cluster = (): ReturnType<typeof processesWith> => [
+        ...processesWith(`${worker}-`),
+        ...processesWith('startWorker.js').filter(({ pid }) => pid === worker),
+      ];
       await eventually('a paused node', () => cluster().some(({ state }) => state === 'T'));
       const history = join(folder(), 'latest', 'history.jsonl');
       await eventually('some history', () => readFileSync(history, 'utf8').split('\n').length > 50);
-      assert.ok(cluster().length >= 4, 'three nodes and their supervisor');
+      assert.ok(cluster().length >= 5, 'three nodes, their supervisor and the worker');
       child.kill(signal);
       const { code, stderr } = await ended;
       assert.equal(code, signal === 'SIGKILL' ? null : 130, stderr);

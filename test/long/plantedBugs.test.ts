@@ -1,15 +1,17 @@
 /** The table of planted bugs misses none, and its flags make sense. */
 import assert from 'node:assert/strict';
 import { Command } from 'commander';
-import { addPlanFlags, type PlanFlags } from '../../harness/cli/jepsen/planFlags.ts';
+import { addRunFlags, settingsIn } from '../../harness/cli/jepsen/flags.ts';
 import { planRun } from '../../harness/engine/plan.ts';
 import { models } from '../../nodes/index.ts';
 import { plantable } from '../../nodes/kernel/roster.ts';
 import { plantedBugs } from './plantedBugs.ts';
+import { referenceTarget } from '../../harness/targets/reference/target.ts';
+import type { RunSettings } from '../../harness/contract/runOptions.ts';
 
-function flagsOf(words: readonly string[]): PlanFlags {
-  const command = addPlanFlags(new Command()).exitOverride();
-  return command.parse(words, { from: 'user' }).opts();
+function flagsOf(words: readonly string[]): RunSettings {
+  const command = addRunFlags(new Command()).exitOverride();
+  return settingsIn(command.parse(words, { from: 'user' }));
 }
 
 describe('the planted bugs on real processes', () => {
@@ -29,8 +31,8 @@ describe('the planted bugs on real processes', () => {
       for (const [bug, sight] of Object.entries(bugs)) {
         if ('unseen' in sight) continue;
         const words = ['--model', model, ...sight.flags.split(' ')];
-        assert.equal(planRun(flagsOf([...words, '--bug', bug])).config.bug, bug);
-        assert.equal(planRun(flagsOf(words)).config.bug, null);
+        assert.equal(planRun(referenceTarget(flagsOf([...words, '--bug', bug]))).config.bug, bug);
+        assert.equal(planRun(referenceTarget(flagsOf(words))).config.bug, null);
       }
     }
   });

@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import type { Gradebook } from '../../harness/contract/grading.ts';
 import { whyNoSandbox } from '../../harness/runtime/netns/machine.ts';
 import { systemPath } from '../../harness/runtime/netns/systemPath.ts';
-import { worldCommand } from '../../harness/runtime/netns/world.ts';
+import { isolatedCommand } from '../../harness/runtime/netns/isolation.ts';
 import { commandLine } from '../command.ts';
 import { makeBrokenPrograms } from '../harness/cli/grade/brokenPrograms.ts';
 import { lackingProgram } from '../programs.ts';
@@ -53,7 +53,7 @@ function blockOf(language: string): string {
 }
 
 async function scoresAfter(folder: string, script: string): Promise<string> {
-  const [program = '', ...args] = worldCommand(['sh', '-ec', script]);
+  const [program = '', ...args] = isolatedCommand(['sh', '-ec', script]);
   const env = { ...process.env, PATH: systemPath(), SLURM_CONF: join(folder, 'slurm.conf') };
   await promisify(execFile)(program, args, { cwd: folder, env, timeout: limitMs });
   const { submissions } = JSON.parse(

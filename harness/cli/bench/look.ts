@@ -8,7 +8,7 @@ import type { Op } from '../../contract/event.ts';
 import { ProgramError } from '../../contract/exit.ts';
 import { failureWarnings } from '../../run/failureWarnings.ts';
 import { RunFolder } from '../../run/runFolder.ts';
-import { conduct } from '../../engine/execute.ts';
+import { execute } from '../../engine/execute.ts';
 
 /** What has to succeed once. */
 const measured = ['read', 'write'];
@@ -19,7 +19,7 @@ export async function lookBefore(system: System, { folder, signal }: Place): Pro
   const config = { ...system.config, faults: [], schedule: [] };
   const succeeded = new Set<string>();
   const enough = new AbortController();
-  const conducted = await conduct(
+  const conducted = await execute(
     { ...system, config },
     run,
     {
@@ -29,7 +29,7 @@ export async function lookBefore(system: System, { folder, signal }: Place): Pro
       },
       onView: () => undefined,
     },
-    AbortSignal.any([signal, enough.signal]),
+    { signal: AbortSignal.any([signal, enough.signal]) },
   );
   if ('problem' in conducted) throw new ProgramError(conducted.problem);
   if (!signal.aborted && !enough.signal.aborted) throw refusing(system, conducted.history);

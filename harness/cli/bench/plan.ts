@@ -12,7 +12,8 @@ import { readSubmission } from '../../targets/submission/manifest.ts';
 import type { BenchQuestion } from './question.ts';
 import { choose } from '../../contract/choice.ts';
 import { planRun, type Plan } from '../../engine/plan.ts';
-import { submittedModel } from '../../targets/submission/target.ts';
+import { submissionTarget } from '../../targets/submission/target.ts';
+import { referenceTarget } from '../../targets/reference/target.ts';
 
 export interface BenchPlan {
   readonly question: BenchQuestion;
@@ -88,7 +89,7 @@ export function planBench(question: BenchQuestion): BenchPlan {
 
 /** The model that a submission follows, under the name of the submission. */
 function modelNamed(submission: Submission): NodeModel {
-  return { ...submittedModel(submission, { set: [] }), name: submission.manifest.name };
+  return { ...submissionTarget(submission).model, name: submission.manifest.name };
 }
 
 /** A submission may stand alone, or beside reference models. */
@@ -152,11 +153,10 @@ function runOf(
     seed,
     network: 'links',
   };
-  return isSubmitted ? planRun(flags, submission) : planRun({ ...flags, model });
+  return planRun(isSubmitted ? submissionTarget(submission, flags) : referenceTarget({ ...flags, model }));
 }
 
 /** The subject with all it takes to run it. */
 export function systemOf(plan: BenchPlan, subject: Subject): System {
-  const { model, profile, config, workload } = runOf(subject, plan, plan.question.seed);
-  return { subject, model, profile, config, workload, network: plan.network };
+  return { ...runOf(subject, plan, plan.question.seed), subject, network: plan.network };
 }

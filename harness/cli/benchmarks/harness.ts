@@ -7,6 +7,7 @@ import type { Round } from '../../bench/harnessBench.ts';
 import { median } from '../../bench/statistics/median.ts';
 import { wholeNumber } from '../flagValues.ts';
 import { planRun } from '../../engine/plan.ts';
+import { referenceTarget } from '../../targets/reference/target.ts';
 
 interface BenchFlags {
   readonly rounds: number;
@@ -44,19 +45,21 @@ export function benchHarnessCommand(): Command {
 async function bench(flags: BenchFlags): Promise<void> {
   // autocannon takes half a second to load; nobody else should wait for it.
   const { benchHarness } = await import('../../bench/harnessBench.ts');
-  const { model, config } = planRun({
-    model: 'raft',
-    nodes: 3,
-    concurrency: flags.connections,
-    rate: 0,
-    timeLimit: flags.seconds,
-    faults: 'none',
-    faultInterval: 5,
-    seed: 1,
-    network: 'links',
-    // A leader that waits for a busy machine shall keep its place.
-    set: ['electionTimeoutMs=1000'],
-  });
+  const { model, config } = planRun(
+    referenceTarget({
+      model: 'raft',
+      nodes: 3,
+      concurrency: flags.connections,
+      rate: 0,
+      timeLimit: flags.seconds,
+      faults: 'none',
+      faultInterval: 5,
+      seed: 1,
+      network: 'links',
+      // A leader that waits for a busy machine shall keep its place.
+      set: ['electionTimeoutMs=1000'],
+    }),
+  );
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-bench-'));
   try {
     const onRound = (round: Round): void => void process.stderr.write(`${describe(round)}\n`);

@@ -15,11 +15,13 @@ import {
   type InteractiveOptions,
 } from '../../targets/reference/interactiveCluster.ts';
 import { wholeNumber } from '../flagValues.ts';
-import { addModelFlags, chosenModel, sizedFor, type ModelFlags } from '../modelFlags.ts';
+import { addModelFlags } from '../modelFlags.ts';
 import { spelled } from '../spelling.ts';
 import { untilSignal } from './untilSignal.ts';
+import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
+import type { ModelSettings } from '../../contract/runOptions.ts';
 
-interface Flags extends ModelFlags {
+interface Flags extends ModelSettings {
   readonly nodes?: number;
   readonly basePort?: number;
   readonly latency?: string;

@@ -8,9 +8,10 @@ import { exampleRequests } from '../../targets/reference/exampleRequests.ts';
 import { placeNode, type Placement, type PlacementOptions } from '../../targets/reference/placement.ts';
 import { runStandaloneNode } from '../../targets/reference/standaloneNode.ts';
 import { wholeNumber } from '../flagValues.ts';
-import { addModelFlags, chosenModel, sizedFor } from '../modelFlags.ts';
+import { addModelFlags } from '../modelFlags.ts';
 import { spelled } from '../spelling.ts';
 import { untilSignal } from './untilSignal.ts';
+import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
 
 interface NodeFlags extends PlacementOptions {
   readonly seed: string;

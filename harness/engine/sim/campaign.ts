@@ -3,6 +3,8 @@ import { simProfiles } from '../../runtime/sim/profiles.ts';
 import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
 import { choose } from '../../contract/choice.ts';
 import { planRun } from '../plan.ts';
+import { referenceTarget } from '../../targets/reference/target.ts';
+import { optionName } from '../../targets/modelOptions.ts';
 
 /** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
 export interface CampaignOptions {
@@ -27,14 +29,16 @@ export const simDefaults = { seeds: 100, timeLimit: 8 } as const;
 
 /** Validates the options as a real run does. Throws UsageError. */
 export function campaignOf(flags: CampaignOptions): Campaign {
-  const { model, workload, config } = planRun({
-    ...flags,
-    concurrency: flags.concurrency ?? 1,
-    faultInterval: flags.faultInterval ?? 1,
-    network: 'links',
-    seed: 0,
-  });
-  const given = new Set(flags.set.map((pair) => pair.slice(0, pair.indexOf('='))));
+  const { model, workload, config } = planRun(
+    referenceTarget({
+      ...flags,
+      concurrency: flags.concurrency ?? 1,
+      faultInterval: flags.faultInterval ?? 1,
+      network: 'links',
+      seed: 0,
+    }),
+  );
+  const given = new Set(flags.set.map(optionName));
   return {
     model,
     workload,

@@ -7,7 +7,7 @@ import type { ActionKind } from '../../contract/action.ts';
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
 import { directedTests } from '../../directed/index.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
-import { sizedFor } from '../../cli/modelFlags.ts';
+import { sizedFor } from '../../targets/modelOptions.ts';
 import { programOptions } from '../submissions/program.ts';
 import { rubricFor, applicableRubric } from '../rubrics/select.ts';
 import { optionPairs } from '../trials/plan.ts';

@@ -1,5 +1,4 @@
 /** Runs a directed test on a reference model in virtual time, with the same nodes, steps and checkers as a real run. */
-import { Command } from 'commander';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
@@ -10,10 +9,10 @@ import type { PlannedTrial } from '../trials/plan.ts';
 import { judge } from '../../run/judgeRun.ts';
 import { calm } from '../../runtime/sim/personality.ts';
 import { simulate } from '../../runtime/sim/simulation.ts';
-import { addPlanFlags, type PlanFlags } from '../../cli/jepsen/planFlags.ts';
-import { planTest } from '../../engine/directedPlan.ts';
+import { planDirected } from '../../engine/directedPlan.ts';
 import { secondsSince } from '../trials/runTrial.ts';
-import { combineOptions, flagsOf, type TrialOptions } from '../trials/trialOptions.ts';
+import { combineOptions, type TrialOptions } from '../trials/trialOptions.ts';
+import { referenceTarget } from '../../targets/reference/target.ts';
 
 /** In virtual time: ten times the longest test. */
 const limitMs = 600_000;
@@ -21,14 +20,11 @@ const searchStepsMax = 2_000_000;
 
 /** Returns undefined for a random run, which would take a different course in virtual time. */
 export async function simulateTrial(trial: PlannedTrial, program: TrialOptions): Promise<Trial | undefined> {
-  const flags = addPlanFlags(new Command())
-    .option('--test <name>')
-    .parse(flagsOf(combineOptions(program, trial.options)), { from: 'user' })
-    .opts<PlanFlags & { readonly test?: string }>();
+  const flags = combineOptions(program, trial.options);
   const test = flags.test === undefined ? undefined : directedTestNamed(flags.test);
   if (test === undefined) return undefined;
   const startedMs = performance.now();
-  const { model, workload, config, profile } = planTest(test.name, flags);
+  const { model, workload, config, profile } = planDirected(referenceTarget(flags), test.name);
   const { options, bug, seed } = config;
   await model.prepare?.(options);
   const { history, failure } = simulate({

@@ -13,9 +13,10 @@ import { testsFor, type Suited } from '../../directed/suited.ts';
 import { readRubric } from './readRubric.ts';
 import { rubrics } from './builtin/index.ts';
 import { modelOf, offeredBy } from '../../targets/submission/asModel.ts';
-import { sizedFor } from '../../cli/modelFlags.ts';
-import { namedBy, submissionProfile, survivedHere } from '../../targets/submission/target.ts';
+import { sizedFor } from '../../targets/modelOptions.ts';
+import { baseModelOf, submissionTarget } from '../../targets/submission/target.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
+import { survivedHere } from '../../targets/clocks.ts';
 
 const namesOf = (items: readonly { readonly name: string }[]): readonly string[] =>
   items.map(({ name }) => name);
@@ -60,11 +61,11 @@ function defaultRubric(folder: string): Rubric {
   const rubric = rubrics[manifest.model];
   if (rubric === undefined)
     throw new UsageError(`there is no rubric for ${manifest.model}; give one with --rubric FILE`);
-  const base = namedBy(submission);
+  const base = baseModelOf(submission.manifest);
   const model = modelOf(manifest, base);
   const { nodesDefault: nodes } = model;
   const options = sizedFor(model, defaultOptions(model), nodes);
-  const profile = submissionProfile(submission, options);
+  const profile = submissionTarget(submission).profile(options);
   return applicableRubric(rubric, { model, options, nodes, profile, offered: offeredBy(manifest) });
 }
 

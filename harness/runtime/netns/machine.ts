@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { findProgram, systemPath } from './systemPath.ts';
 import { translation } from './translation.ts';
-import { worldCommand } from './world.ts';
+import { isolatedCommand } from './isolation.ts';
 
 /** Debian's names of the packages that programs are in. */
 const packages: Readonly<Record<string, string>> = {
@@ -59,7 +59,7 @@ function missingPrograms(programs: readonly string[]): string | null {
 }
 
 function refusal(script: string): string | null {
-  const [program = '', ...args] = worldCommand(['sh', '-e', '-c', script]);
+  const [program = '', ...args] = isolatedCommand(['sh', '-e', '-c', script]);
   const env = { ...process.env, PATH: systemPath() };
   const { status, stderr } = spawnSync(program, args, { env, encoding: 'utf8', timeout: probeMs });
   if (status === 0) return null;

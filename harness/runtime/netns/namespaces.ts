@@ -1,4 +1,4 @@
-/** The network namespaces of nodes, each with a cable to that of the harness. To be used inside of a world (world.ts). */
+/** The network namespaces of nodes, each with a cable to that of the harness. To be used inside `isolatedCommand`. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { NamespaceShell } from './namespaceShell.ts';
 import { cableFrom, cableTo } from './cables.ts';

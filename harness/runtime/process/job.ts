@@ -30,6 +30,8 @@ export type JobEnd =
   | { readonly kind: 'timed-out' }
   | { readonly kind: 'aborted' };
 
+export type RunJob = (job: Job) => Promise<JobEnd>;
+
 /** Resolves when the job and all of its processes are gone. Rejects when it cannot be started. */
 export async function runJob(
   job: Job,

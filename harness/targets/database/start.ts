@@ -11,6 +11,7 @@ import { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import { DirectNetwork } from '../../runtime/netns/directNetwork.ts';
+import type { RunningSystem } from '../systemUnderTest.ts';
 import type { Database, DatabaseNode } from './database.ts';
 import { DatabaseClient } from './databaseClient.ts';
 import { LoopbackNetwork } from './loopbackNetwork.ts';
@@ -26,20 +27,12 @@ export interface DatabaseOptions {
   readonly signal: AbortSignal;
 }
 
-export interface StartedDatabase {
-  readonly cluster: ProcessCluster;
-  /** Closed with the run, and with it the operator. */
-  readonly client: NodeClient;
-  /** Ends all servers, and takes their data away: it is large, and no other server can read it. */
-  close(): Promise<void>;
-}
-
 const readySecondsDefault = 20;
 const pollMs = 50;
 const askMs = 1_000;
 
 /** Throws ProgramError where it does not start, or the cluster does not get whole; then nothing is left. */
-export async function startDatabase(options: DatabaseOptions): Promise<StartedDatabase> {
+export async function startDatabase(options: DatabaseOptions): Promise<RunningSystem> {
   const { database, config, movesClocks, signal } = options;
   const folder = resolve(options.folder);
   const readyMs = (database.readySeconds ?? readySecondsDefault) * 1000;
@@ -63,6 +56,7 @@ export async function startDatabase(options: DatabaseOptions): Promise<StartedDa
     }),
   });
   const client = new DatabaseClient(database, nodes);
+  // The servers' data is removed: it is large, and only this version of the server could read it.
   const close = async (): Promise<void> => {
     client.close();
     await cluster.close();
@@ -77,7 +71,7 @@ export async function startDatabase(options: DatabaseOptions): Promise<StartedDa
     throw error;
   }
   client.onClose = database.operate?.(nodes);
-  return { cluster, client, close };
+  return { cluster, connect: () => Promise.resolve(client), close };
 }
 
 async function untilWhole(

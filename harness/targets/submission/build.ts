@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Interrupted } from '../../contract/exit.ts';
 import type { Submission } from '../../contract/submission.ts';
-import type { Job, JobEnd } from '../../runtime/process/job.ts';
+import type { Job, JobEnd, RunJob } from '../../runtime/process/job.ts';
 import { describeCommand } from '../../runtime/process/program.ts';
 import { describeExit, NotStarted } from '../../runtime/process/readiness.ts';
 import { within } from '../../runtime/process/supervisor/processGroup.ts';
@@ -12,8 +12,6 @@ import { tailOf } from '../../runtime/process/tailOf.ts';
 import { limitsOfBuilds, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
 import { userPackages } from '../../runtime/sandbox/userPackages.ts';
 import { copyFolder, makeRunnable } from './workingCopies.ts';
-
-export type RunJob = (job: Job) => Promise<JobEnd>;
 
 export interface BuildOptions {
   readonly submission: {

@@ -1,121 +1,93 @@
-/** Why a submission could not be judged, though it started: it does not understand its requests, or answers none of them. */
+/** Explains why a submission that started cannot be checked: it does not understand its requests, or responds to none. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { transportOf } from '../../../nodes/kernel/transport.ts';
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { transportOf } from '../../../nodes/kernel/transport.ts';
 import { serviceOf } from '../../client/profile.ts';
 import type { Action } from '../../contract/action.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Problem } from '../../contract/results.ts';
+import type { Submission } from '../../contract/submission.ts';
 import type { Run } from '../../contract/world.ts';
 import { failureWarnings } from '../../run/failureWarnings.ts';
-import { Preflight } from '../../run/preflight/preflight.ts';
+import { exitIn, failureCause } from '../../run/preflight/failureCause.ts';
+import { Preflight as ApiCheck } from '../../run/preflight/preflight.ts';
 import { apiProblem } from '../../run/preflight/problem.ts';
 import { routesIn } from '../../run/preflight/routes.ts';
 import type { SilenceKind } from '../../run/preflight/silence.ts';
 import { unreadBody } from '../../run/preflight/unreadBody.ts';
-import type { RunFolder } from '../../run/runFolder.ts';
+import type { RunPaths } from '../../run/runFolder.ts';
+import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
+import type { Preflight, RunPlan } from '../systemUnderTest.ts';
 import { printedBy, sourcesIn } from './sources.ts';
-import type { Plan } from '../../engine/plan.ts';
+import { readyMsOf } from './start.ts';
 
 const linesShown = 10;
 
-/** The run, ended early if nothing can come of it. */
-export function lookAt(run: Run, plan: Plan, { paths }: RunFolder, readyMs: number): Preflight {
-  const { config, model, profile } = plan;
-  return new Preflight({
+const symptoms: Readonly<
+  Record<SilenceKind | 'rejecting', { readonly what: string; readonly hint: string }>
+> = {
+  ended: {
+    what: 'started, but exited when it received a request',
+    hint: 'look for an uncaught error in the output above',
+  },
+  mute: {
+    what: 'accepts connections, but never responded',
+    hint: 'check that every handler finishes its response. If nodes need longer to start, set "readySeconds" in submission.json',
+  },
+  rejecting: {
+    what: 'returned an error for every request',
+    hint: 'send a request to a node with curl to see why it fails',
+  },
+};
+
+export function submissionPreflight(
+  { manifest, folder }: Submission,
+  run: Run,
+  { config, model, profile, workload }: RunPlan,
+  paths: RunPaths,
+): Preflight {
+  const service = serviceOf(profile);
+  const actionOf = (invocation: Op): Action => workload.action(invocation, service);
+  const check = new ApiCheck({
     run,
     profile,
     entrances: rosterOf(model, config.options, config.nodes).entrances,
-    actionOf: actionsOf(plan),
+    actionOf,
     printed: (node) => printedBy(paths.nodes, node),
-    readyMs,
+    readyMs: readyMsOf(manifest),
   });
-}
 
-interface Ended {
-  readonly look: Preflight;
-  readonly history: readonly Op[];
-  readonly urlOf: (node: string) => string;
-  readonly folder: RunFolder;
-}
-
-const silences: Readonly<Record<SilenceKind | 'refusing', { readonly what: string; readonly hint: string }>> =
-  {
-    ended: {
-      what: 'started, but ended by itself when it was asked',
-      hint: 'look at the lines above: an error that nobody catches ends a program',
-    },
-    mute: {
-      what: 'accepts connections, but answered nobody',
-      hint: 'does every handler end its answer? If nodes need longer until they answer, say so with "readySeconds" in submission.json',
-    },
-    refusing: {
-      what: 'answered no request with success',
-      hint: 'ask a node by yourself, with curl, to see why it refuses',
-    },
-  };
-
-/** Null where there is something to judge. */
-export function problemOf(plan: Plan, { look, history, urlOf, folder }: Ended): Problem | null {
-  const { submission } = plan.config;
-  if (submission === undefined) return null;
-  const { manifest } = submission;
-  const { misunderstandings, nobodyAnswers } = look;
-  if (nobodyAnswers === null && misunderstandings.length > 0) {
-    const routes = sourcesIn(submission.folder).flatMap(routesIn);
-    const isHttp = transportOf(plan.config.options) === 'http';
-    return apiProblem(misunderstandings, {
-      manifest,
-      profile: plan.profile,
-      routes,
-      urlOf: (node) => (isHttp ? urlOf(node) : null),
-    });
+  function diagnose(history: readonly Op[], cluster: ProcessCluster): Problem | null {
+    const { misunderstandings, nobodyAnswers: silence } = check;
+    // A directed test may have contacted only the node that exited.
+    if (silence !== null) return noSuccess(exitIn(history) === undefined ? silence : 'ended', history);
+    if (misunderstandings.length > 0) {
+      const isHttp = transportOf(config.options) === 'http';
+      return apiProblem(misunderstandings, {
+        manifest,
+        profile,
+        routes: sourcesIn(folder).flatMap(routesIn),
+        urlOf: (node) => (isHttp ? cluster.url(node as NodeId) : null),
+      });
+    }
+    return history.some(({ process, type }) => process !== 'nemesis' && type === 'ok')
+      ? unreadBody(manifest.name, profile, history, sourcesIn(folder))
+      : noSuccess('rejecting', history);
   }
-  if (nobodyAnswers === null && history.some(({ process, type }) => process !== 'nemesis' && type === 'ok'))
-    return unreadBody(manifest.name, plan.profile, history, sourcesIn(submission.folder));
-  const actionOf = actionsOf(plan);
-  const printed = printedBy(folder.paths.nodes, 'n1' as NodeId).trimEnd();
-  // A directed test may have asked no other node than the one that ended.
-  const hasEnded = nobodyAnswers !== null && exitIn(history) !== undefined;
-  const { what, hint } = silences[hasEnded ? 'ended' : (nobodyAnswers ?? 'refusing')];
-  return {
-    kind: 'no-answer',
-    explanation: [
-      `${manifest.name} ${what}${causeIn(history)}`,
-      ...failureWarnings(history, plan.profile, actionOf).map((line) => `  ${line}`),
-      `  last lines that n1 printed:`,
-      ...(printed === '' ? ['(nothing)'] : printed.split('\n').slice(-linesShown)).map(
-        (line) => `    ${line}`,
-      ),
+
+  function noSuccess(symptom: keyof typeof symptoms, history: readonly Op[]): Problem {
+    const { what, hint } = symptoms[symptom];
+    const output = printedBy(paths.nodes, 'n1' as NodeId).trimEnd() || '(nothing)';
+    const lastLines = output.split('\n').slice(-linesShown);
+    const explanation = [
+      `${manifest.name} ${what}${failureCause(history)}`,
+      ...failureWarnings(history, profile, actionOf).map((line) => `  ${line}`),
+      '  last lines that n1 printed:',
+      ...lastLines.map((line) => `    ${line}`),
       `  hint: ${hint}`,
-    ].join('\n'),
-  };
-}
+    ];
+    return { kind: 'no-answer', explanation: explanation.join('\n') };
+  }
 
-/** Of a program for Maelstrom whose nodes all ended before they answered anybody. */
-export function allEnded({ config: { maelstrom } }: Plan, history: readonly Op[]): Problem {
-  const { program = '', workload = '' } = maelstrom ?? {};
-  const explanation = [
-    `${program} ${silences.ended.what}${causeIn(history)}`,
-    `  hint: does it speak the workload ${workload}? --workload names another one`,
-  ].join('\n');
-  return { kind: 'no-answer', explanation };
-}
-
-/** Why a node ended, or else what clients met instead of a whole answer: for those who see nothing but the first line. */
-function causeIn(history: readonly Op[]): string {
-  const { node, why } = fieldsOf(exitIn(history)?.value);
-  if (typeof node === 'string' && typeof why === 'string') return ` (${node} ${why})`;
-  const broken = history.find(({ error }) => error?.startsWith('connection broken: '));
-  return broken?.error === undefined ? '' : ` (${broken.error})`;
-}
-
-function exitIn(history: readonly Op[]): Op | undefined {
-  return history.find(({ process, f }) => process === 'nemesis' && f === 'node-exited');
-}
-
-function actionsOf({ workload, profile }: Plan): (invocation: Op) => Action {
-  const service = serviceOf(profile);
-  return (invocation) => workload.action(invocation, service);
+  return { run: check, diagnose };
 }

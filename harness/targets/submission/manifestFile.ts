@@ -1,5 +1,5 @@
 /** Finds submission.json, also where somebody spelled its name otherwise or packed the folder into another one. */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { closest } from '../../../nodes/kernel/options.ts';
 import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
@@ -82,4 +82,11 @@ function missing(root: string, names: readonly string[]): UsageError {
   const nearest = closest(manifestName, names);
   const hint = nearest === null ? '' : `\nis it ${nearest}? Then call it ${manifestName}`;
   return new UsageError(`${root} has no ${manifestName}; found: ${found}${hint}\n${example}`);
+}
+
+/** The nearest folder with a submission.json, from this one upwards. */
+export function findSubmissionAbove(folder: string): string | undefined {
+  if (existsSync(join(folder, manifestName))) return folder;
+  const parent = dirname(folder);
+  return parent === folder ? undefined : findSubmissionAbove(parent);
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { PrintedOutput } from '../../../harness/engine/nodeOutput.ts';
+import { NodeOutput } from '../../../harness/engine/nodeOutput.ts';
 
 describe('what nodes had printed', () => {
   let folder = '';
@@ -16,7 +16,7 @@ describe('what nodes had printed', () => {
   const print = (text: string): void => appendFileSync(join(folder, 'n1', 'stdout.log'), text);
 
   it('is known by the time of the run', () => {
-    const printed = new PrintedOutput(folder);
+    const printed = new NodeOutput(folder);
     printed.note(0);
     print('one\ntwo\n');
     printed.note(1e9);
@@ -29,7 +29,7 @@ describe('what nodes had printed', () => {
   });
 
   it('is cut to the last lines, each of them whole', () => {
-    const printed = new PrintedOutput(folder);
+    const printed = new NodeOutput(folder);
     print(Array.from({ length: 5_000 }, (_, at) => `line ${at}\n`).join(''));
     printed.note(0);
     const lines = printed.by('n1', 0)?.stdout ?? [];
@@ -40,7 +40,7 @@ describe('what nodes had printed', () => {
   });
 
   it('is nothing where the folder is gone', () => {
-    const printed = new PrintedOutput(join(folder, 'gone'));
+    const printed = new NodeOutput(join(folder, 'gone'));
     printed.note(0);
     assert.equal(printed.by('n1', 0), undefined);
   });

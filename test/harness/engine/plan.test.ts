@@ -1,11 +1,13 @@
 /** What a run injects and runs: the usual faults, or those that somebody names; workloads that the options allow. */
 import assert from 'node:assert/strict';
-import type { PlanFlags } from '../../../harness/cli/jepsen/planFlags.ts';
+import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import { planRun, type Plan } from '../../../harness/engine/plan.ts';
 import type { ApiOverrides } from '../../../harness/contract/submission.ts';
 import { runDefaults } from '../../../harness/run/repro.ts';
+import { referenceTarget } from '../../../harness/targets/reference/target.ts';
+import { submissionTarget } from '../../../harness/targets/submission/target.ts';
 
-const ofOthers: PlanFlags = {
+const ofOthers: RunSettings = {
   set: [],
   network: 'links',
   seed: 1,
@@ -14,10 +16,10 @@ const ofOthers: PlanFlags = {
   concurrency: runDefaults.concurrency,
 };
 
-const flags: PlanFlags = { ...ofOthers, model: 'quorum' };
+const flags: RunSettings = { ...ofOthers, model: 'quorum' };
 
-const faultsOf = (more: Partial<PlanFlags>): readonly string[] =>
-  planRun({ ...flags, ...more }).config.faults;
+const faultsOf = (more: Partial<RunSettings>): readonly string[] =>
+  planRun(referenceTarget({ ...flags, ...more })).config.faults;
 
 describe('the faults of a run', () => {
   it('are the usual ones, unless somebody chooses', () => {
@@ -58,15 +60,15 @@ describe('the faults of a run', () => {
 describe('the workload of a run', () => {
   it('is the first one that shows something with these options', () => {
     const workloadOf = (type: string): string =>
-      planRun({ ...flags, model: 'crdt', set: [`type=${type}`] }).config.workload;
+      planRun(referenceTarget({ ...flags, model: 'crdt', set: [`type=${type}`] })).config.workload;
     assert.deepEqual(['g-counter', 'or-set', 'lww-register'].map(workloadOf), ['counter', 'set', 'register']);
   });
 });
 
 describe('a workload that the model does not serve with these options', () => {
   it('is refused with the options that stand in the way', () => {
-    const refused = (more: Partial<PlanFlags>, message: RegExp): void =>
-      assert.throws(() => planRun({ ...flags, ...more }), message);
+    const refused = (more: Partial<RunSettings>, message: RegExp): void =>
+      assert.throws(() => planRun(referenceTarget({ ...flags, ...more })), message);
     refused(
       { model: 'raft', set: ['machine=sql', 'transport=grpc'] },
       /register needs read and write; raft with machine=sql transport=grpc does not do that, but with machine=kv, or with transport=http it does$/,
@@ -81,10 +83,8 @@ describe('a workload that the model does not serve with these options', () => {
 describe('a program of others', () => {
   const planOf = (api: ApiOverrides, workload?: string): Plan => {
     const manifest = { name: 'log', model: 'raft', run: ['node', 'log.js'], api };
-    return planRun(
-      { ...ofOthers, ...(workload && { workload }), faults: 'none' },
-      { folder: '/log', manifest },
-    );
+    const settings = { ...ofOthers, ...(workload && { workload }), faults: 'none' };
+    return planRun(submissionTarget({ folder: '/log', manifest }, settings));
   };
 
   it('is that of the only thing which the program does', () => {

@@ -10,6 +10,7 @@ import { UsageError } from '../../../harness/contract/exit.ts';
 import { reproLine, runDefaults } from '../../../harness/run/repro.ts';
 import { planTrial } from '../../../harness/runtime/sim/trial.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 
 const nodes = [1, 2, 3].map(nodeId);
 const kill = { fault: 'kill', atMs: 1000, durationMs: 500, params: { nodes: ['n1'] } };
@@ -108,7 +109,7 @@ describe('a schedule in a file', () => {
       faultInterval: runDefaults.faultIntervalSeconds,
       concurrency: runDefaults.concurrency,
     };
-    const { config, model } = planRun(flags);
+    const { config, model } = planRun(referenceTarget(flags));
     assert.deepEqual(config.schedule, [{ id: 0, seed: '0', ...kill }]);
     assert.deepEqual(config.faults, ['kill']);
     assert.equal(reproLine(config, model), `npm run jepsen -- --model raft --schedule ${schedule} --seed 1`);
@@ -119,6 +120,6 @@ describe('a schedule in a file', () => {
       simReproLine(simFlags, { seed: 3, profile: 'crash' }),
       new RegExp(`--schedule ${schedule}$`),
     );
-    assert.throws(() => planRun({ ...flags, faults: 'kill' }), /--faults .* --schedule/);
+    assert.throws(() => planRun(referenceTarget({ ...flags, faults: 'kill' })), /--faults .* --schedule/);
   });
 });

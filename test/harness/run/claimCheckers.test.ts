@@ -8,6 +8,7 @@ import type { Claim, NodeModel, OptionValues } from '../../../nodes/kernel/model
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { roamingWarnings, sessionsFor, settlingFor } from '../../../harness/run/sessions.ts';
+import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 
 const sticky = { guarantees: ['ccv'], sessions: 'one-node' } satisfies Partial<Claim>;
 const anywhere = { guarantees: ['linearizable'] } satisfies Partial<Claim>;
@@ -109,12 +110,12 @@ describe('what a workload shows of a claim', () => {
   it('is asked for before a run begins', () => {
     const flags = { model: 'leader-follower', set: ['reads=any', 'failover=highest-log', 'ack=none'] };
     const plan = { ...flags, workload: 'bank', concurrency: 1, timeLimit: 1, faultInterval: 1 };
-    assert.throws(() => planRun({ ...plan, network: 'links' }), {
+    assert.throws(() => planRun(referenceTarget({ ...plan, network: 'links' })), {
       name: UsageError.name,
       message: /claims convergence, which the workload bank cannot check; .*--guarantee snapshot-isolation/,
     });
     assert.equal(
-      planRun({ ...plan, network: 'links', guarantee: 'snapshot-isolation' }).workload.name,
+      planRun(referenceTarget({ ...plan, network: 'links', guarantee: 'snapshot-isolation' })).workload.name,
       'bank',
     );
   });

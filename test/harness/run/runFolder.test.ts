@@ -17,7 +17,6 @@ import type { RunConfig } from '../../../harness/contract/config.ts';
 import { HarnessError, UsageError } from '../../../harness/contract/exit.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import { createRunFolder, readConfig } from '../../../harness/run/runFolder.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
 
 const config: RunConfig = {
   version: 1,
@@ -123,12 +122,6 @@ describe('the store', () => {
       'report.html',
       'results.json',
     ]);
-  });
-
-  it('gives every node a folder, kept across its restarts', () => {
-    const run = createRunFolder(config, { out, startedAt });
-    writeFileSync(join(run.nodeFolder(nodeId(2)), 'journal'), 'data');
-    assert.equal(readFileSync(join(run.nodeFolder(nodeId(2)), 'journal'), 'utf8'), 'data');
   });
 
   it('latest points to the newest run', () => {

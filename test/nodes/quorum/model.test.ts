@@ -9,6 +9,7 @@ import { defaultOptions, OptionsError } from '../../../nodes/kernel/options.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { quorum } from '../../../nodes/quorum/model.ts';
 import { n1 } from './stepper.ts';
+import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 
 const sized = (given: OptionValues, nodes: number): OptionValues =>
   quorum.sized?.({ ...defaultOptions(quorum), ...given }, nodes) ?? {};
@@ -115,16 +116,18 @@ describe('the options of quorum', () => {
 
 describe('a run of quorum', () => {
   const plan = (set: readonly string[], nodes?: number) =>
-    planRun({
-      model: 'quorum',
-      set,
-      concurrency: 10,
-      timeLimit: 30,
-      faultInterval: 5,
-      network: 'links',
-      seed: 1,
-      ...(nodes !== undefined && { nodes }),
-    });
+    planRun(
+      referenceTarget({
+        model: 'quorum',
+        set,
+        concurrency: 10,
+        timeLimit: 30,
+        faultInterval: 5,
+        network: 'links',
+        seed: 1,
+        ...(nodes !== undefined && { nodes }),
+      }),
+    );
 
   it('knows its sizes, from which the claim follows, and its repro line leaves out what follows from the nodes', () => {
     const { config, model } = plan([], 5);

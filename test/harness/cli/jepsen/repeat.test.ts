@@ -1,18 +1,21 @@
 /** The line that repeats a run, typed again as it stands, plans the same run: options, faults, schedule and all. */
 import assert from 'node:assert/strict';
 import { Command } from 'commander';
-import { addPlanFlags, type PlanFlags } from '../../../../harness/cli/jepsen/planFlags.ts';
+import { addRunFlags, settingsIn } from '../../../../harness/cli/jepsen/flags.ts';
 import { planRun } from '../../../../harness/engine/plan.ts';
 import { workloadsOf } from '../../../../harness/engine/workloadSupport.ts';
 import { reproLine } from '../../../../harness/run/repro.ts';
 import { models } from '../../../../nodes/index.ts';
+import { referenceTarget } from '../../../../harness/targets/reference/target.ts';
+import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 
 /** The flags as the command line reads them. */
-function flagsOf(words: readonly string[]): PlanFlags {
-  return addPlanFlags(new Command())
-    .exitOverride()
-    .parse([...words], { from: 'user' })
-    .opts();
+function flagsOf(words: readonly string[]): RunSettings {
+  return settingsIn(
+    addRunFlags(new Command())
+      .exitOverride()
+      .parse([...words], { from: 'user' }),
+  );
 }
 
 /** The words of a line as a shell splits them, behind `npm run jepsen --`. */
@@ -22,11 +25,15 @@ function wordsOf(line: string): string[] {
 }
 
 function assertRepeats(words: readonly string[]): void {
-  const { model, config } = planRun(flagsOf(words));
+  const { model, config } = planRun(referenceTarget(flagsOf(words)));
   const line = reproLine(config, model);
-  assert.deepEqual(planRun(flagsOf(wordsOf(line))).config, config, line);
+  assert.deepEqual(planRun(referenceTarget(flagsOf(wordsOf(line)))).config, config, line);
   // Without the model's defaults everything is spelled out.
-  assert.deepEqual(planRun(flagsOf(wordsOf(reproLine(config)))).config, config, reproLine(config));
+  assert.deepEqual(
+    planRun(referenceTarget(flagsOf(wordsOf(reproLine(config))))).config,
+    config,
+    reproLine(config),
+  );
 }
 
 describe('the line that repeats a run', () => {
@@ -83,7 +90,7 @@ const sets = (pairs: readonly string[]): string[] => pairs.flatMap((pair) => ['-
 /** Options that exclude each other are refused, and nothing is repeated then. */
 function isPossible(words: readonly string[]): boolean {
   try {
-    planRun(flagsOf(words));
+    planRun(referenceTarget(flagsOf(words)));
     return true;
   } catch (error) {
     assert.equal((error as Error).name, 'UsageError');

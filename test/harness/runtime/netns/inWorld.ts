@@ -2,11 +2,11 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { worldCommand } from '../../../../harness/runtime/netns/world.ts';
+import { isolatedCommand } from '../../../../harness/runtime/netns/isolation.ts';
 
 export async function inWorld(file: string, ...args: readonly string[]): Promise<unknown> {
   const main = fileURLToPath(new URL(file, import.meta.url));
-  const [program = '', ...rest] = worldCommand([process.execPath, '--import', 'tsx', main, ...args]);
+  const [program = '', ...rest] = isolatedCommand([process.execPath, '--import', 'tsx', main, ...args]);
   const { stdout } = await promisify(execFile)(program, rest);
   return JSON.parse(stdout);
 }

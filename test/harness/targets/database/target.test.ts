@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { planDatabase } from '../../../../harness/targets/database/target.ts';
-import { runDefaults } from '../../../../harness/run/repro.ts';
+import { planTest } from '../../../../harness/engine/planTest.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 const described = `module.exports = {
@@ -15,12 +14,9 @@ const described = `module.exports = {
 describe('the plan of a run of a database', () => {
   const folder = temporaryFolder();
 
-  it('holds what is promised to those who use it for this workload', () => {
+  it('holds what is promised to those who use it for this workload', async () => {
     writeFileSync(join(folder(), 'index.js'), described);
-    const { model, config } = planDatabase(folder(), {
-      ...{ set: [], network: 'loopback', workload: 'lock', concurrency: runDefaults.concurrency },
-      ...{ timeLimit: runDefaults.timeLimitSeconds, faultInterval: runDefaults.faultIntervalSeconds },
-    });
+    const { model, config } = await planTest({ system: folder(), network: 'loopback', workload: 'lock' });
     assert.deepEqual(model.claim(config.options).guarantees, []);
     assert.deepEqual(config.system?.claim.guarantees, []);
   });

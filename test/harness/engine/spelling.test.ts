@@ -1,7 +1,7 @@
 /** Commands are named as they can be typed where a text is read. */
 import assert from 'node:assert/strict';
 import { relative, resolve } from 'node:path';
-import { spelled } from '../../../harness/cli/spelling.ts';
+import { spellFor } from '../../../harness/engine/spelling.ts';
 
 describe('the spelling of commands', () => {
   const text = 'repeat  npm run jepsen -- --model raft --seed 7, then npm run -s bench:sim';
@@ -33,13 +33,16 @@ describe('the spelling of commands', () => {
     ],
   ];
   for (const [how, program, isPackage, expected] of spellings)
-    it(how, () => assert.equal(spelled(text, { program, folder, isPackage }), expected));
+    it(how, () => assert.equal(spellFor(program, text, { folder, isPackage }), expected));
 
   it('names files as they are reached from there', () => {
     const named = ['harness/library.md', 'nodes/host/kv.proto', 'test/submissions'];
-    const start = { program: '/home/me/node_modules/.bin/ordeal', isPackage: true };
+    const program = '/home/me/node_modules/.bin/ordeal';
     const reached = named.map((file) => relative('/home/me', resolve(file)));
-    assert.equal(spelled(named.join(' '), { ...start, folder }), reached.join(' '));
-    assert.equal(spelled(named.join(' '), { ...start, folder: resolve('.') }), named.join(' '));
+    assert.equal(spellFor(program, named.join(' '), { isPackage: true, folder }), reached.join(' '));
+    assert.equal(
+      spellFor(program, named.join(' '), { isPackage: true, folder: resolve('.') }),
+      named.join(' '),
+    );
   });
 });

@@ -1,0 +1,97 @@
+/** The flags of `jepsen` that become the settings of a run. Defaults belong to the engine; help only mentions them. */
+import type { EventEmitter } from 'node:events';
+import { Option, type Command } from 'commander';
+import { runLimits, type Concurrency, type RunSettings } from '../../contract/runOptions.ts';
+import { faultsDefault } from '../../faults/index.ts';
+import { runDefaults } from '../../run/repro.ts';
+import { repeated, seconds, wholeNumber } from '../flagValues.ts';
+import { addModelFlags } from '../modelFlags.ts';
+
+/** Maelstrom's flags, and the settings that they stand for. */
+const maelstromAliases: Readonly<Record<string, string>> = {
+  '--bin': 'maelstrom',
+  '-w': 'workload',
+  '--node-count': 'nodes',
+  '--nemesis': 'faults',
+  '--nemesis-interval': 'fault-interval',
+  '--consistency-models': 'guarantee',
+};
+/** Flags that are not settings themselves. */
+const otherFlags = new Set(['json', 'reporter', 'logStderr', 'availability']);
+
+export function addRunFlags(command: Command): Command {
+  const { concurrency, rate, timeLimitSeconds, faultIntervalSeconds } = runDefaults;
+  addModelFlags(command.optionsGroup('System under test:'))
+    .option('--submission <dir>', 'your program (default: the nearest submission.json)')
+    .option('--rules <json>', 'override fields of submission.json')
+    .option('--system <name>', 'a database, or the folder of a system definition')
+    .option('--maelstrom <program>', 'a Maelstrom program; its arguments follow --')
+    .option('--nodes <n>', 'cluster size', wholeNumber(...runLimits.nodes))
+    .optionsGroup('Workload:')
+    .option('--workload <name>', 'what clients do')
+    .option('--test <name>', 'run a directed test instead of random operations')
+    .option('--guarantee <level>', 'check this guarantee instead of the claimed one')
+    .option('--concurrency <n>', `clients; 2n is two per node (default: ${concurrency})`, clients)
+    .option(
+      '--rate <n>',
+      `operations per second; 0 is unlimited (default: ${rate})`,
+      wholeNumber(...runLimits.rate),
+    )
+    .option(
+      '--time-limit <seconds>',
+      `test duration (default: ${timeLimitSeconds})`,
+      seconds(runLimits.timeLimit),
+    )
+    .option('--seed <n>', 'repeat the plan of an earlier run', wholeNumber(...runLimits.seed))
+    .optionsGroup('Faults and network:')
+    .option('--faults <names>', `a list, all or none (default: ${faultsDefault.join(',')})`)
+    .option(
+      '--fault-interval <seconds>',
+      `mean time between faults (default: ${faultIntervalSeconds})`,
+      seconds(runLimits.faultInterval),
+    )
+    .option('--schedule <file>', 'load the fault schedule from a file or config.json')
+    .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
+    .option('--network <kind>', 'links (default), or netns for a namespace per node')
+    .option('--sandbox', 'isolate and limit each node; needs --network netns')
+    .optionsGroup('Maelstrom:')
+    .option('--challenge <name>', 'use the settings of a Gossip Glomers challenge')
+    .option('--topology <name>', 'which nodes are neighbours (default: grid)')
+    .option('--fail-if <condition>', `exit 99 if it holds, such as 'msgs-per-op>30'`, repeated)
+    .optionsGroup('Output:')
+    .option('--out <dir>', 'where run folders are created (default: runs)');
+  return addMaelstromAliases(command);
+}
+
+/** Only what the user typed, so that a challenge or a submission can supply the rest. */
+export function settingsIn(command: Command): RunSettings {
+  const aliases = Object.keys(maelstromAliases).map((flag) => new Option(flag).attributeName());
+  const typed = Object.entries(command.opts()).filter(
+    ([name]) =>
+      command.getOptionValueSource(name) === 'cli' && !otherFlags.has(name) && !aliases.includes(name),
+  );
+  return { ...Object.fromEntries(typed), ...(command.args.length > 0 && { args: command.args }) };
+}
+
+/** Lets the command lines of Maelstrom's documentation run unchanged. */
+function addMaelstromAliases(command: Command): Command {
+  const set = (flag: string, value: string): boolean =>
+    (command as Command & Pick<EventEmitter, 'emit'>).emit(`option:${flag}`, value);
+  command
+    .addOption(new Option('--latency-dist <kind>').choices(['constant', 'uniform', 'exponential']).hideHelp())
+    // Output of nodes is always kept.
+    .addOption(new Option('--log-stderr').hideHelp())
+    .addOption(new Option('--availability <share>').hideHelp())
+    .on('option:availability', (share: string) =>
+      set('fail-if', `availability<${share === 'total' ? 1 : share}`),
+    );
+  for (const [alias, flag] of Object.entries(maelstromAliases)) {
+    const option = new Option(`${alias} <value>`).hideHelp();
+    command.addOption(option).on(`option:${option.name()}`, (value: string) => set(flag, value));
+  }
+  return command;
+}
+
+function clients(text: string): Concurrency {
+  return /^[1-9]n$/.test(text) ? (text as Concurrency) : wholeNumber(...runLimits.concurrency)(text);
+}

@@ -1,0 +1,113 @@
+/** What `runTest` takes, reports while it runs, and returns. */
+import type { RunConfig } from './config.ts';
+import type { Op } from './event.ts';
+import type { Explanation } from './explanation.ts';
+import type { Results } from './results.ts';
+import type { RunView } from './runView.ts';
+
+/** A number of clients, or a multiple of the number of nodes, such as `2n`. */
+export type Concurrency = number | `${number}n`;
+
+/** Selects a reference model. Shared by every command that runs one. */
+export interface ModelSettings {
+  /** A reference model, such as `raft`. */
+  readonly model?: string;
+  /** Options of the system under test, each as `name=value`. */
+  readonly set?: readonly string[];
+  /** A planted bug of the model. */
+  readonly bug?: string;
+}
+
+/** The flags of `ordeal jepsen`, in camel case. A missing field takes its default. */
+export interface RunSettings extends ModelSettings {
+  /** A folder with a submission.json. */
+  readonly submission?: string;
+  /** JSON that overrides fields of the submission.json. */
+  readonly rules?: string;
+  /** A built-in database, or the path of a system definition. */
+  readonly system?: string;
+  /** A program that speaks Maelstrom's protocol. */
+  readonly maelstrom?: string;
+  /** Command-line arguments of the Maelstrom program. */
+  readonly args?: readonly string[];
+  readonly topology?: string;
+  /** A Gossip Glomers challenge, such as `3c`. */
+  readonly challenge?: string;
+  /** Thresholds on Maelstrom traffic, such as `msgs-per-op>30`. */
+  readonly failIf?: readonly string[];
+  readonly latencyDist?: string;
+
+  readonly workload?: string;
+  /** A directed test to run instead of random operations and faults. */
+  readonly test?: string;
+  readonly nodes?: number;
+  readonly concurrency?: Concurrency;
+  /** Operations per second, or 0 for no limit. */
+  readonly rate?: number;
+  /** Seconds of warm-up and faults. Recovery and checking follow. */
+  readonly timeLimit?: number;
+  /** Comma-separated fault names, `all` or `none`. */
+  readonly faults?: string;
+  /** Mean seconds between faults. */
+  readonly faultInterval?: number;
+  /** A file with a fault schedule. */
+  readonly schedule?: string;
+  readonly seed?: number;
+  /** `links`, `netns`, or `loopback` for databases. */
+  readonly network?: string;
+  readonly sandbox?: boolean;
+  /** Network delay between nodes, such as `10ms`. */
+  readonly latency?: string;
+  /** The guarantee to check instead of the claimed one. */
+  readonly guarantee?: string;
+  /** Where the run folder is created. Default: `runs`. */
+  readonly out?: string;
+}
+
+type OrUndefined<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
+
+/** As `RunSettings`, but lists and records need not be spelled as on a command line. */
+export interface RunTestOptions extends OrUndefined<Omit<RunSettings, 'set' | 'faults' | 'rules'>> {
+  /** Options of the system under test: `{ reads: 'leader' }` or `['reads=leader']`. */
+  readonly set?: Readonly<Record<string, string | number>> | readonly string[] | string | undefined;
+  /** Fault names, `all` or `none`. */
+  readonly faults?: readonly string[] | string | undefined;
+  /** Overrides fields of the submission.json. */
+  readonly rules?: Readonly<Record<string, unknown>> | string | undefined;
+  /** Ends the run early: faults are healed, and the history so far is checked. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: ((progress: RunProgress) => void) | undefined;
+}
+
+/** What `ordeal jepsen --json` prints: results.json and the absolute path of the run folder. */
+export interface RunResult extends Results {
+  readonly folder: string;
+}
+
+/** Events in the order in which a run goes through them. `status` repeats about ten times a second. */
+export type RunProgress =
+  | { readonly kind: 'planned'; readonly config: RunConfig; readonly folder: string }
+  | { readonly kind: 'status'; readonly view: RunView }
+  | { readonly kind: 'fault'; readonly op: Op }
+  | { readonly kind: 'checking' }
+  | Checked;
+
+/** Sent even when the run folder could not be written, in which case the run then fails. */
+export interface Checked {
+  readonly kind: 'checked';
+  readonly result: RunResult;
+  /** Of the violation, if one was found. */
+  readonly explanation: Explanation | undefined;
+  readonly interrupted: boolean;
+}
+
+/** Inclusive bounds of the numeric settings. Durations must be greater than 0. */
+export const runLimits = {
+  nodes: [1, 25],
+  concurrency: [1, 1000],
+  rate: [0, 1_000_000],
+  /** Seeds are printed and typed again, so nine digits are enough. */
+  seed: [0, 999_999_999],
+  timeLimit: 86_400,
+  faultInterval: 3600,
+} as const;

@@ -1,0 +1,72 @@
+/**
+ * What a stored config.json says about the system under test. Reports, results and reproduce commands work from stored
+ * runs, where no live `SystemUnderTest` exists, so this is the only place outside the targets that tells their kinds apart.
+ */
+import type { NetworkKind, RunConfig } from './config.ts';
+import type { Results } from './results.ts';
+
+export interface TargetDescription {
+  /** For titles. It may come from a user's file, so treat it as untrusted text. */
+  readonly name: string;
+  /** Label and value of the rows that identify it in a report. Its options belong with the last one. */
+  readonly facts: readonly (readonly [label: string, value: string])[];
+  /** The fields of results.json that identify it, besides `model`. */
+  readonly resultFields: Pick<Results, 'submission' | 'system'>;
+  /** The `jepsen` flags that select it, without dashes. */
+  readonly flags: readonly (readonly [name: string, value: string])[];
+  /** Arguments of the program, which follow `--`. */
+  readonly args: readonly string[];
+  readonly defaultNetwork: NetworkKind;
+  /** The program can see the path of the run folder, and must not learn the fault schedule from it. */
+  readonly hidesSeed: boolean;
+}
+
+export type TargetConfig = Pick<RunConfig, 'model' | 'submission' | 'system' | 'maelstrom'>;
+
+export function describeTarget({ model, submission, system, maelstrom }: TargetConfig): TargetDescription {
+  const reference: TargetDescription = {
+    name: model,
+    facts: [['model', model]],
+    resultFields: {},
+    flags: [['model', model]],
+    args: [],
+    defaultNetwork: 'links',
+    hidesSeed: false,
+  };
+  if (system !== undefined)
+    return {
+      ...reference,
+      facts: [['system', `${model} ${system.version ?? ''}`.trim()]],
+      resultFields: { system: { version: system.version, promise: system.claim.because } },
+      flags: [['system', system.given]],
+      defaultNetwork: 'netns',
+    };
+  if (submission !== undefined) {
+    const { folder, manifest, rules } = submission;
+    return {
+      ...reference,
+      name: manifest.name,
+      facts: [['submission', manifest.name], ...reference.facts],
+      resultFields: { submission: manifest.name },
+      flags: [['submission', folder], ...optional('rules', rules && JSON.stringify(rules))],
+      hidesSeed: true,
+    };
+  }
+  if (maelstrom === undefined) return reference;
+  const { program, isSubmission, workload, topology, challenge, failIf = [], args } = maelstrom;
+  return {
+    ...reference,
+    flags: [
+      [isSubmission ? 'submission' : 'maelstrom', program],
+      ['workload', workload],
+      ...optional('topology', topology === 'grid' ? undefined : topology),
+      ...optional('challenge', challenge),
+      ...failIf.map((threshold) => ['fail-if', threshold] as const),
+    ],
+    args,
+  };
+}
+
+function optional(name: string, value: string | undefined): TargetDescription['flags'] {
+  return value === undefined ? [] : [[name, value]];
+}

@@ -1,0 +1,57 @@
+/** One run in this process, from settings to verdict: plan, execute, check, write the run folder. */
+import { en } from '../../reports/story/en.ts';
+import { explainRun } from '../../reports/story/explanation.ts';
+import { HarnessError, ProgramError } from '../contract/exit.ts';
+import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
+import { createRunFolder } from '../run/runFolder.ts';
+import type { StartContext } from '../targets/systemUnderTest.ts';
+import { execute, type RunFailure, type RunObserver } from './execute.ts';
+import { planTest } from './planTest.ts';
+import { resultsOf, writeResults } from './results.ts';
+import { spellFor } from './spelling.ts';
+
+export interface RunContext extends Omit<StartContext, 'folder'> {
+  readonly onProgress: (progress: RunProgress) => void;
+  /** How the user started Ordeal, which decides how the reproduce command is spelled. */
+  readonly launcher: string;
+}
+
+/** With `network: 'netns'`, this process must already be inside its namespaces. */
+export async function run(settings: RunSettings, context: RunContext): Promise<RunResult> {
+  const { onProgress, launcher, signal, runOnHost } = context;
+  const plan = await planTest(settings);
+  const { config } = plan;
+  const folder = createRunFolder(config, {
+    ...(settings.out && { out: settings.out }),
+    startedAt: new Date(),
+  });
+  folder.writeConfig(config);
+  onProgress({ kind: 'planned', config, folder: folder.paths.folder });
+
+  const observer: RunObserver = {
+    onRecord: (op) => void (op.process === 'nemesis' && onProgress({ kind: 'fault', op })),
+    onView: (view) => onProgress({ kind: 'status', view }),
+  };
+  const outcome = await execute(plan, folder, observer, { signal, runOnHost }).catch(startFailure);
+  const execution = 'problem' in outcome ? undefined : outcome;
+
+  if (execution) onProgress({ kind: 'checking' });
+  const checked = resultsOf(plan, outcome);
+  const results = { ...checked, repro: spellFor(launcher, checked.repro) };
+  const result = { ...results, folder: folder.paths.folder };
+  // The verdict is reported even if it cannot be stored.
+  const [written] = await Promise.allSettled([writeResults(plan, folder, outcome, results)]);
+  const explanation = explainRun(en, outcome.history, results);
+  onProgress({ kind: 'checked', result, explanation, interrupted: execution?.interrupted === true });
+  if (execution?.writeError)
+    throw new HarnessError(
+      `${execution.writeError.message}\nThe run ended there, and the history so far was checked. Free some space, or choose another folder with --out DIR.`,
+    );
+  if (execution && written.status === 'rejected') throw written.reason;
+  return result;
+}
+
+function startFailure(error: unknown): RunFailure {
+  if (error instanceof ProgramError) return { history: [], problem: error.problem };
+  throw error;
+}

@@ -1,0 +1,35 @@
+/**
+ * Messages name commands and files as they are typed in a checkout: `npm run check -- runs/latest`. This rewrites them for a
+ * user who started Ordeal another way, such as `npx ordeal check`.
+ */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** Compiled code lies as deep in the package as this file does in a checkout. */
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const isInstalled = !existsSync(join(root, 'harness/engine/spelling.ts'));
+
+/**
+ * `program` is the script that the user ran: harness/cli/start.js, or the link to it that npm makes. pnpm makes no link, which
+ * is why `isPackage` is needed too.
+ */
+export function spellFor(
+  program: string,
+  text: string,
+  { folder = process.cwd(), isPackage = isInstalled } = {},
+): string {
+  const link = 'ordeal';
+  const isGlobal = basename(program) === link && basename(dirname(program)) !== '.bin';
+  const commands =
+    isPackage || basename(program) === link
+      ? text.replace(
+          /npm run (?:-s )?([\w:]+)(?: --(?![\w-]))?/g,
+          (_, name: string) => `${isGlobal ? link : `npx ${link}`} ${name.replace(':', '-')}`,
+        )
+      : text;
+  return commands.replace(
+    /(?<![\w./-])(harness\/[\w/]+\.md|nodes\/host\/kv\.proto|test\/submissions)\b/g,
+    (path) => relative(folder, join(root, path)),
+  );
+}

@@ -1,0 +1,96 @@
+/**
+ * Runs a test in a worker process. Every run gets one: checking blocks the event loop for up to a minute, which would stall the
+ * caller and distort the timing of concurrent runs, and only a new process can enter namespaces. The worker exits when its
+ * IPC channel closes, so nothing outlives a caller that is killed.
+ */
+import type { ChildProcess } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { HarnessError, Interrupted } from '../contract/exit.ts';
+import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
+import { deserializeError, type FromWorker, type ToWorker } from './workerProtocol.ts';
+
+export interface WorkerOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** If it throws, the run is aborted and fails with that error. */
+  readonly onProgress?: ((progress: RunProgress) => void) | undefined;
+  /** Kills a worker that has not finished this long after `signal` aborted. By default it may take its time. */
+  readonly killAfterMs?: number;
+  /** Added to the worker's environment. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** The script that the user ran. Default: that of this process. */
+  readonly launcher?: string;
+  /** Puts the worker into namespaces. */
+  readonly isolation?: Isolation;
+}
+
+interface Isolation {
+  wrap(command: readonly string[]): readonly string[];
+  /** Serves the requests that the worker makes to the host. */
+  serve(worker: ChildProcess): void;
+}
+
+/** Resolves or rejects only after the worker has exited. */
+export async function runInWorker(settings: RunSettings, options: WorkerOptions = {}): Promise<RunResult> {
+  const { signal, onProgress, killAfterMs, isolation, launcher = process.argv[1] ?? '' } = options;
+  if (signal?.aborted === true) throw new Interrupted('the run was aborted before it started');
+  const worker = await spawnWorker(options);
+  isolation?.serve(worker);
+  // A message to a worker that has died is dropped; its exit is reported below.
+  const send = (message: ToWorker): void => void worker.send(message, () => undefined);
+  const kill = (): void => void worker.kill('SIGKILL');
+  let killTimer: NodeJS.Timeout | undefined;
+  const abort = (): void => {
+    send({ kind: 'abort' });
+    if (killAfterMs !== undefined) killTimer ??= setTimeout(kill, killAfterMs);
+  };
+
+  let result: RunResult | undefined;
+  let failure: { readonly error: unknown } | undefined;
+  worker.on('message', (message: FromWorker) => {
+    if (message.kind === 'result') result = message.result;
+    if (message.kind === 'error') failure ??= { error: deserializeError(message.error) };
+    if (message.kind !== 'progress' || failure !== undefined) return;
+    // A worker that is busy checking would not notice that we are gone.
+    if (message.progress.kind === 'checking') process.once('exit', kill);
+    try {
+      onProgress?.(message.progress);
+    } catch (error) {
+      failure = { error };
+      abort();
+    }
+  });
+  send({ kind: 'run', settings, launcher, isIsolated: isolation !== undefined });
+  signal?.addEventListener('abort', abort);
+  if (signal?.aborted) abort();
+  try {
+    const exit = await new Promise<string>((resolve, reject) => {
+      worker.once('error', reject).once('close', (code, name) => resolve(name ?? `exit code ${code}`));
+    });
+    if (failure !== undefined) throw failure.error;
+    if (result !== undefined) return result;
+    throw new HarnessError(`the run was ended from outside (${exit}), with all of its processes`);
+  } finally {
+    clearTimeout(killTimer);
+    signal?.removeEventListener('abort', abort);
+    process.off('exit', kill);
+  }
+}
+
+async function spawnWorker({ env, isolation }: WorkerOptions): Promise<ChildProcess> {
+  // Compiled code lies as deep in the package as this file does in a checkout.
+  const entry = fileURLToPath(new URL('../../harness/build/startWorker.js', import.meta.url));
+  if (!existsSync(entry))
+    throw new HarnessError('runTest needs the full ordeal package; this one contains only the checkers');
+  // Loaded here so that importing the library for `check` does not pay for it.
+  const { spawn } = await import('node:child_process');
+  const command = [process.execPath, entry];
+  const [program = '', ...args] = isolation?.wrap(command) ?? command;
+  return spawn(program, args, {
+    // Out of the terminal's process group: the caller decides what Ctrl-C means.
+    detached: true,
+    // The engine prints nothing, but a user's system definition may.
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    env: { ...process.env, ...env },
+  });
+}

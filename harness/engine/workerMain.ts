@@ -1,0 +1,53 @@
+/** The worker process: executes the one run that it is sent, reports back, and exits. See worker.ts. */
+import { exitCodes, UsageError } from '../contract/exit.ts';
+import type { RunProgress, RunResult } from '../contract/runOptions.ts';
+import { runOnHost, serveHostJobs } from '../runtime/netns/hostJobs.ts';
+import { isolatedCommand } from '../runtime/netns/isolation.ts';
+import { whyNoNamespaces, whyNoSandbox } from '../runtime/netns/machine.ts';
+import { systemPath } from '../runtime/netns/systemPath.ts';
+import { networkFor } from '../targets/index.ts';
+import { runInWorker } from './worker.ts';
+import { serializeError, type FromWorker, type RunRequest, type ToWorker } from './workerProtocol.ts';
+
+const stop = new AbortController();
+
+/** A run in namespaces takes a second worker. This one stays on the host's network to run builds for it. */
+async function serve({ settings: given, launcher, isIsolated }: RunRequest): Promise<RunResult> {
+  const settings = { ...given, network: networkFor(given) };
+  const context = { signal: stop.signal, onProgress, launcher };
+  if (isIsolated || settings.network !== 'netns') {
+    const { run } = await import('./run.ts');
+    return run(settings, { ...context, ...(isIsolated && { runOnHost }) });
+  }
+  const why = settings.sandbox === true ? whyNoSandbox() : whyNoNamespaces();
+  if (why !== null)
+    throw new UsageError(
+      `--network netns${settings.sandbox === true ? ' --sandbox' : ''} is unavailable: ${why}`,
+    );
+  const isolation = { wrap: isolatedCommand, serve: serveHostJobs };
+  return runInWorker(settings, { ...context, isolation, env: { PATH: systemPath() } });
+}
+
+function onProgress(progress: RunProgress): void {
+  process.send?.({ kind: 'progress', progress } satisfies FromWorker, () => undefined);
+}
+
+/** Exits explicitly, because a user's system definition may have left connections open. */
+function finish(message: FromWorker): void {
+  process.send?.(message, () => process.exit(0));
+}
+
+function fail(error: unknown): void {
+  finish({ kind: 'error', error: serializeError(error) });
+}
+
+process.on('message', (message: ToWorker) => {
+  if (message.kind === 'abort') stop.abort();
+  if (message.kind === 'run') serve(message).then((result) => finish({ kind: 'result', result }), fail);
+});
+process.on('uncaughtException', fail);
+// A batch scheduler or service manager signals every process, not only our parent.
+for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => stop.abort());
+// The supervisor then kills the nodes. The parent may have died while this program was loading.
+process.on('disconnect', () => process.exit(exitCodes.interrupted));
+if (!process.connected) process.exit(exitCodes.interrupted);

@@ -1,0 +1,47 @@
+/** The messages between a worker and the process that started it, sent over Node's IPC channel. */
+import { HarnessError, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
+import type { Problem } from '../contract/results.ts';
+import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
+
+export interface RunRequest {
+  readonly kind: 'run';
+  readonly settings: RunSettings;
+  readonly launcher: string;
+  /** The worker was started inside fresh namespaces. */
+  readonly isIsolated: boolean;
+}
+
+export type ToWorker = RunRequest | { readonly kind: 'abort' };
+
+export type FromWorker =
+  | { readonly kind: 'progress'; readonly progress: RunProgress }
+  | { readonly kind: 'result'; readonly result: RunResult }
+  | { readonly kind: 'error'; readonly error: SerializedError };
+
+export interface SerializedError extends Pick<
+  NodeJS.ErrnoException,
+  'name' | 'message' | 'stack' | 'code' | 'syscall'
+> {
+  readonly problem?: Problem | undefined;
+}
+
+export function serializeError(thrown: unknown): SerializedError {
+  const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+  const { message, stack = message, code, syscall } = error as NodeJS.ErrnoException;
+  // Subclasses that the receiver does not know arrive as their nearest public class.
+  const name = Object.entries(publicErrors).find(([, type]) => error instanceof type)?.[0] ?? 'Error';
+  return { name, message, stack, code, syscall, problem: (error as Partial<ProgramError>).problem };
+}
+
+export function deserializeError({ name, message, problem, ...details }: SerializedError): Error {
+  if (problem !== undefined) return new ProgramError(problem);
+  const type = publicErrors[name];
+  return type === undefined ? Object.assign(new Error(message), details) : new type(message);
+}
+
+/** Most specific first. */
+const publicErrors: Readonly<Record<string, new (message: string) => Error>> = {
+  UsageError,
+  Interrupted,
+  HarnessError,
+};

@@ -1,0 +1,81 @@
+/** Chooses the workload of a run, and rejects one that cannot run or could show nothing. Throws UsageError. */
+import { guarantees, type OptionValues } from '../../nodes/kernel/model.ts';
+import { workloadNamed } from '../../workloads/index.ts';
+import { serviceOf } from '../client/profile.ts';
+import { isObserver } from '../contract/action.ts';
+import { choose, namesOf } from '../contract/choice.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
+import type { Workload } from '../generator/workload.ts';
+import { seesNothing } from '../run/claimCheckers.ts';
+import { optionsForWorkload } from '../targets/modelOptions.ts';
+import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
+import { isServed, needsOf, whyNot, workloadsOf } from './workloadSupport.ts';
+
+export function chooseWorkload(target: SystemUnderTest, { workload, set = [] }: RunSettings): Workload {
+  const { baseModel } = target;
+  const profileOf = target.profile.bind(target);
+  const supported = workloadsOf(baseModel, profileOf);
+  const name = workload ?? defaultWorkload(target, supported, set);
+  const unsupported = supported.some((one) => one.name === name) ? undefined : workloadNamed(name);
+  if (unsupported === undefined) return choose(`workload of ${baseModel.name}`, supported, name);
+  throw new UsageError(
+    `${baseModel.name} does not run the workload ${name}: ${whyNot(baseModel, unsupported, profileOf)}. It runs ${namesOf(supported)}`,
+  );
+}
+
+/**
+ * The first one that can check a claimed guarantee with these options (a set cannot run the counter workload). Failing that,
+ * the first one that can check a consequence of the claim, as for queues.
+ */
+function defaultWorkload(
+  target: SystemUnderTest,
+  supported: readonly Workload[],
+  set: readonly string[],
+): string {
+  const { model } = target;
+  const candidates = supported.flatMap((workload) => {
+    const options = optionsForWorkload(model, set, workload.name);
+    return isServed(workload, target.profile(options)) ? [{ workload, claim: model.claim(options) }] : [];
+  });
+  const chosen =
+    candidates.find(({ workload, claim }) =>
+      claim.guarantees.some((level) => workload.checker(level) !== null),
+    ) ??
+    candidates.find(
+      ({ workload, claim }) =>
+        !seesNothing(workload, claim) && workload.needs.flat().some((kind) => !isObserver(kind)),
+    );
+  return chosen?.workload.name ?? model.workloads[0] ?? '';
+}
+
+/** Options can remove operations: the gRPC service has no SQL, for example. The error names the option to change. */
+export function requireSupported(target: SystemUnderTest, workload: Workload, options: OptionValues): void {
+  const { model } = target;
+  const isSupportedWith = (values: OptionValues): boolean => isServed(workload, target.profile(values));
+  if (isSupportedWith(options)) return;
+  const changed = model.options.filter((option) => options[option.name] !== option.default);
+  const given = changed.map(({ name }) => `${name}=${options[name]}`).join(' ');
+  const fixes = changed
+    .filter((option) => isSupportedWith({ ...options, [option.name]: option.default }))
+    .map((option) => `${option.name}=${option.default}`);
+  throw new UsageError(
+    `the workload ${workload.name} needs ${needsOf(workload)}, which ${model.name}${given === '' ? '' : ` with ${given}`} does not support` +
+      (fixes.length === 0 ? '' : `. Try ${fixes.join(' or ')}`),
+  );
+}
+
+/** A run that cannot check any part of the claim would waste its time, or reach a wrong verdict. */
+export function requireCheckable(target: SystemUnderTest, workload: Workload, options: OptionValues): void {
+  const { name } = target.model;
+  const claim = target.model.claim(options);
+  const unsound = workload.misjudges?.(serviceOf(target.profile(options)), claim.guarantees) ?? null;
+  if (unsound !== null)
+    throw new UsageError(`the workload ${workload.name} would give a wrong verdict for ${name}: ${unsound}`);
+  if (!seesNothing(workload, claim)) return;
+  const checkable = guarantees.filter((level) => workload.checker(level) !== null);
+  throw new UsageError(
+    `${name} with these options claims ${claim.guarantees.join(', ')}, which the workload ${workload.name} cannot check; ` +
+      `choose another workload, or a level that it can check: --guarantee ${checkable.join(', ')}`,
+  );
+}

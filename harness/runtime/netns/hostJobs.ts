@@ -1,0 +1,68 @@
+/**
+ * Jobs that need the host's network, such as a build that downloads packages. Namespaces have no route out, so the process
+ * inside asks its parent, over the IPC channel, to run them.
+ */
+import type { ChildProcess } from 'node:child_process';
+import { dirname } from 'node:path';
+import { HarnessError } from '../../contract/exit.ts';
+import type { Job, JobEnd } from '../process/job.ts';
+import { ProcessCluster } from '../process/processCluster.ts';
+import { NotStarted } from '../process/readiness.ts';
+
+type Request = { readonly kind: 'job'; readonly job: Omit<Job, 'signal'> } | { readonly kind: 'abort-job' };
+type Outcome = { readonly end: JobEnd } | { readonly failure: string; readonly isProgramFault: boolean };
+type Response = { readonly kind: 'job-ended' } & Outcome;
+
+/** Inside the namespaces. One job at a time. */
+export async function runOnHost({ signal, ...job }: Job): Promise<JobEnd> {
+  const send = (request: Request): void => void process.send?.(request);
+  const abort = (): void => send({ kind: 'abort-job' });
+  const responded = new Promise<Outcome>((resolve) => {
+    process.on('message', function onMessage(message: Response) {
+      // The channel also carries the worker's own messages.
+      if (message.kind !== 'job-ended') return;
+      process.off('message', onMessage);
+      resolve(message);
+    });
+  });
+  send({ kind: 'job', job });
+  signal?.addEventListener('abort', abort);
+  if (signal?.aborted === true) abort();
+  const outcome = await responded;
+  signal?.removeEventListener('abort', abort);
+  if ('end' in outcome) return outcome.end;
+  throw new (outcome.isProgramFault ? NotStarted : HarnessError)(outcome.failure);
+}
+
+/** On the host. Runs the child's jobs for as long as it lives. */
+export function serveHostJobs(child: ChildProcess): void {
+  let current = new AbortController();
+  child.on('message', (request: Request) => {
+    if (request.kind === 'abort-job') current.abort();
+    if (request.kind !== 'job') return;
+    current = new AbortController();
+    void supervise({ ...request.job, signal: current.signal }).then(
+      (outcome) => child.connected && child.send({ kind: 'job-ended', ...outcome } satisfies Response),
+    );
+  });
+  child.once('disconnect', () => current.abort());
+}
+
+/** In a cluster without nodes, whose supervisor kills the job if this process dies. */
+async function supervise(job: Job): Promise<Outcome> {
+  try {
+    const program = (): never => {
+      throw new HarnessError('a cluster for host jobs has no nodes');
+    };
+    // A job logs to nodes/ in the run folder.
+    const folder = dirname(dirname(job.output));
+    const cluster = await ProcessCluster.open({ nodes: 0, program, folder, seed: 0 });
+    try {
+      return { end: await cluster.runJob(job) };
+    } finally {
+      await cluster.close();
+    }
+  } catch (error) {
+    return { failure: (error as Error).message, isProgramFault: error instanceof NotStarted };
+  }
+}

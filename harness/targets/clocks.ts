@@ -1,0 +1,21 @@
+/** Clock faults for programs other than the reference nodes, which need libfaketime. */
+import type { OptionValues, System } from '../../nodes/kernel/model.ts';
+import { UsageError } from '../contract/exit.ts';
+import { faultsOf, survivedBy } from '../faults/index.ts';
+import { lackingForFaketime } from '../runtime/process/faketime.ts';
+
+export function movesClocks(faults: readonly string[]): boolean {
+  return faultsOf('clocks').some((fault) => faults.includes(fault));
+}
+
+/** The faults that the model survives, without clock faults if this machine cannot inject them. */
+export function survivedHere(model: System, options: OptionValues): readonly string[] {
+  const survived = survivedBy(model, options);
+  return lackingForFaketime().length === 0 ? survived : survived.filter((fault) => !movesClocks([fault]));
+}
+
+export function requireFaketime(faults: readonly string[], name: string): void {
+  const missing = lackingForFaketime();
+  if (movesClocks(faults) && missing.length > 0)
+    throw new UsageError(`the clock fault needs ${missing.join(', ')} to shift the clocks of ${name}`);
+}

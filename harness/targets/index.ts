@@ -1,0 +1,80 @@
+/** The registry of targets. Each is loaded only when it is selected, because some bring database drivers or parsers. */
+import { models } from '../../nodes/index.ts';
+import { namesOf } from '../contract/choice.ts';
+import type { NetworkKind } from '../contract/config.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
+import { databaseNetwork, linkedNetwork } from './networks.ts';
+import { referenceTarget } from './reference/target.ts';
+import { findSubmissionAbove } from './submission/manifestFile.ts';
+import type { SystemUnderTest } from './systemUnderTest.ts';
+
+interface TargetKind {
+  /** The setting that selects it. */
+  readonly flag: 'maelstrom' | 'submission' | 'system' | 'model';
+  readonly network: (settings: RunSettings) => NetworkKind;
+  readonly open: (value: string, settings: RunSettings) => Promise<SystemUnderTest>;
+}
+
+/** If several are selected, the first one is opened and rejects the others. */
+const kinds: readonly TargetKind[] = [
+  {
+    flag: 'maelstrom',
+    network: linkedNetwork,
+    open: async (program, settings) =>
+      (await import('./maelstrom/target.ts')).maelstromTarget(program, settings),
+  },
+  {
+    flag: 'system',
+    network: databaseNetwork,
+    open: async (name, settings) => (await import('./database/target.ts')).databaseTarget(name, settings),
+  },
+  { flag: 'submission', network: linkedNetwork, open: openSubmission },
+  {
+    flag: 'model',
+    network: linkedNetwork,
+    open: (_, settings) => Promise.resolve(referenceTarget(settings)),
+  },
+];
+
+/** Throws UsageError. */
+export async function openTarget(settings: RunSettings): Promise<SystemUnderTest> {
+  const { kind, value } = select(settings);
+  const target = await kind.open(value, settings);
+  // A target that takes arguments removes them from its settings.
+  const [extra] = target.settings.args ?? [];
+  if (extra !== undefined)
+    throw new UsageError(
+      `too many arguments: '${extra}' belongs to no flag. Only Maelstrom programs take any`,
+    );
+  return target;
+}
+
+/** Decided without loading the target, since a user's system definition must be loaded inside the namespaces. */
+export function networkFor(settings: RunSettings): NetworkKind {
+  return select(settings).kind.network(settings);
+}
+
+/** With nothing selected, the target is the submission in or above the current folder. */
+function select(settings: RunSettings): { readonly kind: TargetKind; readonly value: string } {
+  for (const kind of kinds) {
+    const value = settings[kind.flag];
+    if (value !== undefined) return { kind, value };
+  }
+  const submission = findSubmissionAbove(process.cwd());
+  if (submission !== undefined) return select({ submission });
+  throw new UsageError(
+    `--model is missing. Choose one of ${namesOf(models)}, or test your own program with --submission DIR, or a database with --system NAME`,
+  );
+}
+
+/** A submission.json declares whether its program speaks Maelstrom's protocol. */
+async function openSubmission(folder: string, settings: RunSettings): Promise<SystemUnderTest> {
+  const forMaelstrom = (await import('./maelstrom/submission.ts')).maelstromSubmissionIn(folder);
+  if (forMaelstrom !== undefined)
+    return (await import('./maelstrom/target.ts')).maelstromSubmissionTarget(forMaelstrom, settings);
+  const { readSubmission, underRules } = await import('./submission/manifest.ts');
+  const declared = readSubmission(folder, models);
+  const submission = settings.rules === undefined ? declared : underRules(declared, settings.rules, models);
+  return (await import('./submission/target.ts')).submissionTarget(submission, settings);
+}

@@ -1,0 +1,63 @@
+/** Validates `--model`, `--set` and `--bug`, the same way for every command. All functions throw UsageError. */
+import { models } from '../../nodes/index.ts';
+import type { NodeModel, OptionValues, System } from '../../nodes/kernel/model.ts';
+import { OptionsError, parseOptions } from '../../nodes/kernel/options.ts';
+import { plantable } from '../../nodes/kernel/roster.ts';
+import { choose, namesOf } from '../contract/choice.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { ModelSettings } from '../contract/runOptions.ts';
+
+export interface ChosenModel {
+  readonly model: NodeModel;
+  readonly options: OptionValues;
+  readonly bug: string | null;
+}
+
+export function chosenModel(settings: ModelSettings, among: readonly NodeModel[] = models): ChosenModel {
+  const model = modelIn(settings, among);
+  const options = optionsOf(model, settings.set ?? []);
+  return { model, options, bug: chosenBug(model, options, settings.bug) };
+}
+
+export function modelIn({ model }: ModelSettings, among: readonly NodeModel[] = models): NodeModel {
+  if (model === undefined) throw new UsageError(`--model is missing. Choose one of ${namesOf(among)}`);
+  return choose('model', among, model);
+}
+
+export function chosenBug(model: NodeModel, options: OptionValues, name: string | undefined): string | null {
+  if (name === undefined) return null;
+  const { name: bug } = choose(`bug of ${model.name}`, plantable(model), name);
+  const isInNodes = model.bugs.some((one) => one.name === bug);
+  if (!isInNodes && !model.front?.of(options))
+    throw new UsageError(`${bug} is a bug of proxies, and this cluster has none: add --set proxy=on`);
+  return bug;
+}
+
+/** Resolves the options that depend on the cluster size, such as quorums. */
+export function sizedFor(model: System, options: OptionValues, nodes: number): OptionValues {
+  return asUsage(() => model.sized?.(options, nodes) ?? options);
+}
+
+/** The options that the user set; the rest default to what the workload needs. */
+export function optionsForWorkload(model: System, set: readonly string[], workload: string): OptionValues {
+  const given = new Set(set.map(optionName));
+  const needed = Object.entries(model.defaultsFor?.(workload) ?? {}).filter(([name]) => !given.has(name));
+  return { ...optionsOf(model, set), ...Object.fromEntries(needed) };
+}
+
+/** Of `name=value`. */
+export function optionName(pair: string): string {
+  return pair.slice(0, pair.indexOf('='));
+}
+
+function optionsOf(model: System, pairs: readonly string[]): OptionValues {
+  return asUsage(() => parseOptions(model, pairs));
+}
+
+function asUsage(options: () => OptionValues): OptionValues {
+  try {
+    return options();
+  } catch (error) {
+    throw error instanceof OptionsError ? new UsageError(error.message) : error;
+  }
+}
