@@ -107,6 +107,7 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   'harness/bench': [
     'nodes/kernel',
+    'nodes/index.ts',
     ...rooms('contract', 'specs', 'latency', 'history', 'checkers', 'verdict'),
     ...rooms('generator', 'client', 'faults', 'run', 'build', 'runtime', 'targets', 'engine'),
     'reports/data/format.ts',

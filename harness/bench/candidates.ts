@@ -20,7 +20,7 @@ export interface Candidate {
   readonly name: string;
   readonly load: LoadResults;
   readonly meanMs: number;
-  /** In the same world as the load. */
+  /** In the same mode as the load. */
   readonly staleness: Staleness | null;
   /** What fails while one node is down: `reads`, `writes`, `reads and writes`; null for nothing, or if nobody knows. */
   readonly stops: string | null;

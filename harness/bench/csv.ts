@@ -28,11 +28,11 @@ function rowsOf(results: SubjectResults): Row[] {
     ['nodes', subject.nodes],
     ...Object.entries(subject.options),
   ];
-  const worlds = [
+  const modes = [
     ['virtual time', sim],
     ['real processes', real],
   ] as const;
-  const rows = worlds.flatMap(([name, measured]) =>
+  const rows = modes.flatMap(([name, measured]) =>
     (measured?.loads ?? []).map((load) => [
       ['measured in', name] as const,
       ...cellsOfLoad(load),

@@ -10,10 +10,10 @@ export interface Claimant {
 }
 
 /** Of some histories, held against one level. */
-export type Judgement = Omit<BenchVerdict, 'linearizable'>;
+export type LevelVerdict = Omit<BenchVerdict, 'linearizable'>;
 
 /** `judge` gets a level, or null for what the system claims. */
-export function verdictBy(system: Claimant, judge: (level: Guarantee | null) => Judgement): BenchVerdict {
+export function verdictBy(system: Claimant, judge: (level: Guarantee | null) => LevelVerdict): BenchVerdict {
   const claim = judge(null);
   if (claimsLinearizable(system) && claim.valid === true) return { ...claim, linearizable: true };
   const linearizable = judge('linearizable');
@@ -38,7 +38,7 @@ export function ifClaimed(system: Claimant, linearizable: Validity): Validity {
  * Probes write a key once, and read it after the acknowledgement. Whatever else a read shows, no register may: where one is
  * claimed, a single stale probe is a violation.
  */
-export function heldAgainstProbes(measured: Measured, claimed: readonly Guarantee[]): Measured {
+export function checkProbes(measured: Measured, claimed: readonly Guarantee[]): Measured {
   const stale = measured.staleness?.fresh.find(({ fresh }) => fresh < 1);
   if (stale === undefined || !claimed.some((level) => implies(level, 'regular'))) return measured;
   const { afterMs, reads, fresh } = stale;

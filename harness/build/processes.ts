@@ -36,7 +36,7 @@ export function simJobProgram(): Promise<string> {
 
 /** The file of a job that measures in virtual time. */
 export function benchJobProgram(): Promise<string> {
-  return jobProgram('harness/cli/benchSimMain');
+  return jobProgram('harness/bench/simulated/benchSimMain');
 }
 
 async function jobProgram(entry: string): Promise<string> {

@@ -20,11 +20,7 @@ const seldomNeeded: Readonly<Record<string, string>> = {
 };
 
 /** What sources ask for beside them, by `import.meta.url`. */
-const filesBeside = [
-  'harness/runtime/process/monotonic.c',
-  'harness/bench/maelstromNode.mjs',
-  'harness/bench/porcupine.go',
-];
+const filesBeside = ['harness/runtime/process/monotonic.c', 'harness/bench/self/maelstromNode.mjs'];
 
 /** Fills the folder, which lies in the root of the package or one deeper. Returns what went into each build. */
 export async function bundlePrograms(folder: string): Promise<Metafile[]> {
@@ -36,7 +32,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
       'cli/checkMain',
       'engine/workerMain',
       'engine/sim/simMain',
-      'cli/benchSimMain',
+      'bench/simulated/benchSimMain',
     ].map((name) => `harness/${name}.ts`),
     entryNames: '[name]',
     // Nothing is compiled any more.

@@ -11,13 +11,14 @@ const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   cluster: async () => (await import('./cluster/cluster.ts')).clusterCommand(),
   bench: async () => (await import('./bench/bench.ts')).benchCommand(),
   grade: async () => (await import('./grade/grade.ts')).gradeCommand(),
-  'bench-checkers': async () => (await import('./benchmarks/checkers.ts')).benchCheckersCommand(),
-  'bench-harness': async () => (await import('./benchmarks/harness.ts')).benchHarnessCommand(),
-  'bench-maelstrom': async () => (await import('./benchmarks/maelstrom.ts')).benchMaelstromCommand(),
-  'bench-porcupine': async () => (await import('./benchmarks/porcupine.ts')).benchPorcupineCommand(),
-  'bench-sim': async () => (await import('./benchmarks/sim.ts')).benchSimCommand(),
+  // Ordeal's benchmarks of itself are not listed in the main help.
+  'bench-checkers': async () => (await import('./bench/self.ts')).benchCheckersCommand(),
+  'bench-harness': async () => (await import('./bench/self.ts')).benchHarnessCommand(),
+  'bench-maelstrom': async () => (await import('./bench/self.ts')).benchMaelstromCommand(),
+  'bench-porcupine': async () => (await import('./bench/self.ts')).benchPorcupineCommand(),
+  'bench-sim': async () => (await import('./bench/self.ts')).benchSimCommand(),
   // Only bench-checkers starts it.
-  'bench-round': async () => (await import('./benchmarks/round.ts')).benchRoundCommand(),
+  'bench-round': async () => (await import('./bench/self.ts')).benchRoundCommand(),
 };
 export const commandNames = Object.keys(loaders).filter((name) => name !== 'bench-round');
 

@@ -7,24 +7,17 @@ import { runCommandLine } from './commandLine.ts';
 import { commandNamed, commandNames } from './commands.ts';
 import { projectFile } from './ownCommand.ts';
 
-const isOfTheTool = (name: string): boolean => name.startsWith('bench-');
-
 /** What `--help` prints: each command in the words of its own help. */
 async function overview(): Promise<string> {
-  const width = Math.max(...commandNames.map((name) => name.length)) + 2;
-  const lines = async (names: readonly string[]): Promise<string> => {
-    const described = names.map(
-      async (name) => `  ${name.padEnd(width)}${(await commandNamed(name)).description()}`,
-    );
-    return (await Promise.all(described)).join('\n');
-  };
+  const names = commandNames.filter((name) => !name.startsWith('bench-'));
+  const width = Math.max(...names.map((name) => name.length)) + 2;
+  const lines = await Promise.all(
+    names.map(async (name) => `  ${name.padEnd(width)}${(await commandNamed(name)).description()}`),
+  );
   return `Usage: npm run COMMAND -- [options]
 
 Commands:
-${await lines(commandNames.filter((name) => !isOfTheTool(name)))}
-
-How fast Ordeal itself is:
-${await lines(commandNames.filter(isOfTheTool))}
+${lines.join('\n')}
 
 Examples:
   npm run jepsen -- --model raft                 a cluster under faults, and the verdict

@@ -4,9 +4,6 @@
  */
 
 const repaintMs = 250;
-const lateFactor = 1.1;
-/** The longest step. */
-const graceSeconds = 15;
 
 export class WorkProgress {
   private readonly isTerminal = process.stderr.isTTY;
@@ -32,11 +29,6 @@ export class WorkProgress {
   /** A step that was estimated to take so long has ended. */
   end(estimatedSeconds: number): void {
     this.done += estimatedSeconds;
-  }
-
-  /** Whether it takes clearly longer than was told. */
-  get isLate(): boolean {
-    return this.seconds > lateFactor * (this.done + graceSeconds);
   }
 
   stop(): void {

@@ -18,12 +18,15 @@ export interface BenchResults {
   readonly subjects: readonly SubjectResults[];
   /** On real processes, at most six. */
   readonly comparisons: readonly Comparison[];
-  readonly answers: readonly Answer[];
+  readonly answers: readonly Recommendation[];
   /** It was interrupted: not all that was asked for is there. */
   readonly isPartial?: true;
   /** Why the program of a submission could not be measured. */
   readonly problem?: Problem;
 }
+
+/** Where a subject is measured: in virtual time, or on real processes. */
+export type Mode = 'sim' | 'real';
 
 /** A system with its options: one of those that are compared. */
 export interface Subject {
@@ -46,7 +49,7 @@ export interface SubjectResults {
   readonly real?: Measured;
 }
 
-/** What was measured of a subject in one world. */
+/** What was measured of a subject in one mode. */
 export interface Measured {
   /** The first one is the headline. */
   readonly loads: readonly LoadResults[];
@@ -192,7 +195,7 @@ export interface Comparison {
 }
 
 /** The two sentences on top of the report. */
-export interface Answer {
+export interface Recommendation {
   readonly question: 'linearizable' | 'fresh';
   /** The cheapest subject that does; null when none does. */
   readonly subject: string | null;

@@ -2,24 +2,24 @@
 import type { FailureResults, Measured, SubjectResults, Times } from './bench.ts';
 import type { Validity } from './verdict.ts';
 
-/** The world whose figures are compared first: virtual time, unless more subjects were measured on real processes. */
-export function headlineWorld(subjects: readonly SubjectResults[]): 'sim' | 'real' {
-  const measured = (world: 'sim' | 'real'): number => subjects.filter((subject) => subject[world]).length;
+/** The mode whose figures are compared first: virtual time, unless more subjects were measured on real processes. */
+export function primaryMode(subjects: readonly SubjectResults[]): 'sim' | 'real' {
+  const measured = (mode: 'sim' | 'real'): number => subjects.filter((subject) => subject[mode]).length;
   return measured('real') > measured('sim') ? 'real' : 'sim';
 }
 
-function worldsOf({ sim, real }: SubjectResults): readonly Measured[] {
+function measurementsOf({ sim, real }: SubjectResults): readonly Measured[] {
   return [sim, real].filter((measured) => measured !== undefined);
 }
 
-/** It was seen to violate what it claims, in whichever world: its other figures are worth nothing. */
+/** It was seen to violate what it claims, in whichever mode: its other figures are worth nothing. */
 export function isBroken(results: SubjectResults): boolean {
-  return worldsOf(results).some(({ verdict }) => verdict.valid === false);
+  return measurementsOf(results).some(({ verdict }) => verdict.valid === false);
 }
 
-/** One violation is enough in whichever world, and so is one world that decided it. */
+/** One violation is enough in whichever mode, and so is one mode that decided it. */
 export function wasLinearizable(results: SubjectResults): Validity {
-  const judged = worldsOf(results).map(({ verdict }) => verdict.linearizable);
+  const judged = measurementsOf(results).map(({ verdict }) => verdict.linearizable);
   return !judged.includes(false) && (judged.includes(true) || 'unknown');
 }
 

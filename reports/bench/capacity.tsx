@@ -5,23 +5,23 @@ import type { Capacity as CapacityResults } from '../../harness/contract/bench.t
 import { count } from '../data/format.ts';
 import { latencyTicks, plotHeight } from './chart.tsx';
 import { Lines, linesWidth, type Line } from './lines.tsx';
-import { worldNames, type BenchView, type SubjectView } from './view.ts';
+import { modeNames, type BenchView, type SubjectView } from './view.ts';
 
 type Step = CapacityResults['steps'][number];
-type World = BenchView['world'];
+type Mode = BenchView['mode'];
 
 /** More have no room on a phone. */
 const ticksMax = 8;
 
-/** Of the first world that has curves: in virtual time there may be one number of clients only. */
+/** Of the first mode that has curves: in virtual time there may be one number of clients only. */
 export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | null {
   const { subjects } = view;
-  const worlds: readonly World[] = [view.world, 'real', 'sim'];
-  const world = worlds.find((one) => subjects.some((subject) => stepsOf(subject, one).length > 1));
-  if (world === undefined) return null;
-  const steps = subjects.flatMap((subject) => stepsOf(subject, world));
+  const modes: readonly Mode[] = [view.mode, 'real', 'sim'];
+  const mode = modes.find((one) => subjects.some((subject) => stepsOf(subject, one).length > 1));
+  if (mode === undefined) return null;
+  const steps = subjects.flatMap((subject) => stepsOf(subject, mode));
   const linesOf = (pointOf: (step: Step) => Line['points']): Line[] =>
-    subjects.map((subject) => ({ subject, points: stepsOf(subject, world).flatMap(pointOf) }));
+    subjects.map((subject) => ({ subject, points: stepsOf(subject, mode).flatMap(pointOf) }));
   const clients = [...new Set(steps.map((step) => step.clients))].sort((a, b) => a - b);
   const most = Math.max(...steps.map(({ perSecond }) => perSecond));
   const times = steps.flatMap(({ p50 }) => (p50 !== null && p50 > 0 ? [p50] : []));
@@ -33,7 +33,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
   const yTime = scaleLog([Math.min(...times) / 1.2, Math.max(...times) * 1.2], [plotHeight, 0]);
   return (
     <section id="capacity">
-      <h2>How much they can do {worldNames[world]}</h2>
+      <h2>How much they can do {modeNames[mode]}</h2>
       <div class="columns">
         <Lines
           id="capacity-clients"
@@ -64,6 +64,6 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
   );
 }
 
-function stepsOf({ results }: SubjectView, world: World): readonly Step[] {
-  return results[world]?.capacity?.steps ?? [];
+function stepsOf({ results }: SubjectView, mode: Mode): readonly Step[] {
+  return results[mode]?.capacity?.steps ?? [];
 }

@@ -7,7 +7,7 @@ import { visible } from '../data/text.ts';
 import { Facts } from '../panels/environment.tsx';
 import { milliseconds } from './figures.ts';
 import { Table } from './table.tsx';
-import { worldNames, type BenchView } from './view.ts';
+import { modeNames, type BenchView } from './view.ts';
 
 const sentences: readonly (readonly [what: string, how: string])[] = [
   [
@@ -77,11 +77,11 @@ export function Method({ view }: { readonly view: BenchView }): JSX.Element {
 }
 
 function Loads({ view }: { readonly view: BenchView }): JSX.Element {
-  const rows = (['sim', 'real'] as const).flatMap((world) => {
-    const measured = view.subjects.flatMap(({ results }) => results[world] ?? []);
+  const rows = (['sim', 'real'] as const).flatMap((mode) => {
+    const measured = view.subjects.flatMap(({ results }) => results[mode] ?? []);
     const first = measured.find(({ loads }) => loads.length > 0);
     return (first?.loads ?? []).map((load, at) => ({
-      world,
+      mode,
       load,
       of: measured.flatMap(({ loads }) => loads[at] ?? []),
     }));
@@ -100,9 +100,9 @@ function Loads({ view }: { readonly view: BenchView }): JSX.Element {
         'began late by',
       ]}
     >
-      {rows.map(({ world, load, of }, at) => (
+      {rows.map(({ mode, load, of }, at) => (
         <tr key={at}>
-          <th scope="row">{worldNames[world]}</th>
+          <th scope="row">{modeNames[mode]}</th>
           <td>{percent(load.readShare, 1)}</td>
           <td>{load.keys}</td>
           <td>

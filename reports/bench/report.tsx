@@ -8,7 +8,7 @@ import type { BenchResults } from '../../harness/contract/bench.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
 import { documentOf } from '../page/document.ts';
-import { Answers, headline } from './answers.tsx';
+import { Recommendations, headline } from './recommendations.tsx';
 import { Capacity } from './capacity.tsx';
 import { Failures } from './failures.tsx';
 import { FiguresTable } from './figuresTable.tsx';
@@ -31,7 +31,7 @@ export function renderBench(results: BenchResults, environment: Environment): st
   const planes = planesOf(view.subjects);
   const main = renderToString(
     <main>
-      <Answers view={view} />
+      <Recommendations view={view} />
       {planes ? (
         <Planes view={view} planes={planes} />
       ) : (

@@ -1,10 +1,12 @@
 /** The name of a subject, with what must be said wherever it appears: that it is an answer, breaks its claim, or often fails. */
 import type { JSX } from 'preact';
-import type { Answer } from '../../harness/contract/bench.ts';
+import type { Recommendation } from '../../harness/contract/bench.ts';
 import { percent } from '../data/format.ts';
-import { worldNames, type SubjectView } from './view.ts';
+import { modeNames, type SubjectView } from './view.ts';
 
-const answerWords: Readonly<Record<Answer['question'], { readonly short: string; readonly long: string }>> = {
+const answerWords: Readonly<
+  Record<Recommendation['question'], { readonly short: string; readonly long: string }>
+> = {
   linearizable: { short: 'linearizable', long: 'cheapest linearizable' },
   fresh: { short: 'fresh', long: 'cheapest 99.9\u00a0% fresh after 10\u00a0ms' },
 };
@@ -34,7 +36,7 @@ export function Marks({
       )}
       {subject.failed !== null && (
         <span class="chip bad" title="of its operations, which no latency tells">
-          {percent(subject.failed.share, 1)} failed {worldNames[subject.failed.world]}
+          {percent(subject.failed.share, 1)} failed {modeNames[subject.failed.mode]}
         </span>
       )}
       {subject.answers.map((question) => (

@@ -116,7 +116,7 @@ function PointNames({
   const matters = points.filter(({ subject }) => subject.answers.length > 0);
   const named = new Set([...matters, ...front, ...(points.length > namedMax ? [] : points)]);
   const placed = [...named].flatMap(({ subject, meanMs, fresh }) => {
-    // Answers are bold.
+    // Recommendations are bold.
     const width = subject.name.length * (subject.answers.length > 0 ? 7.8 : 6.8);
     const places = [20, -12, 34, -26].map((below) => ({
       x: Math.min(plotWidth - width, Math.max(0, x(meanMs) - width / 2)),

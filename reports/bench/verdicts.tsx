@@ -8,7 +8,7 @@ import { VerdictBadge } from '../panels/validity.tsx';
 import { linearizableInWords } from './figures.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
-import { worldNames, type SubjectView } from './view.ts';
+import { modeNames, type SubjectView } from './view.ts';
 
 export function Verdicts({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element {
   return (
@@ -29,13 +29,13 @@ export function Verdicts({ subjects }: { readonly subjects: readonly SubjectView
 function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
   const { claim, sim, real } = subject.results;
   const verdicts = [sim, real].flatMap((measured) => measured?.verdict ?? []);
-  const runs = (['sim', 'real'] as const).flatMap((world) => {
-    const measured = subject.results[world];
+  const runs = (['sim', 'real'] as const).flatMap((mode) => {
+    const measured = subject.results[mode];
     if (!measured) return [];
-    if (measured.loads.length === 0) return [`no answers ${worldNames[world]}`];
+    if (measured.loads.length === 0) return [`no answers ${modeNames[mode]}`];
     const { runs: number } = measured.verdict;
     return [
-      `${number === 0 ? 'the loads alone' : `${plural(number, 'run')} with faults`} ${worldNames[world]}`,
+      `${number === 0 ? 'the loads alone' : `${plural(number, 'run')} with faults`} ${modeNames[mode]}`,
     ];
   });
   return (
@@ -65,7 +65,7 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
   );
 }
 
-/** One of them is enough: the worlds find the same. */
+/** One of them is enough: the modes find the same. */
 function Found({ verdicts }: { readonly verdicts: readonly BenchVerdict[] }): JSX.Element | null {
   const found =
     verdicts.find(({ valid, why }) => why !== undefined && valid === false) ??

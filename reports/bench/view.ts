@@ -1,17 +1,12 @@
 /** What all parts of the page draw from: the subjects under short names, with what is to be said wherever one appears. */
 import type {
-  Answer,
+  Recommendation,
   BenchResults,
   LoadResults,
   Measured,
   SubjectResults,
 } from '../../harness/contract/bench.ts';
-import {
-  failedShare,
-  failedShareMax,
-  headlineWorld,
-  isBroken,
-} from '../../harness/contract/benchFindings.ts';
+import { failedShare, failedShareMax, primaryMode, isBroken } from '../../harness/contract/benchFindings.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
 
@@ -19,30 +14,30 @@ export interface SubjectView {
   readonly results: SubjectResults;
   /** To be looked at; without the name of the model where all have the same. */
   readonly name: string;
-  /** In the world that the page compares first; null when it was not measured there. */
+  /** In the mode that the page compares first; null when it was not measured there. */
   readonly measured: Measured | null;
   /** The first load there. */
   readonly load: LoadResults | null;
   /** It was seen to violate its claim: its other figures are worth nothing. */
   readonly isBroken: boolean;
   /** Operations under load that failed, where that is worth a word: latencies do not tell of them. */
-  readonly failed: { readonly share: number; readonly world: BenchView['world'] } | null;
+  readonly failed: { readonly share: number; readonly mode: BenchView['mode'] } | null;
   /** The questions that it answers. */
-  readonly answers: readonly Answer['question'][];
+  readonly answers: readonly Recommendation['question'][];
 }
 
 export interface BenchView {
   readonly results: BenchResults;
   readonly environment: Environment;
-  readonly world: 'sim' | 'real';
+  readonly mode: 'sim' | 'real';
   readonly subjects: readonly SubjectView[];
 }
 
 export function viewOf(results: BenchResults, environment: Environment): BenchView {
-  const world = headlineWorld(results.subjects);
+  const mode = primaryMode(results.subjects);
   const shorten = shortener(results.subjects);
   const subjects = results.subjects.map((subject): SubjectView => {
-    const measured = subject[world] ?? null;
+    const measured = subject[mode] ?? null;
     const { name } = subject.subject;
     return {
       results: subject,
@@ -54,14 +49,14 @@ export function viewOf(results: BenchResults, environment: Environment): BenchVi
       answers: results.answers.filter((answer) => answer.subject === name).map(({ question }) => question),
     };
   });
-  return { results, environment, world, subjects };
+  return { results, environment, mode, subjects };
 }
 
-/** In the world where more of them failed. */
+/** In the mode where more of them failed. */
 function failedOf(subject: SubjectResults): SubjectView['failed'] {
-  const shares = (['sim', 'real'] as const).flatMap((world) => {
-    const [load] = subject[world]?.loads ?? [];
-    return load ? [{ world, share: failedShare(load.all) ?? 0 }] : [];
+  const shares = (['sim', 'real'] as const).flatMap((mode) => {
+    const [load] = subject[mode]?.loads ?? [];
+    return load ? [{ mode, share: failedShare(load.all) ?? 0 }] : [];
   });
   const [most] = shares.sort((a, b) => b.share - a.share);
   return most && most.share >= failedShareMax ? most : null;
@@ -75,4 +70,4 @@ function shortener(subjects: readonly SubjectResults[]): (name: string) => strin
 }
 
 /** Where something was measured. */
-export const worldNames = { sim: 'in virtual time', real: 'on real processes' } as const;
+export const modeNames = { sim: 'in virtual time', real: 'on real processes' } as const;

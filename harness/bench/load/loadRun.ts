@@ -16,7 +16,7 @@ import { HarnessError } from '../../contract/exit.ts';
 import type { Command, Report, Run } from '../../contract/world.ts';
 import type { Nemesis, NemesisStep } from '../../faults/nemesis.ts';
 import { Timers } from '../../run/timers.ts';
-import { Unanswered } from '../unanswered.ts';
+import { Unresponsive } from '../unresponsive.ts';
 import { Clients, type Alarm } from './clients.ts';
 import { nemesisOf, nodesHit } from './failures.ts';
 import { Keys } from './keys.ts';
@@ -159,7 +159,7 @@ export class LoadRun implements Run {
   private readonly giveUp: Alarm = () => {
     const { keys } = this.options.plan;
     const left = this.unwritten.length + this.clients.open;
-    throw new Unanswered(
+    throw new Unresponsive(
       `the service acknowledged the first write of ${keys - left} of ${keys} keys within ${preloadTimeoutMs / 1000} s, so nothing can be measured`,
     );
   };

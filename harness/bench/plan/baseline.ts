@@ -3,6 +3,7 @@ import type {
   BenchResults,
   LoadResults,
   Measured,
+  Mode,
   Percentiles,
   SubjectResults,
 } from '../../contract/bench.ts';
@@ -18,7 +19,7 @@ import { wilson } from '../statistics/wilson.ts';
 
 export interface Regression {
   readonly subject: string;
-  readonly world: World;
+  readonly mode: Mode;
   /** `p99 of all operations: 21.0 ms, and 14.2 ms before`. */
   readonly found: string;
 }
@@ -26,17 +27,16 @@ export interface Regression {
 /** A smaller part of a latency is no regression that anybody would look for. */
 const partMin = 0.05;
 
-type Question = Pick<BenchResults, 'network'> & {
+type Planned = Pick<BenchResults, 'network'> & {
   readonly subjects: readonly SubjectResults['subject'][];
   readonly loads: readonly Pick<LoadResults, 'readShare' | 'keys'>[];
-  readonly worlds: Readonly<Record<World, boolean>>;
+  readonly modes: Readonly<Record<Mode, boolean>>;
 };
 
-type World = 'sim' | 'real';
-const worldNames = { sim: 'virtual time', real: 'real processes' } as const;
+const modeNames = { sim: 'virtual time', real: 'real processes' } as const;
 
 /** Throws UsageError where nothing of the earlier results can be compared with what is asked now. */
-export function refuseOtherQuestion(earlier: BenchResults, now: Question, file: string): void {
+export function checkComparable(earlier: BenchResults, now: Planned, file: string): void {
   const fail = (what: string, then: string, asked: string): never => {
     throw new UsageError(
       `${file} answers another question: ${what} ${then}, and now ${asked}. It was made by\n  ${earlier.repro}`,
@@ -48,15 +48,15 @@ export function refuseOtherQuestion(earlier: BenchResults, now: Question, file: 
   const [asked] = now.loads.map(loadName);
   if (asked !== undefined && loads.size > 0 && !loads.has(asked))
     fail('its load is', [...loads].join(', '), asked);
-  const inWords = (has: (world: World) => boolean): string =>
+  const inWords = (has: (mode: Mode) => boolean): string =>
     (['sim', 'real'] as const)
       .filter(has)
-      .map((world) => worldNames[world])
+      .map((mode) => modeNames[mode])
       .join(' and ');
-  const wasIn = (world: World): boolean => earlier.subjects.some((subject) => subject[world]);
-  const isIn = (world: World): boolean => now.worlds[world];
-  if (!(['sim', 'real'] as const).some((world) => wasIn(world) && isIn(world)))
-    fail('it was measured in', inWords(wasIn) || 'no world', inWords(isIn));
+  const wasIn = (mode: Mode): boolean => earlier.subjects.some((subject) => subject[mode]);
+  const isIn = (mode: Mode): boolean => now.modes[mode];
+  if (!(['sim', 'real'] as const).some((mode) => wasIn(mode) && isIn(mode)))
+    fail('it was measured in', inWords(wasIn) || 'no mode', inWords(isIn));
   const compared = earlier.subjects.map(({ subject }) => subject);
   if (!now.subjects.some((subject) => compared.some((other) => isSame(other, subject))))
     fail('it compares', someOf(compared), someOf(now.subjects));
@@ -83,7 +83,7 @@ function isSame(a: SubjectResults['subject'], b: SubjectResults['subject']): boo
 
 interface Pair {
   readonly subject: string;
-  readonly world: World;
+  readonly mode: Mode;
   readonly before: Measured;
   readonly now: Measured;
 }
@@ -95,9 +95,9 @@ function measuredSince(
 ): readonly (Omit<Pair, 'before'> & Partial<Pick<Pair, 'before'>>)[] {
   return now.subjects.flatMap((results) => {
     const other = earlier.subjects.find(({ subject }) => isSame(subject, results.subject));
-    return (['sim', 'real'] as const).flatMap((world) => {
-      const [before, after] = [other?.[world], results[world]];
-      return after ? [{ subject: results.subject.name, world, now: after, ...(before && { before }) }] : [];
+    return (['sim', 'real'] as const).flatMap((mode) => {
+      const [before, after] = [other?.[mode], results[mode]];
+      return after ? [{ subject: results.subject.name, mode, now: after, ...(before && { before }) }] : [];
     });
   });
 }
@@ -116,8 +116,8 @@ export function regressionsSince(earlier: BenchResults, now: BenchResults): read
     ...pairs.flatMap(failingSince),
     ...pairs.flatMap(stoppedSince),
     ...pairs.flatMap(stalerSince),
-    ...pairs.filter(({ world }) => world === 'sim').flatMap(slowerInSim),
-    ...slowerOnProcesses(pairs.filter(({ world }) => world === 'real')),
+    ...pairs.filter(({ mode }) => mode === 'sim').flatMap(slowerInSim),
+    ...slowerOnProcesses(pairs.filter(({ mode }) => mode === 'real')),
   ];
 }
 
@@ -164,9 +164,9 @@ const figureNames = Object.keys(figures) as Figure[];
 
 const isWorse = (before: number, now: number): boolean => now > before * (1 + partMin);
 
-function slower({ subject, world }: Pair, figure: Figure, before: number, now: number): Regression {
+function slower({ subject, mode }: Pair, figure: Figure, before: number, now: number): Regression {
   const found = `${figure} of all operations: ${duration(now * nsPerMs)}, and ${duration(before * nsPerMs)} before`;
-  return { subject, world, found };
+  return { subject, mode, found };
 }
 
 /** In virtual time operations do not wait for each other, so each counts for itself: the intervals of both figures are apart. */

@@ -1,6 +1,6 @@
 /** What the runs of a subject on real processes come to, all together. */
 import type { BenchVerdict, Capacity, FailureResults, Measured } from '../../contract/bench.ts';
-import { worstOf } from '../processes/judging.ts';
+import { worstOf } from '../processes/checkHistory.ts';
 import type { LoadOnce } from '../processes/loadOnce.ts';
 import { loadResultsOf, type RunsOfLoad } from '../load/operationTimes.ts';
 import type { Prediction } from '../staleness/prediction.ts';
@@ -17,7 +17,7 @@ export interface RealParts {
   readonly verdict: BenchVerdict | null;
 }
 
-const unjudged: BenchVerdict = {
+const unchecked: BenchVerdict = {
   valid: 'unknown',
   linearizable: 'unknown',
   runs: 0,
@@ -34,7 +34,7 @@ export function realResultsOf(parts: RealParts): Measured {
     capacity,
     staleness: probed === null ? null : stalenessOf(probed, prediction, versions),
     failures: failures ?? [],
-    verdict: worstOf([verdict ?? unjudged, ...ofLoads]),
+    verdict: worstOf([verdict ?? unchecked, ...ofLoads]),
   };
 }
 

@@ -5,7 +5,7 @@ import type { Subject } from '../../contract/bench.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { valuesOf, type Sweep } from './sweep.ts';
 
-export interface Asked {
+export interface SubjectRequest {
   readonly models: readonly NodeModel[];
   /** All that could be asked for: somebody may want an option of another one. */
   readonly others: readonly NodeModel[];
@@ -18,9 +18,9 @@ export interface Asked {
   readonly whyNot: (subject: Subject) => string | null;
 }
 
-export interface Chosen {
+export interface SubjectSelection {
   readonly subjects: readonly Subject[];
-  readonly leftOut: readonly { readonly name: string; readonly why: string }[];
+  readonly skipped: readonly { readonly name: string; readonly why: string }[];
 }
 
 /** More would take days. */
@@ -31,9 +31,9 @@ const nodesMax = 25;
 /** One value for each option that was chosen so far, as it was typed. */
 type Choice = Readonly<Record<string, string>>;
 
-export function subjectsOf(asked: Asked): Chosen {
+export function subjectsOf(asked: SubjectRequest): SubjectSelection {
   const fixed = pairsOf(asked.set);
-  refuseUnknown(asked, Object.keys(fixed));
+  checkOptionNames(asked, Object.keys(fixed));
   // Models that are compared get clusters of one size.
   const nodesDefault = Math.min(...asked.models.map((model) => model.nodesDefault));
   const rows = asked.models.flatMap((of) => {
@@ -48,8 +48,8 @@ export function subjectsOf(asked: Asked): Chosen {
     return [...new Map(rowsOfModel.map((row) => [nameOf(row), row])).values()];
   });
   const subjects = rows.flatMap((row) => ('subject' in row ? [row.subject] : []));
-  const leftOut = rows.flatMap((row) => ('why' in row ? [row] : []));
-  const [first] = leftOut;
+  const skipped = rows.flatMap((row) => ('why' in row ? [row] : []));
+  const [first] = skipped;
   if (subjects.length === 0)
     throw new UsageError(
       first === undefined
@@ -60,7 +60,7 @@ export function subjectsOf(asked: Asked): Chosen {
     throw new UsageError(
       `these are ${subjects.length} combinations, and at most ${subjectsMax} can be compared`,
     );
-  return { subjects, leftOut };
+  return { subjects, skipped };
 }
 
 const hasOption = (model: NodeModel, name: string): boolean =>
@@ -78,7 +78,7 @@ function pairsOf(set: readonly string[]): Choice {
 }
 
 /** Each option must be known to one of the models at least, and have one place where it is given. */
-function refuseUnknown({ models, others, sweeps, nodes }: Asked, fixed: readonly string[]): void {
+function checkOptionNames({ models, others, sweeps, nodes }: SubjectRequest, fixed: readonly string[]): void {
   const options = [...new Set(models.flatMap((model) => model.options.map(({ name }) => name)))];
   const swept = sweeps.map(({ option }) => option);
   for (const name of [...fixed, ...swept]) {
@@ -162,7 +162,7 @@ type Row = { readonly subject: Subject } | { readonly name: string; readonly why
 
 const nameOf = (row: Row): string => ('subject' in row ? row.subject.name : row.name);
 
-function subjectOf({ nodes, whyNot }: Asked, model: NodeModel, fixed: Choice, choice: Choice): Row {
+function subjectOf({ nodes, whyNot }: SubjectRequest, model: NodeModel, fixed: Choice, choice: Choice): Row {
   const { values, size } = typed(model, { ...fixed, ...choice }, nodes);
   const known = numbersOf(model, { ...fixed, ...choice }, nodes);
   const valueOf = (name: string): string | number => known[name] ?? '';

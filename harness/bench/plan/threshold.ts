@@ -34,21 +34,21 @@ export type Figure =
 export interface Miss {
   readonly threshold: string;
   readonly subject: string;
-  readonly world: 'sim' | 'real';
+  readonly mode: 'sim' | 'real';
   /** `p99 is 61.3 ms`. */
   readonly found: string;
 }
 
-export interface Held {
+export interface ThresholdResults {
   readonly missed: readonly Miss[];
-  /** Thresholds whose figure some subjects do not have, in any world. A system that answers nothing has no latency either. */
+  /** Thresholds whose figure some subjects do not have, in any mode. A system that answers nothing has no latency either. */
   readonly unmeasured: readonly { readonly threshold: string; readonly subjects: readonly string[] }[];
 }
 
 const examples = `'p99>50ms', 'read.p99>20ms', 'write.p50>5ms', 'throughput<1000', 'fresh@10ms<99.9%', 'errors>1%'`;
 const figureNames = ['p50', 'p90', 'p99', 'p99.9', 'mean', 'throughput', 'errors', 'fresh'];
 /** As the two answers of a benchmark have it. */
-const freshUsual = 'fresh@10ms';
+const freshDefault = 'fresh@10ms';
 
 /** One, or several with commas between them. Throws UsageError. */
 export function parseThresholds(typed: string): readonly Threshold[] {
@@ -101,7 +101,7 @@ function figureOf(name: string): Figure | null {
   if (afterText !== undefined)
     return { kind: 'fresh', afterMs: Number(afterText) * (unit === 's' ? 1000 : 1) };
   if (name === 'throughput' || name === 'errors') return { kind: name };
-  if (name === 'fresh') return figureOf(freshUsual);
+  if (name === 'fresh') return figureOf(freshDefault);
   const [, of = 'all', which = ''] = /^(?:(read|write|all)s?(?:\.|\s+))?(.+)$/.exec(name) ?? [];
   const at = which === 'mean' ? which : percentileNamed(which);
   return at === null ? null : { kind: 'latency', of: of as 'read' | 'write' | 'all', at };
@@ -116,7 +116,7 @@ function percentileNamed(name: string): number | null {
 
 function unknownFigure(name: string): string {
   if (name === '') return `here a figure is expected: ${figureNames.join(', ')}`;
-  if (name.startsWith('fresh')) return `the time since the write is written as in ${freshUsual}`;
+  if (name.startsWith('fresh')) return `the time since the write is written as in ${freshDefault}`;
   const nearest = closest(name.replace(/^(read|write|all)s?[.\s]+/, ''), figureNames);
   return `unknown figure '${name}'. ${nearest === null ? `There are: ${figureNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
 }
@@ -127,8 +127,11 @@ function unitsOf({ kind }: Figure): Readonly<Record<string, number>> {
   return kind === 'throughput' ? { '': 0, '/s': 0, 'ops/s': 0 } : { '': 0, '%': -2 };
 }
 
-/** Holds every subject against the thresholds, in each world in which it was measured. */
-export function held(thresholds: readonly Threshold[], { subjects }: BenchResults): Held {
+/** Holds every subject against the thresholds, in each mode in which it was measured. */
+export function checkThresholds(
+  thresholds: readonly Threshold[],
+  { subjects }: BenchResults,
+): ThresholdResults {
   const found = thresholds.map((threshold) => {
     const valuesOf = (subject: SubjectResults): Value[] => valuesIn(subject, threshold.figure);
     const without = subjects.filter((subject) => valuesOf(subject).length === 0);
@@ -142,10 +145,10 @@ export function held(thresholds: readonly Threshold[], { subjects }: BenchResult
     missed: found.flatMap(({ threshold, values }) =>
       values
         .filter(({ value }) => isMissed(threshold, value))
-        .map(({ subject, world, value }) => ({
+        .map(({ subject, mode, value }) => ({
           threshold: threshold.text,
           subject,
-          world,
+          mode,
           found: described(threshold.figure, value),
         })),
     ),
@@ -157,15 +160,15 @@ export function held(thresholds: readonly Threshold[], { subjects }: BenchResult
 
 interface Value {
   readonly subject: string;
-  readonly world: 'sim' | 'real';
+  readonly mode: 'sim' | 'real';
   readonly value: number;
 }
 
 function valuesIn(results: SubjectResults, figure: Figure): Value[] {
-  return (['sim', 'real'] as const).flatMap((world) => {
-    const measured = results[world];
+  return (['sim', 'real'] as const).flatMap((mode) => {
+    const measured = results[mode];
     const value = measured === undefined ? null : valueOf(measured, figure);
-    return value === null ? [] : [{ subject: results.subject.name, world, value }];
+    return value === null ? [] : [{ subject: results.subject.name, mode, value }];
   });
 }
 

@@ -10,10 +10,10 @@ import type { Capacity } from '../../contract/bench.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
 import { runClosedLoop, type ClosedLoopResult } from './closedLoop.ts';
 import { runLoad } from './runLoad.ts';
-import { withFreshCluster, type FreshCluster, type Place } from './freshCluster.ts';
+import { withFreshCluster, type FreshCluster, type Workspace } from './freshCluster.ts';
 import type { System } from '../system.ts';
 
-export interface CapacitySettings extends Place {
+export interface CapacitySettings extends Workspace {
   readonly seed: number;
   /** Share of reads. */
   readonly readShare: number;

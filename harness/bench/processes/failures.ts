@@ -3,12 +3,12 @@ import type { FailureResults, LoadResults } from '../../contract/bench.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
 import { runLoad } from './runLoad.ts';
-import { withFreshCluster, type Place } from './freshCluster.ts';
+import { withFreshCluster, type Workspace } from './freshCluster.ts';
 import type { System } from '../system.ts';
 
 type Failure = FailureResults['failure'];
 
-export interface FailureSettings extends Place {
+export interface FailureSettings extends Workspace {
   readonly load: Pick<LoadResults, 'readShare' | 'keys' | 'perSecond'>;
   readonly seed: number;
   /** All that such a system can have, unless given. */

@@ -6,16 +6,16 @@ import { Runner } from '../../run/runner.ts';
 import { settlingFor } from '../../run/sessions.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import { runInRealWorld } from '../../runtime/process/realWorld.ts';
-import { judgeFaultyRun } from './judging.ts';
-import { unfinished, withFreshCluster, type Place } from './freshCluster.ts';
+import { checkFaultyRun } from './checkHistory.ts';
+import { unfinished, withFreshCluster, type Workspace } from './freshCluster.ts';
 import type { System } from '../system.ts';
 
 /** Healing, recovery and final reads have deadlines of their own; a run that is later than this hangs. */
 const graceMs = 60_000;
-const judgingMs = 20_000;
+const checkBudgetMs = 20_000;
 
 /** The run is that of the system's configuration: `repro` repeats it. */
-export async function verdictOf(system: System, place: Place): Promise<BenchVerdict> {
+export async function verdictOf(system: System, place: Workspace): Promise<BenchVerdict> {
   const { model, config, workload, profile } = system;
   const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
   const history: Op[] = [];
@@ -30,9 +30,9 @@ export async function verdictOf(system: System, place: Place): Promise<BenchVerd
     });
     if (interrupted) throw unfinished(place.signal, 'a run with faults');
   });
-  return judgeFaultyRun(
+  return checkFaultyRun(
     system,
     history,
-    deadlineBudget(() => performance.now(), judgingMs),
+    deadlineBudget(() => performance.now(), checkBudgetMs),
   );
 }

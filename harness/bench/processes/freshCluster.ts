@@ -12,10 +12,10 @@ import { startCluster, type ProcessCluster } from '../../runtime/process/process
 import { referenceProgram } from '../../targets/reference/program.ts';
 import { startSubmission } from '../../targets/submission/start.ts';
 import type { System } from '../system.ts';
-import { Unanswered } from '../unanswered.ts';
+import { Unresponsive } from '../unresponsive.ts';
 
 /** Where and when a measurement takes place. */
-export interface Place {
+export interface Workspace {
   /** Every cluster gets a folder of its own in it, which goes with the cluster. */
   readonly folder: string;
   /** Ends a measurement early: it throws `Interrupted`, and nothing of it is left running. */
@@ -45,7 +45,7 @@ const pollMs = 20;
 /** Starts a cluster, lends it out once it can be asked, and takes it down again whatever happens. */
 export async function withFreshCluster<T>(
   { model, config, profile, network }: System,
-  { folder, signal }: Place,
+  { folder, signal }: Workspace,
   seed: number,
   use: (fresh: FreshCluster) => Promise<T>,
 ): Promise<T> {
@@ -68,7 +68,7 @@ export async function withFreshCluster<T>(
 /** Nodes of the model, or the program that was handed in. */
 async function start(
   { model, config }: Pick<System, 'model' | 'config'>,
-  place: Place & { readonly seed: number; readonly latency: NetworkLatency },
+  place: Workspace & { readonly seed: number; readonly latency: NetworkLatency },
 ): Promise<ProcessCluster> {
   const { submission, options, nodes } = config;
   if (submission !== undefined) return startSubmission({ ...place, submission, options, nodes });
@@ -104,5 +104,5 @@ async function leaderOf(
   } finally {
     client.close();
   }
-  throw new Unanswered(`no leader was elected within ${electionMs / 1000} s`);
+  throw new Unresponsive(`no leader was elected within ${electionMs / 1000} s`);
 }

@@ -5,10 +5,10 @@ import type { Surroundings } from '../staleness/predictSystem.ts';
 import type { Probed } from '../staleness/results.ts';
 import { runLoad } from './runLoad.ts';
 import { surroundingsDuring } from './surroundings.ts';
-import { withFreshCluster, type Place } from './freshCluster.ts';
+import { withFreshCluster, type Workspace } from './freshCluster.ts';
 import type { System } from '../system.ts';
 
-export interface FreshnessSettings extends Place {
+export interface FreshnessSettings extends Workspace {
   readonly seed: number;
   /** Operations; a probe has two of them, a write and a read. */
   readonly perSecond: number;

@@ -4,13 +4,13 @@ import type { BenchVerdict, LoadResults, LoadRunResults, Times } from '../../con
 import { History } from '../../history/columns/history.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
 import { VersionsBehind } from '../staleness/versions.ts';
-import { judgeLoad, worstOf } from './judging.ts';
+import { checkLoad, worstOf } from './checkHistory.ts';
 import { isDisturbed } from '../../runtime/process/machineWatch.ts';
 import { runLoad, type LoadOutcome } from './runLoad.ts';
-import { withFreshCluster, type Place } from './freshCluster.ts';
+import { withFreshCluster, type Workspace } from './freshCluster.ts';
 import type { System } from '../system.ts';
 
-export interface LoadSettings extends Place {
+export interface LoadSettings extends Workspace {
   readonly load: Pick<LoadResults, 'readShare' | 'keys' | 'perSecond'>;
   readonly seed: number;
   /** Runs of one block are compared as pairs. */
@@ -33,7 +33,7 @@ export interface LoadOnce {
 
 const lastsDefaultMs = 3500;
 const repeatsDefault = 2;
-const judgingMs = 5000;
+const checkBudgetMs = 5000;
 
 export async function loadOnce(system: System, settings: LoadSettings): Promise<LoadOnce> {
   const { load, seed, lastsMs = lastsDefaultMs, repeatsMax = repeatsDefault, signal } = settings;
@@ -43,8 +43,8 @@ export async function loadOnce(system: System, settings: LoadSettings): Promise<
     const result = await withFreshCluster(system, settings, seed, ({ cluster }) =>
       runLoad({ system, cluster, plan, seed, signal }),
     );
-    const budget = deadlineBudget(() => performance.now(), judgingMs);
-    const verdict = judgeLoad(system, result.history, budget);
+    const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
+    const verdict = checkLoad(system, result.history, budget);
     attempts.push({ ...summaryOf(result, settings, lastsMs), verdict });
   } while (attempts.at(-1)?.run.isDisturbed === true && attempts.length <= repeatsMax);
   return bestOf(attempts);

@@ -4,7 +4,7 @@
  */
 import type { Measured } from '../../contract/bench.ts';
 import type { System } from '../system.ts';
-import { nothingOf, Unanswered } from '../unanswered.ts';
+import { emptyResults, Unresponsive } from '../unresponsive.ts';
 import { VersionsBehind } from '../staleness/versions.ts';
 import { failuresOf } from './failures.ts';
 import { freshnessOf } from './freshness.ts';
@@ -18,7 +18,7 @@ export function measureInSim(system: System, mixes: readonly Mix[]): Measured {
   try {
     return measuredWith(system, mixes);
   } catch (error) {
-    if (error instanceof Unanswered) return nothingOf(error);
+    if (error instanceof Unresponsive) return emptyResults(error);
     throw error;
   }
 }

@@ -3,7 +3,7 @@ import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { BenchVerdict, Subject } from '../../contract/bench.ts';
 import { runTrial, type Campaign, type Trial } from '../../runtime/sim/trial.ts';
 import type { System } from '../system.ts';
-import { verdictBy, type Judgement } from '../verdicts.ts';
+import { verdictBy, type LevelVerdict } from '../verdicts.ts';
 
 const seeds = 20;
 const timeLimitSeconds = 8;
@@ -13,7 +13,7 @@ export function verdictOf(system: System): BenchVerdict {
 }
 
 /** Up to the first violation. */
-function judged({ subject, model, workload, config }: System, guarantee: Guarantee | null): Judgement {
+function judged({ subject, model, workload, config }: System, guarantee: Guarantee | null): LevelVerdict {
   const campaign: Campaign = {
     model,
     workload,

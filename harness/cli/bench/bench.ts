@@ -1,32 +1,25 @@
-/** `npm run bench`: how large quorums should be, and what that costs; or any models and options beside each other. */
-import { randomInt } from 'node:crypto';
-import { availableParallelism } from 'node:os';
+/** The `bench` command: its flags, and the printing of progress and results. */
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Command, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
-import { parseThresholds } from '../../bench/plan/threshold.ts';
+import { resumeCommand } from '../../bench/config.ts';
+import { defaultNetwork, keyChoices, mixes } from '../../bench/plan/plan.ts';
+import { benchJson } from '../../bench/results.ts';
+import {
+  benchLimits,
+  runBench,
+  type BenchOptions,
+  type BenchOutcome,
+  type BenchProgress,
+} from '../../bench/runBench.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';
 import { networkForms } from '../../latency/networks.ts';
-import { baselineFor } from './baseline.ts';
-import { BenchFolder } from './folder.ts';
-import { measure } from './measure.ts';
-import { keyChoices, mixes, planBench, usualNetwork, type BenchPlan } from './plan.ts';
-import { benchLine, resumed, resumeLine, type BenchQuestion } from './question.ts';
-import { asJson, resultsOf, writeResults } from './results.ts';
-import { benchSummary } from './summary.ts';
-import { verdictsOn } from './verdict.ts';
 import { wholeNumber } from '../flagValues.ts';
+import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
-
-interface BenchFlags extends Omit<BenchQuestion, 'seed'> {
-  readonly seed?: number;
-  readonly failIf: readonly string[];
-  readonly baseline?: string;
-  readonly resume?: boolean;
-  readonly jobs: number;
-  readonly out?: string;
-  readonly json?: boolean;
-}
+import { lasting, WorkProgress } from '../workProgress.ts';
+import { assessmentLines, benchSummary } from './summary.ts';
 
 const namesOf = (items: readonly { readonly name: string }[]): string =>
   items.map(({ name }) => name).join(', ');
@@ -59,7 +52,7 @@ export function benchCommand(): Command {
       '--submission <dir>',
       'measure the program of this folder, which has a submission.json; --model or --compare put others beside it',
     )
-    .option('--nodes <n>', "size of the cluster (default: the model's)", wholeNumber(1, 25))
+    .option('--nodes <n>', "size of the cluster (default: the model's)", wholeNumber(...benchLimits.nodes))
     .addOption(
       repeatable('--set <option=value>', 'an option of the model, repeatable (see: npm run jepsen -- list)'),
     )
@@ -71,7 +64,7 @@ export function benchCommand(): Command {
     )
     .option('--sim', 'in virtual time alone: a minute, and the same seed gives the same results')
     .option('--real', 'on real processes alone')
-    .option('--latency <network>', `${networkForms} (default: ${usualNetwork})`)
+    .option('--latency <network>', `${networkForms} (default: ${defaultNetwork})`)
     .option('--mix <name>', `reads and writes: ${namesOf(mixes)} (default: half)`)
     .option('--keys <name>', `which keys are asked for: ${namesOf(keyChoices)} (default: uniform)`)
     .option('--full', 'all mixes and keys, and twelve rounds on real processes instead of eight')
@@ -80,11 +73,15 @@ export function benchCommand(): Command {
     )
     .option('--baseline <file>', 'exit 99 if something got worse since this bench.json')
     .option('--resume', 'go on with the newest benchmark, or with that of --out')
-    .option('--seed <n>', 'repeats an earlier one (default: random, printed)', wholeNumber(0, 999_999_999))
-    .addOption(
-      new Option('--jobs <n>', 'processes for virtual time')
-        .argParser(wholeNumber(1, 256))
-        .default(availableParallelism(), 'one a core'),
+    .option(
+      '--seed <n>',
+      'repeats an earlier one (default: random, printed)',
+      wholeNumber(...benchLimits.seed),
+    )
+    .option(
+      '--jobs <n>',
+      'processes for virtual time (default: one a core)',
+      wholeNumber(...benchLimits.jobs),
     )
     .option('--out <dir>', 'where folders of results are made (default: runs)')
     .option('--json', 'print bench.json on stdout')
@@ -92,46 +89,45 @@ export function benchCommand(): Command {
     .action(bench);
 }
 
-/** For the name of a folder. */
-function measuredModels({ subjects }: BenchPlan): string {
-  const [first = '', ...others] = new Set(subjects.map(({ model }) => model));
-  return others.length === 0 ? first.replace(/[^\w.-]+/g, '-') : 'models';
-}
-
-async function bench({ failIf, baseline, resume, jobs, out, json, ...asked }: BenchFlags): Promise<void> {
-  const thresholds = failIf.flatMap(parseThresholds);
-  const former = resume ? BenchFolder.resume(out) : null;
-  const question =
-    former === null
-      ? { ...asked, seed: asked.seed ?? randomInt(1_000_000) }
-      : resumed(former.question, asked, former.path);
-  const plan = planBench(question);
-  const earlier = baseline === undefined ? null : baselineFor(plan, baseline);
-  const folder = former ?? BenchFolder.create(measuredModels(plan), question, out);
-  const begun = [benchLine(question), ...plan.leftOut.map(({ name, why }) => `left out: ${name}: ${why}`)];
-  process.stderr.write(`${begun.join('\n')}\n`);
+async function bench({
+  json = false,
+  ...options
+}: BenchOptions & { readonly json?: boolean }): Promise<void> {
   const stop = stopOnSignals(() =>
     process.stderr.write('\nstopping: what was measured is kept; once more to kill\n'),
   );
-  const measured = await measure(plan, { folder, jobs, signal: stop.signal }).finally(() => stop.release());
-  const results = resultsOf(plan, measured);
-  await writeResults(folder, results);
-  const verdicts = verdictsOn(results, thresholds, earlier);
-  // Told as the error that it is; there is nothing to go on with.
-  if (measured.failure instanceof ProgramError) {
-    if (json) process.stdout.write(asJson(results));
-    throw measured.failure;
-  }
-  process.stdout.write(json ? asJson(results) : `${benchSummary(results)}\n`);
-  const ending = [
-    ...verdicts.lines,
-    ...(measured.isPartial ? [`go on   ${resumeLine(folder.path)}`] : []),
+  let progress: WorkProgress | undefined;
+  const onProgress = (event: BenchProgress): void => {
+    if (event.type === 'step-started') return progress?.begin(event.description);
+    if (event.type === 'step-finished') return progress?.end(event.estimatedSeconds);
+    const lines = [event.repro, ...event.skipped.map(({ name, why }) => `left out: ${name}: ${why}`)];
+    if (event.estimatedSeconds > 0) lines.push(`this takes about ${lasting(event.estimatedSeconds)}`);
+    process.stderr.write(`${lines.join('\n')}\n`);
+    progress = new WorkProgress(event.estimatedSeconds);
+  };
+  const outcome = await runBench({
+    ...options,
+    signal: stop.signal,
+    onProgress,
+    formatCommand: spelled,
+  }).finally(() => {
+    progress?.stop();
+    stop.release();
+  });
+  if (json) process.stdout.write(benchJson(outcome.results));
+  // A submission that cannot be tested leaves nothing to summarize or resume.
+  if (!(outcome.error instanceof ProgramError)) printOutcome(outcome, json);
+  if (outcome.error !== null) throw outcome.error;
+  process.exitCode = stop.signal.aborted ? exitCodes.interrupted : outcome.assessment.exitCode;
+}
+
+function printOutcome({ results, folder, assessment }: BenchOutcome, json: boolean): void {
+  const lines = [
+    ...(json ? [] : [benchSummary(results)]),
+    ...assessmentLines(assessment, results.subjects.length),
+    ...(results.isPartial ? [`go on   ${spelled(resumeCommand(folder))}`] : []),
     `repeat  ${results.repro}`,
-    `report  ${pathToFileURL(folder.file('bench.html')).href}`,
+    `report  ${pathToFileURL(join(folder, 'bench.html')).href}`,
   ];
-  (json ? process.stderr : process.stdout).write(`${ending.join('\n')}\n`);
-  if (measured.failure !== null) {
-    throw measured.failure;
-  }
-  process.exitCode = stop.signal.aborted ? exitCodes.interrupted : verdicts.exitCode;
+  (json ? process.stderr : process.stdout).write(`${lines.join('\n')}\n`);
 }

@@ -1,8 +1,9 @@
 /** The results of a benchmark for a terminal: the two answers, and a compact table of what was compared. */
 import { styleText } from 'node:util';
 import { at, planesOf } from '../../../reports/bench/planes.ts';
-import { viewOf, type SubjectView } from '../../../reports/bench/view.ts';
-import { percent } from '../../../reports/data/format.ts';
+import { modeNames, viewOf, type SubjectView } from '../../../reports/bench/view.ts';
+import { listed, percent } from '../../../reports/data/format.ts';
+import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
 
 /** How fresh reads are is told for this long after a write. */
@@ -35,10 +36,37 @@ export function benchSummary(results: BenchResults): string {
     ...answers.map(({ sentence }) => styleText('bold', sentence)),
     ...broken,
     ...silent,
-    ...worldLines(views, 'sim', 'in virtual time'),
-    ...worldLines(views, 'real', 'on real processes'),
+    ...tableLines(views, 'sim'),
+    ...tableLines(views, 'real'),
     ...disturbance(subjects),
   ].join('\n');
+}
+
+/** One line for each failed threshold and each regression. `subjectCount` is the number of subjects in the benchmark. */
+export function assessmentLines(
+  { thresholds, baseline }: Assessment,
+  subjectCount: number,
+): readonly string[] {
+  const { missed = [], unmeasured = [] } = thresholds ?? {};
+  const { regressions = [], added = [] } = baseline ?? {};
+  const names = (subjects: readonly string[]): string =>
+    subjects.length > 1 && subjects.length === subjectCount ? `all ${subjectCount}` : listed(subjects);
+  const failures = [
+    ...missed,
+    ...regressions.map((one) => ({ ...one, threshold: 'worse than the baseline' })),
+  ];
+  const addedNames = listed(added.map(({ subject, mode }) => `${subject} ${modeNames[mode]}`));
+  return [
+    ...failures.map(({ threshold, subject, mode, found }) =>
+      styleText('red', `✗ ${threshold}: ${subject}, ${modeNames[mode]}: ${found}`),
+    ),
+    ...unmeasured.map(({ threshold, subjects }) =>
+      styleText('yellow', `? ${threshold}: not measured, or too seldom to say, of ${names(subjects)}`),
+    ),
+    ...(thresholds && missed.length + unmeasured.length === 0 ? ['✓ no threshold was missed'] : []),
+    ...(baseline && regressions.length === 0 ? ['✓ nothing got worse since the baseline'] : []),
+    ...(added.length > 0 ? [styleText('yellow', `? not in the baseline: ${addedNames}`)] : []),
+  ];
 }
 
 /** Figures of a busy machine look like any others. */
@@ -50,11 +78,11 @@ function disturbance(subjects: readonly SubjectResults[]): readonly string[] {
   return [styleText('yellow', `${what}: they say more about it than about the systems`)];
 }
 
-function worldLines(all: readonly SubjectView[], world: 'sim' | 'real', where: string): readonly string[] {
-  const subjects = all.filter(({ results }) => results[world] !== undefined);
+function tableLines(all: readonly SubjectView[], mode: 'sim' | 'real'): readonly string[] {
+  const subjects = all.filter(({ results }) => results[mode] !== undefined);
   if (subjects.length === 0) return [];
-  const cellOf = (subject: SubjectView | undefined): string => (subject ? cell(subject.results[world]) : '');
-  const planes = world === 'sim' ? planesOf(subjects) : null;
+  const cellOf = (subject: SubjectView | undefined): string => (subject ? cell(subject.results[mode]) : '');
+  const planes = mode === 'sim' ? planesOf(subjects) : null;
   const rows =
     planes?.flatMap((plane) => [
       [plane.name || (subjects[0]?.results.subject.model ?? ''), ...plane.ws.map((w) => `w=${w}`)],
@@ -62,7 +90,7 @@ function worldLines(all: readonly SubjectView[], world: 'sim' | 'real', where: s
     ]) ?? subjects.map((subject) => [subject.results.subject.name, cellOf(subject)]);
   return [
     '',
-    `${where}: p50/p99 of all operations, and reads that are fresh ${freshAfterMs} ms after a write; ✓ linearizable`,
+    `${modeNames[mode]}: p50/p99 of all operations, and reads that are fresh ${freshAfterMs} ms after a write; ✓ linearizable`,
     ...aligned(rows),
   ];
 }

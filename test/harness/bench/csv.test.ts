@@ -14,13 +14,13 @@ function rowsOf(results: BenchResults): Record<string, string>[] {
 }
 
 describe('the results of a benchmark as a table', () => {
-  it('has a row for each subject, world and load, with plain numbers', () => {
+  it('has a row for each subject, mode and load, with plain numbers', () => {
     const results = quorumBench(1, [3]);
     const rows = rowsOf(results);
     // Two loads each, and three subjects on real processes, too.
     assert.equal(rows.length, 2 * (9 + 3));
     const row = rows.find(
-      ({ subject, 'measured in': world }) => subject === 'quorum r=2 w=2' && world === 'virtual time',
+      ({ subject, 'measured in': mode }) => subject === 'quorum r=2 w=2' && mode === 'virtual time',
     );
     const sim = results.subjects.find(({ subject }) => subject.name === 'quorum r=2 w=2')?.sim;
     assert.equal(row?.['w'], '2');

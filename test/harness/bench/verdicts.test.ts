@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { heldAgainstProbes } from '../../../harness/bench/verdicts.ts';
+import { checkProbes } from '../../../harness/bench/verdicts.ts';
 import { measured } from './plan/measured.ts';
 
 describe('the verdict on a system', () => {
@@ -21,7 +21,7 @@ describe('the verdict on a system', () => {
     });
 
   it('counts a single stale probe where a register is claimed', () => {
-    const { verdict } = heldAgainstProbes(probed(3999 / 4000), ['linearizable']);
+    const { verdict } = checkProbes(probed(3999 / 4000), ['linearizable']);
     assert.deepEqual(verdict, {
       valid: false,
       linearizable: false,
@@ -31,7 +31,7 @@ describe('the verdict on a system', () => {
   });
 
   it('stays as it is where every read was fresh, or less is claimed', () => {
-    assert.equal(heldAgainstProbes(probed(1), ['linearizable']).verdict.valid, true);
-    assert.equal(heldAgainstProbes(probed(0.5), ['convergence']).verdict.valid, true);
+    assert.equal(checkProbes(probed(1), ['linearizable']).verdict.valid, true);
+    assert.equal(checkProbes(probed(0.5), ['convergence']).verdict.valid, true);
   });
 });

@@ -1,11 +1,13 @@
 /** What `--help` says: of each flag what it defaults to, once, and in words that mean something. */
 import assert from 'node:assert/strict';
 import { benchCommand } from '../../../harness/cli/bench/bench.ts';
-import { benchCheckersCommand } from '../../../harness/cli/benchmarks/checkers.ts';
-import { benchHarnessCommand } from '../../../harness/cli/benchmarks/harness.ts';
-import { benchMaelstromCommand } from '../../../harness/cli/benchmarks/maelstrom.ts';
-import { benchPorcupineCommand } from '../../../harness/cli/benchmarks/porcupine.ts';
-import { benchSimCommand } from '../../../harness/cli/benchmarks/sim.ts';
+import {
+  benchCheckersCommand,
+  benchHarnessCommand,
+  benchMaelstromCommand,
+  benchPorcupineCommand,
+  benchSimCommand,
+} from '../../../harness/cli/bench/self.ts';
 import { checkCommand } from '../../../harness/cli/check/check.ts';
 import { clusterCommand } from '../../../harness/cli/cluster/cluster.ts';
 import { jepsenCommand } from '../../../harness/cli/jepsen/jepsen.ts';

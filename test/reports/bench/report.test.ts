@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { answersOf } from '../../../harness/bench/answers.ts';
+import { recommend } from '../../../harness/bench/recommendations.ts';
 import type { BenchResults, SubjectResults } from '../../../harness/contract/bench.ts';
 import { networkNamed } from '../../../harness/latency/networks.ts';
 import { renderBench } from '../../../reports/bench/report.tsx';
@@ -56,7 +56,7 @@ describe('the report of a benchmark', () => {
 
   it('says how many replicas an answer needs, where reads and writes differ', () => {
     const subjects = quorum.subjects.filter(({ subject }) => subject.name === 'quorum r=1 w=3');
-    const text = textOf(renderBench({ ...quorum, subjects, answers: answersOf(subjects) }, environment));
+    const text = textOf(renderBench({ ...quorum, subjects, answers: recommend(subjects) }, environment));
     assert.match(text, /hears from 1.of.3 replicas, a write is held by all.3; both need all.3 to be up/);
     assert.match(textOf(page), /A read waits for 2.of.3 replicas, a write for 2.of.3\./);
   });

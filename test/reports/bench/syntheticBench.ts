@@ -15,7 +15,7 @@ import type {
   SubjectResults,
   Times,
 } from '../../../harness/contract/bench.ts';
-import { answersOf } from '../../../harness/bench/answers.ts';
+import { recommend } from '../../../harness/bench/recommendations.ts';
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
 
@@ -162,15 +162,15 @@ function failuresOf({ n, r, w }: Shape): FailureResults[] {
   return [of('node-down', n - 1, 1), of('minority-cut', n - Math.floor((n - 1) / 2), 0.82)];
 }
 
-function measuredOf(prng: Prng, shape: Shape, world: 'sim' | 'real'): Measured {
-  const overheadMs = world === 'sim' ? 0 : 0.5;
+function measuredOf(prng: Prng, shape: Shape, mode: 'sim' | 'real'): Measured {
+  const overheadMs = mode === 'sim' ? 0 : 0.5;
   const load = loadOf(prng, shape, 0.5, overheadMs);
   const strict = shape.claim.some((level) => level === 'linearizable' || level === 'strict-serializable');
   return {
     loads: [load, loadOf(prng, shape, 0.95, overheadMs)],
-    capacity: capacityOf(load, 9000 / (shape.r + 2 * shape.w) + (world === 'sim' ? 2000 : 0)),
-    staleness: stalenessOf(prng, shape, world === 'sim' ? 1200 : 400),
-    failures: world === 'sim' ? failuresOf(shape) : [],
+    capacity: capacityOf(load, 9000 / (shape.r + 2 * shape.w) + (mode === 'sim' ? 2000 : 0)),
+    staleness: stalenessOf(prng, shape, mode === 'sim' ? 1200 : 400),
+    failures: mode === 'sim' ? failuresOf(shape) : [],
     verdict: strict
       ? { valid: true, linearizable: true, runs: 20 }
       : {
@@ -218,7 +218,7 @@ function benchOf(subjects: readonly SubjectResults[], comparisons: readonly Comp
     network: { name: 'lan', places: ['here'], between: { here: { here: { write: lan, other: lan } } } },
     subjects,
     comparisons,
-    answers: answersOf(subjects),
+    answers: recommend(subjects),
   };
 }
 
@@ -311,5 +311,5 @@ export function partialBench(seed: number): BenchResults {
     } as const;
     return { subject, claim, sim: { ...sim, capacity: null, staleness: null, failures: [], verdict } };
   });
-  return { ...whole, subjects, comparisons: [], answers: answersOf(subjects), isPartial: true };
+  return { ...whole, subjects, comparisons: [], answers: recommend(subjects), isPartial: true };
 }

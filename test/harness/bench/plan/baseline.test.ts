@@ -1,6 +1,6 @@
 /** What counts as worse than an earlier benchmark, and which earlier one cannot be compared. */
 import assert from 'node:assert/strict';
-import { newSince, refuseOtherQuestion, regressionsSince } from '../../../../harness/bench/plan/baseline.ts';
+import { newSince, checkComparable, regressionsSince } from '../../../../harness/bench/plan/baseline.ts';
 import type { LoadRunResults, Staleness } from '../../../../harness/contract/bench.ts';
 import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
 import { percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
@@ -112,7 +112,7 @@ describe('a baseline', () => {
     const both = { sim: measured(), real: measured() };
     const now = results(subject('quorum r=1', both), subject('raft', { sim: measured() }));
     assert.deepEqual(
-      newSince(earlier, now).map(({ subject: name, world }) => `${name} ${world}`),
+      newSince(earlier, now).map(({ subject: name, mode }) => `${name} ${mode}`),
       ['quorum r=1 real', 'raft sim'],
     );
   });
@@ -123,10 +123,10 @@ describe('a baseline', () => {
       network: earlier.network,
       subjects: earlier.subjects.map((one) => one.subject),
       loads: [{ readShare: 0.5, keys: 'uniform' as const }],
-      worlds: { sim: true, real: true },
+      modes: { sim: true, real: true },
     };
     const refuse = (change: Partial<typeof asked>) => (): void =>
-      refuseOtherQuestion(earlier, { ...asked, ...change }, 'old.json');
+      checkComparable(earlier, { ...asked, ...change }, 'old.json');
     assert.doesNotThrow(refuse({}));
     assert.throws(
       refuse({ network: { ...earlier.network, name: 'wan' } }),
@@ -137,7 +137,7 @@ describe('a baseline', () => {
       /its load is 50 % reads of uniform keys, and now 95 % reads/,
     );
     assert.throws(
-      refuse({ worlds: { sim: false, real: true } }),
+      refuse({ modes: { sim: false, real: true } }),
       /it was measured in virtual time, and now real processes/,
     );
     assert.throws(

@@ -50,11 +50,11 @@ export function measured(changes: Partial<Measured> = {}): Measured {
   };
 }
 
-export function subject(name: string, worlds: Pick<SubjectResults, 'sim' | 'real'>): SubjectResults {
+export function subject(name: string, modes: Pick<SubjectResults, 'sim' | 'real'>): SubjectResults {
   return {
     subject: { name, model: name.split(' ', 1)[0] ?? name, nodes: 3, options: {}, swept: {} },
     claim: { guarantees: ['linearizable'], because: 'it is a test' },
-    ...worlds,
+    ...modes,
   };
 }
 

@@ -1,16 +1,17 @@
 /** Sweeps as people type them, and the subjects that come of them. */
 import assert from 'node:assert/strict';
 import { models } from '../../../../nodes/index.ts';
-import { subjectsOf, type Asked } from '../../../../harness/bench/plan/subjects.ts';
+import { subjectsOf, type SubjectRequest } from '../../../../harness/bench/plan/subjects.ts';
 import { parseSweeps } from '../../../../harness/bench/plan/sweep.ts';
 
-function asked(names: string, sweeps: readonly string[], more: Partial<Asked> = {}): Asked {
+function asked(names: string, sweeps: readonly string[], more: Partial<SubjectRequest> = {}): SubjectRequest {
   const chosen = names.split(',').flatMap((name) => models.filter((model) => model.name === name));
   const sweep = { sweeps: parseSweeps(sweeps), nodes: null, whyNot: () => null };
   return { models: chosen, others: models, set: [], ...sweep, ...more };
 }
 
-const namesOf = (question: Asked): readonly string[] => subjectsOf(question).subjects.map(({ name }) => name);
+const namesOf = (question: SubjectRequest): readonly string[] =>
+  subjectsOf(question).subjects.map(({ name }) => name);
 
 describe('a sweep', () => {
   it('combines all values, the last option changing fastest', () => {
@@ -46,13 +47,13 @@ describe('a sweep', () => {
       fixed.subjects.map(({ nodes }) => nodes),
       [4],
     );
-    assert.match(fixed.leftOut[0]?.why ?? '', /n is 5, but the cluster has 4 nodes/);
+    assert.match(fixed.skipped[0]?.why ?? '', /n is 5, but the cluster has 4 nodes/);
   });
 
   it('leaves out what cannot be, and refuses when nothing is left', () => {
-    const { subjects, leftOut } = subjectsOf(asked('quorum', ['r=2,4']));
-    assert.deepEqual([subjects.length, leftOut.length], [1, 1]);
-    assert.match(leftOut[0]?.why ?? '', /r is 4, but a key has 3 replicas/);
+    const { subjects, skipped } = subjectsOf(asked('quorum', ['r=2,4']));
+    assert.deepEqual([subjects.length, skipped.length], [1, 1]);
+    assert.match(skipped[0]?.why ?? '', /r is 4, but a key has 3 replicas/);
     assert.throws(() => subjectsOf(asked('quorum', ['r=4'])), /quorum r=4: r is 4/);
     assert.throws(
       () => subjectsOf(asked('crdt', [], { whyNot: () => 'it has no registers' })),

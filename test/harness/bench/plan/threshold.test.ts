@@ -1,7 +1,11 @@
 /** `--fail-if`: what can be asked, what is found, and what a malformed one is told. */
 import assert from 'node:assert/strict';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import { held, parseThreshold, parseThresholds } from '../../../../harness/bench/plan/threshold.ts';
+import {
+  checkThresholds,
+  parseThreshold,
+  parseThresholds,
+} from '../../../../harness/bench/plan/threshold.ts';
 import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
 import { percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
 import { load, measured, results, subject, times } from './measured.ts';
@@ -30,8 +34,8 @@ const found = results(
 );
 
 function missesOf(text: string): readonly string[] {
-  return held([parseThreshold(text)], found).missed.map(
-    (miss) => `${miss.subject} ${miss.world}: ${miss.found}`,
+  return checkThresholds([parseThreshold(text)], found).missed.map(
+    (miss) => `${miss.subject} ${miss.mode}: ${miss.found}`,
   );
 }
 
@@ -80,7 +84,7 @@ describe('a threshold', () => {
     for (let ms = 1; ms <= 1000; ms++) latencies.record(ms);
     const all = { ...times({}), response: percentilesOf(latencies) };
     const of = results(subject('raft', { sim: measured({ loads: [load({ all })] }) }));
-    const { missed, unmeasured } = held(
+    const { missed, unmeasured } = checkThresholds(
       ['p95>940ms', 'p95>960ms', 'p98.1>1ms', 'p999>1ms'].map(parseThreshold),
       of,
     );
@@ -95,7 +99,7 @@ describe('a threshold', () => {
   });
 
   it('that nothing was measured for is told apart from one that holds', () => {
-    const { missed, unmeasured } = held(['p99.9>5ms', 'p99>90ms'].map(parseThreshold), found);
+    const { missed, unmeasured } = checkThresholds(['p99.9>5ms', 'p99>90ms'].map(parseThreshold), found);
     assert.deepEqual(missed, []);
     assert.deepEqual(unmeasured, [
       { threshold: 'p99.9>5ms', subjects: ['quorum r=1', 'crdt'] },

@@ -21,7 +21,7 @@ describe('a closed loop', function () {
   let server: Server;
   let loop: ClosedLoop;
 
-  /** Answers after 5 ms; refuses every write of `bad`. */
+  /** Responds after 5 ms; rejects every write of `bad`. */
   before(async () => {
     server = createServer((request, response) => {
       let body = '';

@@ -1,6 +1,6 @@
 /** Systems to be measured in virtual time. */
 import type { System } from '../../../../harness/bench/system.ts';
-import { planBench, systemOf } from '../../../../harness/cli/bench/plan.ts';
+import { planBench, systemOf } from '../../../../harness/bench/plan/plan.ts';
 
 /** `set` as on the command line: `r=1`. */
 export function systemNamed(model: string, latency: string, set: readonly string[] = [], nodes = 3): System {

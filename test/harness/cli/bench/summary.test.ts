@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { lasting, secondsLeft } from '../../../../harness/cli/workProgress.ts';
-import { BenchSteps } from '../../../../harness/cli/bench/steps.ts';
-import { benchSummary } from '../../../../harness/cli/bench/summary.ts';
-import { verdictsOn } from '../../../../harness/cli/bench/verdict.ts';
+import { BenchSteps } from '../../../../harness/bench/steps.ts';
+import { assessmentLines, benchSummary } from '../../../../harness/cli/bench/summary.ts';
+import { assess } from '../../../../harness/bench/assessment.ts';
 import type { SubjectResults } from '../../../../harness/contract/bench.ts';
 import { load, measured, results, subject, times } from '../../bench/plan/measured.ts';
 
@@ -67,7 +67,7 @@ describe('the summary of a benchmark', () => {
     const threshold = (text: string, bound: number) =>
       ({ text, figure: { kind: 'latency', of: 'all', at: 99 }, comparison: '>', bound }) as const;
     const unmeasured = { text: 'x', figure: { kind: 'throughput' }, comparison: '<', bound: 1 } as const;
-    const codeOf = (...args: Parameters<typeof verdictsOn>): number => verdictsOn(...args).exitCode;
+    const codeOf = (...args: Parameters<typeof assess>): number => assess(...args).exitCode;
     assert.equal(codeOf(results(broken, fine), [threshold('p99>1ms', 1)], null), 1);
     assert.equal(codeOf(results(fine), [threshold('p99>1ms', 1), unmeasured], null), 99);
     assert.equal(codeOf(results(fine), [threshold('p99>99ms', 99), unmeasured], null), 2);
@@ -80,7 +80,7 @@ describe('the summary of a benchmark', () => {
     const [one, other] = [subject('raft', { sim: measured() }), subject('crdt', { sim: measured() })];
     const known = subject('causal', { sim: measured({ capacity }) });
     const told = (...subjects: readonly ReturnType<typeof subject>[]): string =>
-      verdictsOn(results(...subjects), [missing], null).lines.join();
+      assessmentLines(assess(results(...subjects), [missing], null), subjects.length).join();
     assert.match(told(one, other, known), /of raft and crdt/);
     assert.match(told(one, other), /of all 2/);
   });
@@ -92,14 +92,14 @@ describe('the steps of a benchmark', () => {
     const told: string[] = [];
     const steps = new BenchSteps(
       {
-        known: <T>(step: string) => kept.get(step) as T | undefined,
-        keep: (step, result) => kept.set(step, result),
+        stored: <T>(step: string) => kept.get(step) as T | undefined,
+        store: (step, result) => kept.set(step, result),
       },
-      { begin: (doing) => told.push(doing), end: (seconds) => told.push(`${seconds} s`), isLate: false },
+      (event) => told.push(event.type === 'step-started' ? event.description : `${event.estimatedSeconds} s`),
     );
     const measure = (value: number) => (): Promise<number> => Promise.resolve(value);
-    assert.equal(await steps.take('run a', 'measuring a', measure(1)), 1);
-    assert.equal(await steps.take('run a', 'measuring a', measure(2)), 1);
+    assert.equal(await steps.run('run a', 'measuring a', measure(1)), 1);
+    assert.equal(await steps.run('run a', 'measuring a', measure(2)), 1);
     assert.deepEqual(told, ['measuring a', '7 s']);
   });
 

@@ -1,0 +1,76 @@
+/** The options that determine a benchmark's results, and the commands that reproduce or resume it. */
+import { relative } from 'node:path';
+import { UsageError } from '../contract/exit.ts';
+import { shellCommand } from '../contract/shellQuote.ts';
+
+/** The flags of `bench`. Plain JSON, because the journal stores it. */
+export interface BenchConfig {
+  readonly model?: string;
+  /** Model names, comma-separated. */
+  readonly compare?: string;
+  /** A folder with a submission.json. */
+  readonly submission?: string;
+  readonly nodes?: number;
+  /** `option=value` */
+  readonly set: readonly string[];
+  /** `option=a,b` or `option=a..b` */
+  readonly sweep: readonly string[];
+  /** Only in virtual time. */
+  readonly sim?: boolean;
+  /** Only on real processes. */
+  readonly real?: boolean;
+  readonly latency?: string;
+  readonly mix?: string;
+  readonly keys?: string;
+  readonly full?: boolean;
+  readonly seed: number;
+}
+
+type Flag = keyof BenchConfig;
+
+/** In the order in which commands list them. */
+const flags: readonly Flag[] = [
+  'sim',
+  'real',
+  'model',
+  'compare',
+  'submission',
+  'nodes',
+  'set',
+  'sweep',
+  'latency',
+  'mix',
+  'keys',
+  'full',
+  'seed',
+];
+
+/** `npm run bench -- --sim --seed 5` */
+export function reproCommand(config: BenchConfig): string {
+  return `npm run bench -- ${shellCommand(flags.flatMap((flag) => argumentsOf(flag, config)))}`;
+}
+
+/** Names the folder, so that the command still works after a newer benchmark has run. */
+export function resumeCommand(folder: string): string {
+  const path = relative('', folder);
+  return `npm run bench -- ${shellCommand(['--resume', '--out', path.startsWith('..') ? folder : path])}`;
+}
+
+function argumentsOf(flag: Flag, { [flag]: value }: Partial<BenchConfig>): readonly string[] {
+  if (value === undefined || value === false) return [];
+  if (value === true) return [`--${flag}`];
+  return [value].flat().flatMap((one) => [`--${flag}`, String(one)]);
+}
+
+/** Returns the stored configuration. Throws UsageError if a given option contradicts it, since the results would not fit together. */
+export function resumedConfig(stored: BenchConfig, given: Partial<BenchConfig>, folder: string): BenchConfig {
+  const differences = flags.flatMap((flag) => {
+    const [now, before] = [given, stored].map((config) => shellCommand(argumentsOf(flag, config)));
+    return now === '' || now === before ? [] : [`${now} instead of ${before || `no --${flag}`}`];
+  });
+  if (differences.length === 0) return stored;
+  throw new UsageError(
+    `${folder} answers another question: ${differences.join('; ')}. It was\n  ${reproCommand(stored)}\n` +
+      `To go on with it give --resume alone; without --resume a new benchmark begins.`,
+  );
+}

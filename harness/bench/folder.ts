@@ -1,0 +1,117 @@
+/**
+ * The result folder of a benchmark. Each step is appended to the journal as soon as it is measured, so a benchmark can be
+ * resumed however it ended.
+ *
+ *   runs/<time>-bench-<what>-<seed>/
+ *     journal.jsonl      the configuration, then one line per step
+ *     bench.json         the results
+ *     bench.html         the report
+ *     bench.csv          the results as a table
+ *     environment.json   machine, commit and time
+ *   runs/latest-bench    → the newest
+ */
+import { appendFileSync, existsSync, readFileSync, realpathSync, truncateSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
+import { newFolder, writeWhole } from '../run/runFolder.ts';
+import type { BenchConfig } from './config.ts';
+
+const journalName = 'journal.jsonl';
+const latestName = 'latest-bench';
+
+interface Head {
+  /** Version of the format of the journal. */
+  readonly version: 1;
+  readonly question: BenchConfig;
+}
+
+interface Entry {
+  readonly step: string;
+  readonly result: unknown;
+}
+
+export class BenchFolder {
+  readonly path: string;
+  readonly config: BenchConfig;
+  private readonly results: Map<string, unknown>;
+
+  private constructor(path: string, config: BenchConfig, results: Map<string, unknown>) {
+    this.path = path;
+    this.config = config;
+    this.results = results;
+  }
+
+  static create(label: string, config: BenchConfig, out: string | undefined): BenchFolder {
+    const name = `bench-${label}-${config.seed}`;
+    const path = newFolder(name, latestName, { startedAt: new Date(), ...(out !== undefined && { out }) });
+    const folder = new BenchFolder(path, config, new Map());
+    folder.append({ version: 1, question: config } satisfies Head);
+    return folder;
+  }
+
+  /** Opens the folder itself, or the latest benchmark in it. Throws UsageError if there is none. */
+  static resume(out = 'runs'): BenchFolder {
+    const places = [out, join(out, latestName)].filter((place) => existsSync(join(place, journalName)));
+    const [place] = places;
+    if (place === undefined)
+      throw new UsageError(
+        `there is nothing to resume in ${resolve(out)}: no ${journalName}, and no ${latestName} with one. Leave out --resume to begin a benchmark`,
+      );
+    const path = realpathSync(place);
+    const { head, entries } = readJournal(join(path, journalName));
+    return new BenchFolder(path, head.question, new Map(entries.map(({ step, result }) => [step, result])));
+  }
+
+  get steps(): readonly string[] {
+    return [...this.results.keys()];
+  }
+
+  /** The result of a step that was measured earlier. */
+  stored<T>(step: string): T | undefined {
+    return this.results.get(step) as T | undefined;
+  }
+
+  store(step: string, result: unknown): void {
+    this.results.set(step, result);
+    this.append({ step, result } satisfies Entry);
+  }
+
+  file(name: string): string {
+    return join(this.path, name);
+  }
+
+  write(name: string, text: string): void {
+    writeWhole(this.file(name), text);
+  }
+
+  private append(value: Head | Entry): void {
+    const file = this.file(journalName);
+    try {
+      appendFileSync(file, `${JSON.stringify(value)}\n`);
+    } catch (error) {
+      throw new HarnessError(
+        `${file} cannot be written: ${messageOf(error)}. What was measured until then is kept`,
+      );
+    }
+  }
+}
+
+/** Truncates a last line that is incomplete because the benchmark was killed; that step is measured again. */
+function readJournal(file: string): { readonly head: Head; readonly entries: readonly Entry[] } {
+  const text = readFileSync(file, 'utf8');
+  const whole = text.slice(0, text.lastIndexOf('\n') + 1);
+  if (whole.length < text.length) truncateSync(file, Buffer.byteLength(whole));
+  const [head, ...entries] = whole
+    .split('\n')
+    .slice(0, -1)
+    .map((line, at) => {
+      try {
+        return JSON.parse(line) as unknown;
+      } catch {
+        throw new UsageError(`${file}:${at + 1} is damaged, so the benchmark cannot go on; begin a new one`);
+      }
+    });
+  if ((head as Partial<Head> | undefined)?.version !== 1)
+    throw new UsageError(`${file} is not the journal of a benchmark that this version can go on with`);
+  return { head: head as Head, entries: entries as Entry[] };
+}

@@ -1,0 +1,98 @@
+/** The two phases of a benchmark: all subjects in virtual time, in parallel; then a shortlist on real processes, one at a time. */
+import { mkdirSync, rmSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type { Measured } from '../contract/bench.ts';
+import { HarnessError } from '../contract/exit.ts';
+import type { BenchFolder } from './folder.ts';
+import { realSeconds, secondsOf, simSeconds, type Step } from './plan/duration.ts';
+import type { BenchPlan } from './plan/plan.ts';
+import { shortlistOf, shortlistSize } from './plan/shortlist.ts';
+import { measureOnProcesses } from './processes/measureOnProcesses.ts';
+import { recommend } from './recommendations.ts';
+import { subjectResults, type Measurements, type PhaseResults } from './results.ts';
+import { measureInJobs } from './simulated/jobs.ts';
+import type { BenchSteps } from './steps.ts';
+
+export interface Measuring {
+  readonly folder: BenchFolder;
+  readonly steps: BenchSteps;
+  /** Simulator processes. */
+  readonly jobs: number;
+  readonly signal: AbortSignal;
+}
+
+const skipped: PhaseResults = { measured: new Map(), error: null };
+
+export async function measure(plan: BenchPlan, measuring: Measuring): Promise<Measurements> {
+  const { signal } = measuring;
+  const sim = plan.modes.sim ? await simulate(plan, measuring) : skipped;
+  const isFinished = !plan.modes.real || signal.aborted || sim.error !== null;
+  const real = isFinished ? skipped : await runShortlist(plan, sim.measured, measuring);
+  const error = sim.error ?? real.error;
+  return { sim: sim.measured, real: real.measured, isPartial: signal.aborted || error !== null, error };
+}
+
+/** An estimate for the steps that are not in the journal yet. */
+export function secondsToMeasure(
+  { subjects, loads, pairs, modes }: BenchPlan,
+  { folder, jobs }: Measuring,
+): number {
+  const pending = subjects.filter(({ name }) => modes.sim && folder.stored(`sim ${name}`) === undefined);
+  const shortlisted = modes.sim ? shortlistSize(subjects.length) : subjects.length;
+  const real = modes.real ? realSeconds({ subjects: shortlisted, loads: loads.length, pairs }) : 0;
+  const done = folder.steps.filter((step) => !step.startsWith('sim ')) as readonly Step[];
+  const saved = done.reduce((sum, step) => sum + secondsOf(step), 0);
+  return simSeconds(pending.length, jobs) + Math.max(0, real - saved);
+}
+
+async function simulate(
+  { config, subjects }: BenchPlan,
+  { steps, jobs, signal }: Measuring,
+): Promise<PhaseResults> {
+  const measured = new Map<string, Measured>();
+  for (const { name } of subjects) {
+    const stored = steps.stored<Measured>(`sim ${name}`);
+    if (stored !== undefined) measured.set(name, stored);
+  }
+  const pending = subjects.filter(({ name }) => !measured.has(name));
+  if (pending.length === 0) return { measured, error: null };
+  const report = (): void => steps.start(`in virtual time: ${measured.size} of ${subjects.length} measured`);
+  report();
+  try {
+    await measureInJobs({
+      config,
+      subjects: pending,
+      jobs,
+      signal,
+      onMeasured: ({ name }, results) => {
+        steps.finish(`sim ${name}`, results, jobs);
+        measured.set(name, results);
+        if (measured.size < subjects.length) report();
+      },
+    });
+  } catch (error) {
+    return { measured, error: signal.aborted ? null : (error as Error) };
+  }
+  const all = [...measured.values()];
+  if (all.length < subjects.length || all.some(({ loads }) => loads.length > 0))
+    return { measured, error: null };
+  return { measured: new Map(), error: new HarnessError(all[0]?.verdict.why ?? 'nothing was answered') };
+}
+
+async function runShortlist(
+  plan: BenchPlan,
+  sim: ReadonlyMap<string, Measured>,
+  { folder, steps, signal }: Measuring,
+): Promise<PhaseResults> {
+  const results = subjectResults(plan, { sim, real: new Map() });
+  const subjects = plan.modes.sim ? shortlistOf(results, recommend(results)) : plan.subjects;
+  // Node data goes next to the results, because the temporary directory may be a RAM disk. A submission is copied for each node
+  // without the parent of the cluster's folder; that parent must be the output folder, which may lie inside the submission.
+  const clusters = plan.submission === null ? folder.file('clusters') : dirname(folder.path);
+  mkdirSync(clusters, { recursive: true });
+  try {
+    return await measureOnProcesses(plan, subjects, steps, { folder: clusters, signal });
+  } finally {
+    if (plan.submission === null) rmSync(clusters, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,28 @@
+/** Which subjects are worth the time on real processes, after all were measured in virtual time. */
+import type { Recommendation, Subject, SubjectResults } from '../../contract/bench.ts';
+
+/** All of so few are measured: six comparisons have room for each with each. */
+const allOf = 4;
+const chosenOf = 3;
+
+export function shortlistSize(subjects: number): number {
+  return subjects <= allOf ? subjects : chosenOf;
+}
+
+/**
+ * The cheapest linearizable one, the cheapest fresh one, and the other extreme: the fastest, or if that is one of them the
+ * slowest. What answered nothing is left out. In the order of the subjects.
+ */
+export function shortlistOf(
+  results: readonly SubjectResults[],
+  answers: readonly Recommendation[],
+): readonly Subject[] {
+  const answering = results.filter(({ sim }) => sim?.loads.length !== 0);
+  const count = shortlistSize(answering.length);
+  const costOf = ({ sim }: SubjectResults): number => sim?.loads[0]?.all.response.meanMs ?? Infinity;
+  const byCost = [...answering].sort((a, b) => costOf(a) - costOf(b)).map(({ subject }) => subject.name);
+  const [fastest = '', slowest = ''] = [byCost[0], byCost.at(-1)];
+  const names = new Set(answers.flatMap(({ subject }) => subject ?? []));
+  for (const name of [fastest, slowest, ...byCost]) if (names.size < count) names.add(name);
+  return results.flatMap(({ subject }) => (names.has(subject.name) ? [subject] : []));
+}

@@ -1,0 +1,156 @@
+/**
+ * Measures subjects on real processes, one cluster at a time. First what each can do at most; then all of them under a load
+ * that is a stated part of the lowest capacity, in turns, so that a disturbance of the machine meets all alike: in each
+ * block every subject has its turn, in an order drawn from the seed, and the runs of a block are compared as pairs.
+ */
+import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { capacityOf } from './capacity.ts';
+import { failuresOf } from './failures.ts';
+import { verdictOf } from './faultyRun.ts';
+import { freshnessOf, type Freshness } from './freshness.ts';
+import { loadOnce, type LoadOnce } from './loadOnce.ts';
+import type { Workspace } from './freshCluster.ts';
+import type { System } from '../system.ts';
+import { paceOf } from '../plan/pace.ts';
+import { realResultsOf } from '../plan/realResults.ts';
+import { emptyResults, Unresponsive } from '../unresponsive.ts';
+import { predictSystem } from '../staleness/predictSystem.ts';
+import type { BenchVerdict, Capacity, FailureResults, Subject } from '../../contract/bench.ts';
+import { Interrupted } from '../../contract/exit.ts';
+import { preflight } from './preflight.ts';
+import { systemOf, type BenchPlan } from '../plan/plan.ts';
+import type { PhaseResults } from '../results.ts';
+import type { BenchSteps } from '../steps.ts';
+
+/** What was measured of a subject, as far as it went. */
+interface Parts {
+  readonly system: System;
+  capacity: Capacity | null;
+  /** Then nothing else is measured of it. */
+  unresponsive: Unresponsive | null;
+  /** For each load of the plan. */
+  readonly runs: readonly LoadOnce[][];
+  freshness: Freshness | null;
+  failures: readonly FailureResults[] | null;
+  /** Of a run with faults. */
+  verdict: BenchVerdict | null;
+}
+
+/** If it ends early, those subjects are left out that were under no load. */
+export async function measureOnProcesses(
+  plan: BenchPlan,
+  subjects: readonly Subject[],
+  steps: BenchSteps,
+  workspace: Workspace,
+): Promise<PhaseResults> {
+  const all = subjects.map((subject): Parts => {
+    const nothing = { capacity: null, unresponsive: null, freshness: null, failures: null, verdict: null };
+    return { system: systemOf(plan, subject), runs: plan.loads.map(() => []), ...nothing };
+  });
+  let pace = paceOf([]);
+  let error: Error | null = null;
+  try {
+    const submitted = all.find(({ system }) => system.config.submission !== undefined)?.system;
+    if (submitted !== undefined && steps.stored(`capacity ${submitted.subject.name}`) === undefined) {
+      steps.start(`${submitted.subject.name}: whether it answers`);
+      await preflight(submitted, workspace);
+    }
+    await measureCapacities(plan, all, steps, workspace);
+    const responsive = all.filter(({ unresponsive }) => unresponsive === null);
+    const [first] = all;
+    if (responsive.length === 0 && first?.unresponsive) throw first.unresponsive;
+    pace = paceOf(responsive.map(({ capacity }) => capacity?.perSecond ?? 0));
+    await measureLoads(plan, responsive, pace.perSecond, steps, workspace);
+    for (const parts of responsive) await measureRest(plan, parts, pace.perSecond, steps, workspace);
+  } catch (thrown) {
+    // Ctrl-C reaches every process of the terminal, so errors after it mean nothing.
+    if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
+  }
+  const loaded = all.filter(({ runs: [first] }) => first !== undefined && first.length > 0);
+  const silent = all.flatMap(({ system, unresponsive }) =>
+    unresponsive && loaded.length > 0 ? [[system.subject.name, emptyResults(unresponsive)] as const] : [],
+  );
+  const measured = new Map([
+    ...silent,
+    ...loaded.map(({ system, runs, freshness, ...parts }) => {
+      const loads = plan.loads.map((load, at) => ({
+        load: { ...load, ...pace },
+        runs: runs[at] ?? [],
+      }));
+      const probed = freshness?.probed ?? null;
+      const prediction = freshness && predictSystem(system, freshness.surroundings);
+      return [system.subject.name, realResultsOf({ ...parts, loads, probed, prediction })] as const;
+    }),
+  ]);
+  return { measured, error };
+}
+
+async function measureCapacities(
+  { config: { seed }, loads: [load] }: BenchPlan,
+  all: readonly Parts[],
+  steps: BenchSteps,
+  workspace: Workspace,
+): Promise<void> {
+  for (const parts of all) {
+    const { name } = parts.system.subject;
+    try {
+      parts.capacity = await steps.run(`capacity ${name}`, `${name}: what it can do at most`, () =>
+        capacityOf(parts.system, { ...workspace, seed, readShare: load?.readShare ?? 0.5 }),
+      );
+    } catch (error) {
+      if (!(error instanceof Unresponsive)) throw error;
+      parts.unresponsive = error;
+    }
+  }
+}
+
+async function measureLoads(
+  { config: { seed }, loads, pairs }: BenchPlan,
+  all: readonly Parts[],
+  perSecond: number,
+  steps: BenchSteps,
+  workspace: Workspace,
+): Promise<void> {
+  const prng = createPrng(seed).fork('blocks');
+  for (let block = 0; block < pairs; block++) {
+    for (const [at, load] of loads.entries()) {
+      for (const { system, runs } of prng.fork(`${block}/${at}`).shuffle(all)) {
+        const { name } = system.subject;
+        const doing = `${name}: ${perSecond} operations/s, round ${block + 1} of ${pairs}`;
+        const run = await steps.run(`run ${name}, load ${at}, block ${block}`, doing, () =>
+          loadOnce(system, {
+            ...workspace,
+            load: { ...load, perSecond },
+            // All subjects of a block are asked the same.
+            seed: seed + block,
+            block,
+            ...(steps.areLate && { repeatsMax: 0 }),
+          }),
+        );
+        runs[at]?.push(run);
+      }
+    }
+  }
+}
+
+/** What is no matter of milliseconds, so that nobody has to take turns. */
+async function measureRest(
+  { config: { seed }, loads: [load] }: BenchPlan,
+  parts: Parts,
+  perSecond: number,
+  steps: BenchSteps,
+  workspace: Workspace,
+): Promise<void> {
+  const { system } = parts;
+  const { name } = system.subject;
+  if (load === undefined) return;
+  parts.freshness = await steps.run(`freshness ${name}`, `${name}: how fresh its reads are`, () =>
+    freshnessOf(system, { ...workspace, seed, perSecond }),
+  );
+  parts.failures = await steps.run(`failures ${name}`, `${name}: while nodes fail`, () =>
+    failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
+  );
+  parts.verdict = await steps.run(`verdict ${name}`, `${name}: whether it keeps its claim under faults`, () =>
+    verdictOf(system, workspace),
+  );
+}

@@ -1,0 +1,106 @@
+/** Turns measurements into bench.json, and writes the result files. */
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { projectFile } from '../build/projectFile.ts';
+import type { BenchResults, Measured, SubjectResults } from '../contract/bench.ts';
+import { ProgramError } from '../contract/exit.ts';
+import { environment } from '../engine/environment.ts';
+import { reproCommand } from './config.ts';
+import { benchCsv } from './csv.ts';
+import type { BenchFolder } from './folder.ts';
+import { systemOf, type BenchPlan } from './plan/plan.ts';
+import { recommend } from './recommendations.ts';
+import { comparisonsOf } from './statistics/comparisons.ts';
+import { checkProbes } from './verdicts.ts';
+
+type BySubjectName = ReadonlyMap<string, Measured>;
+
+/** What was measured in virtual time, or on real processes. */
+export interface PhaseResults {
+  readonly measured: BySubjectName;
+  /** Null if the phase finished or was interrupted. */
+  readonly error: Error | null;
+}
+
+export interface Measurements {
+  readonly sim: BySubjectName;
+  readonly real: BySubjectName;
+  readonly isPartial: boolean;
+  readonly error: Error | null;
+}
+
+/** Independent of the machine and the time of day, unless real processes were measured. */
+export function resultsOf(
+  plan: BenchPlan,
+  measurements: Measurements,
+  formatCommand: (command: string) => string,
+): BenchResults {
+  const { real, isPartial, error } = measurements;
+  const subjects = subjectResults(plan, measurements, formatCommand);
+  const comparisons = comparisonsOf(
+    [...real].flatMap(([name, { loads }]) => loads.slice(0, 1).map(({ runs }) => ({ name, runs }))),
+  );
+  return {
+    version: 1,
+    seed: plan.config.seed,
+    repro: formatCommand(reproCommand(plan.config)),
+    network: plan.network,
+    subjects,
+    comparisons,
+    answers: recommend(subjects, comparisons),
+    ...(isPartial && { isPartial }),
+    ...(error instanceof ProgramError && { problem: error.problem }),
+  };
+}
+
+export function subjectResults(
+  plan: BenchPlan,
+  measurements: Pick<Measurements, 'sim' | 'real'>,
+  formatCommand = (command: string): string => command,
+): readonly SubjectResults[] {
+  return plan.subjects.map((subject) => {
+    const { model, config } = systemOf(plan, subject);
+    const { guarantees, because } = model.claim(config.options);
+    const [sim, real] = [measurements.sim, measurements.real].map((byName) => {
+      const measured = byName.get(subject.name);
+      if (measured === undefined) return undefined;
+      const { repro, ...verdict } = checkProbes(measured, guarantees).verdict;
+      return {
+        ...measured,
+        verdict: { ...verdict, ...(repro !== undefined && { repro: formatCommand(repro) }) },
+      };
+    });
+    return { subject, claim: { guarantees, because }, ...(sim && { sim }), ...(real && { real }) };
+  });
+}
+
+export async function writeResults(folder: BenchFolder, results: BenchResults): Promise<void> {
+  const facts = { ...environment(), ...commitOfCheckout(), folder: folder.path };
+  folder.write('bench.json', benchJson(results));
+  folder.write('bench.csv', benchCsv(results));
+  folder.write('environment.json', `${JSON.stringify(facts, null, 2)}\n`);
+  // Imported late, because loading the renderer takes as long as rendering.
+  const { renderBench } = await import('../../reports/bench/report.tsx');
+  folder.write('bench.html', renderBench(results, facts));
+}
+
+export function benchJson(results: BenchResults): string {
+  return `${JSON.stringify(results, null, 1)}\n`;
+}
+
+/** Which version of the nodes was measured. In an installed package, git would report the user's own repository. */
+function commitOfCheckout(): { readonly commit?: string } {
+  if (!existsSync(projectFile('.git'))) return {};
+  const git = (...args: readonly string[]): string =>
+    execFileSync('git', args, {
+      cwd: projectFile(''),
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+    }).trim();
+  try {
+    const isChanged = git('status', '--porcelain', '--untracked-files=no') !== '';
+    return { commit: `${git('rev-parse', '--short=12', 'HEAD')}${isChanged ? ', with changes' : ''}` };
+  } catch {
+    return {};
+  }
+}

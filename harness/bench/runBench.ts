@@ -1,0 +1,106 @@
+/** Runs a benchmark: plans it, measures, writes the result folder, and checks thresholds and the baseline. */
+import { randomInt } from 'node:crypto';
+import { availableParallelism } from 'node:os';
+import type { BenchResults } from '../contract/bench.ts';
+import { UsageError } from '../contract/exit.ts';
+import { assess, type Assessment } from './assessment.ts';
+import { reproCommand, resumedConfig, type BenchConfig } from './config.ts';
+import { BenchFolder } from './folder.ts';
+import { measure, secondsToMeasure } from './measure.ts';
+import { baselineFor } from './plan/baselineFile.ts';
+import { planBench, type BenchPlan } from './plan/plan.ts';
+import { parseThresholds } from './plan/threshold.ts';
+import { resultsOf, writeResults } from './results.ts';
+import { BenchSteps, type StepProgress } from './steps.ts';
+
+/** The flags of `bench` in camel case, and three options for the caller. */
+export interface BenchOptions extends Partial<BenchConfig> {
+  /** Thresholds, such as `p99>50ms`. */
+  readonly failIf?: readonly string[];
+  /** The bench.json of an earlier benchmark, or its folder. */
+  readonly baseline?: string;
+  readonly resume?: boolean;
+  /** Simulator processes; one per core by default. */
+  readonly jobs?: number;
+  /** Where the result folder is created; `runs` by default. */
+  readonly out?: string;
+  /** Stops early. The outcome then has partial results. */
+  readonly signal?: AbortSignal;
+  readonly onProgress?: (progress: BenchProgress) => void;
+  /** Rewrites the `npm run …` commands in the results for the way Ordeal was installed. */
+  readonly formatCommand?: (command: string) => string;
+}
+
+export type BenchProgress =
+  | StepProgress
+  | {
+      readonly type: 'planned';
+      readonly repro: string;
+      /** Combinations of a sweep that are invalid. */
+      readonly skipped: BenchPlan['skipped'];
+      readonly estimatedSeconds: number;
+    };
+
+export interface BenchOutcome {
+  /** The contents of bench.json. */
+  readonly results: BenchResults;
+  readonly folder: string;
+  readonly assessment: Assessment;
+  /** The error that ended the benchmark early. It is returned, not thrown, because the partial results are still valid. */
+  readonly error: Error | null;
+}
+
+/** Inclusive bounds of the numeric options. */
+export const benchLimits = { nodes: [1, 25], seed: [0, 999_999_999], jobs: [1, 256] } as const;
+
+/** Throws UsageError for invalid options, before anything is measured. */
+export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome> {
+  checkLimits(options);
+  const {
+    failIf = [],
+    baseline: baselinePath,
+    resume = false,
+    jobs = availableParallelism(),
+    out,
+    signal = new AbortController().signal,
+    onProgress = () => undefined,
+    formatCommand = (command) => command,
+    ...given
+  } = options;
+  const thresholds = failIf.flatMap(parseThresholds);
+  const resumed = resume ? BenchFolder.resume(out) : null;
+  const { set = [], sweep = [], seed = randomInt(1_000_000) } = given;
+  const config = resumed
+    ? resumedConfig(resumed.config, given, resumed.path)
+    : { ...given, set, sweep, seed };
+  const plan = planBench(config);
+  const baseline = baselinePath === undefined ? null : baselineFor(plan, baselinePath);
+  const folder = resumed ?? BenchFolder.create(folderLabel(plan), config, out);
+
+  const measuring = { folder, jobs, signal, steps: new BenchSteps(folder, onProgress) };
+  onProgress({
+    type: 'planned',
+    repro: formatCommand(reproCommand(config)),
+    skipped: plan.skipped,
+    estimatedSeconds: secondsToMeasure(plan, measuring),
+  });
+  const measured = await measure(plan, measuring);
+  const results = resultsOf(plan, measured, formatCommand);
+  await writeResults(folder, results);
+  const assessment = assess(results, thresholds, baseline);
+  return { results, folder: folder.path, assessment, error: measured.error };
+}
+
+function checkLimits(options: BenchOptions): void {
+  for (const name of ['nodes', 'seed', 'jobs'] as const) {
+    const [min, max] = benchLimits[name];
+    const value = options[name] ?? min;
+    if (!Number.isInteger(value) || value < min || value > max)
+      throw new UsageError(`${name} must be a whole number from ${min} to ${max}, not ${value}`);
+  }
+}
+
+function folderLabel({ subjects }: BenchPlan): string {
+  const [first = '', ...others] = new Set(subjects.map(({ model }) => model));
+  return others.length === 0 ? first.replace(/[^\w.-]+/g, '-') : 'models';
+}

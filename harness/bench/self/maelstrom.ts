@@ -1,0 +1,143 @@
+/**
+ * What the harness does with the messages of Maelstrom's nodes: how many it carries in a second, and how exactly it delays them.
+ * Nodes do as little as they can, but they share the machine with it; so its own processor time tells more than the clock.
+ */
+import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { HarnessError } from '../../contract/exit.ts';
+import type { CarriedMessage } from '../../contract/carriedMessage.ts';
+import { runPaths } from '../../run/runFolder.ts';
+import { dialects } from '../../targets/maelstrom/dialects.ts';
+import { startMaelstrom, type StartedProgram } from '../../targets/maelstrom/start.ts';
+import { withScratchFolder } from './scratchFolder.ts';
+
+export interface MaelstromBenchSettings {
+  readonly nodes: number;
+  readonly seconds: number;
+  /** Of each node at a time. */
+  readonly requests: number;
+  readonly latencyMs: number;
+  /** Broadcasts a second, while latencies are measured. */
+  readonly rate: number;
+  readonly folder: string;
+  readonly signal: AbortSignal;
+}
+
+export interface Throughput {
+  readonly messagesPerSecond: number;
+  /** What client, harness and carrier took together. */
+  readonly cpuUsPerMessage: number;
+}
+
+export interface Exactness {
+  readonly messages: number;
+  /** By how much messages came later than was drawn, in milliseconds. */
+  readonly lateMs: { readonly median: number; readonly p99: number; readonly max: number };
+}
+
+/** What `--json` prints; see benchMaelstrom.schema.json. The targets are for an idle machine. */
+export interface MaelstromBenchSummary extends Throughput, Exactness {
+  readonly nodes: number;
+  readonly latencyMs: number;
+  readonly messagesPerSecondAim: number;
+  readonly lateMsAim: number;
+}
+
+const program = fileURLToPath(new URL('./maelstromNode.mjs', import.meta.url));
+const timeoutMs = 10_000;
+/** Code gets warm. */
+const warmUpMs = 1_000;
+
+export async function benchMaelstrom(
+  settings: Omit<MaelstromBenchSettings, 'folder'>,
+): Promise<MaelstromBenchSummary> {
+  const { nodes, latencyMs } = settings;
+  const throughput = await withScratchFolder((folder) => measureThroughput({ ...settings, folder }));
+  const exactness = await withScratchFolder((folder) => measureExactness({ ...settings, folder }));
+  return { nodes, latencyMs, ...throughput, ...exactness, messagesPerSecondAim: 20_000, lateMsAim: 5 };
+}
+
+/** Every node echoes requests as fast as they arrive. */
+async function measureThroughput(settings: MaelstromBenchSettings): Promise<Throughput> {
+  return withNodes('echo', settings, undefined, async ({ cluster, client }) => {
+    client.begin(process.hrtime.bigint());
+    let answered = 0;
+    let isOver = false;
+    const ask = async (host: string): Promise<void> => {
+      while (!isOver) {
+        const request = { method: 'POST', path: '/echo', body: { value: answered } } as const;
+        const { kind } = await client.send({ host, port: 0 }, request, timeoutMs);
+        if (kind !== 'answer') throw new HarnessError(`${host} gave no answer (${kind})`);
+        answered += 1;
+      }
+    };
+    const asking = cluster.nodes.flatMap((node) =>
+      Array.from({ length: settings.requests }, () => ask(node)),
+    );
+    await sleep(warmUpMs);
+    const before = { answered, atMs: performance.now(), cpuMs: await cpuMsOf(client) };
+    await Promise.race([sleep(settings.seconds * 1000), Promise.all(asking)]);
+    const seconds = (performance.now() - before.atMs) / 1000;
+    // A request, and its answer.
+    const messages = 2 * (answered - before.answered);
+    const cpuMs = (await cpuMsOf(client)) - before.cpuMs;
+    isOver = true;
+    await Promise.all(asking);
+    return { messagesPerSecond: messages / seconds, cpuUsPerMessage: (cpuMs * 1000) / messages };
+  });
+}
+
+/** Every broadcast goes to all other nodes, over a network on which each message takes equally long. */
+async function measureExactness(settings: MaelstromBenchSettings): Promise<Exactness> {
+  const { latencyMs, rate, seconds, folder } = settings;
+  await withNodes('broadcast', settings, `${latencyMs}ms`, async ({ cluster, client }) => {
+    client.begin(process.hrtime.bigint());
+    const { nodes } = cluster;
+    const startMs = performance.now();
+    for (let count = 0; count < rate * seconds; count++) {
+      await sleep(Math.max(0, startMs + (count * 1000) / rate - performance.now()));
+      const host = nodes[count % nodes.length] ?? '';
+      const request = { method: 'POST', path: '/broadcast', body: { element: count } } as const;
+      void client.send({ host, port: 0 }, request, timeoutMs);
+    }
+    await sleep(2 * latencyMs + warmUpMs);
+  });
+  const late = readFileSync(runPaths(folder).messages, 'utf8')
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as CarriedMessage)
+    .filter(({ from, to }) => from.startsWith('n') && to.startsWith('n'))
+    .map(({ timeNs, sentNs }) => (timeNs - sentNs) / 1e6 - latencyMs)
+    .sort((one, other) => one - other);
+  const at = (share: number): number => late[Math.floor(share * (late.length - 1))] ?? NaN;
+  return { messages: late.length, lateMs: { median: at(0.5), p99: at(0.99), max: at(1) } };
+}
+
+async function withNodes<T>(
+  workload: string,
+  { nodes, folder, signal }: MaelstromBenchSettings,
+  latency: string | undefined,
+  measure: (started: StartedProgram) => Promise<T>,
+): Promise<T> {
+  const dialect = dialects.find(({ name }) => name === workload);
+  if (dialect === undefined) throw new HarnessError(`there is no workload ${workload}`);
+  const started = await startMaelstrom({
+    dialect,
+    command: [process.execPath, program],
+    topology: 'grid',
+    config: { nodes, seed: 1, ...(latency !== undefined && { latency }) },
+    folder,
+    signal,
+  });
+  try {
+    return await measure(started);
+  } finally {
+    await started.cluster.close();
+  }
+}
+
+async function cpuMsOf(client: StartedProgram['client']): Promise<number> {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000 + (await client.report()).cpuMs;
+}

@@ -1,0 +1,48 @@
+/** Runs a whole process to its end, and says how long that took. */
+import { execFile } from 'node:child_process';
+import { HarnessError, UsageError } from '../../contract/exit.ts';
+
+/** Milliseconds of a process, its start included. */
+export interface Times {
+  readonly wallMs: number;
+  /** Of the process and those that it started, user and system time together. */
+  readonly cpuMs: number;
+}
+
+export interface Ended extends Times {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Node does not tell the processor time of a child; `times` does, in its second line. Other shells count in 10 ms. */
+const timed = '"$@"; code=$?; times >&2; exit $code';
+
+const timesOutput = /(\d+m[\d.]+s\s+){4}$/;
+
+/** `command` is a program and its arguments. Throws UsageError without bash. */
+export function timedProcess(command: readonly string[], signal: AbortSignal): Promise<Ended> {
+  const options = { signal, maxBuffer: 1 << 28, env: { ...process.env, LC_ALL: 'C' } };
+  const startedMs = performance.now();
+  return new Promise((resolve, reject) => {
+    execFile('bash', ['-c', timed, 'bash', ...command], options, (error, stdout, stderr) => {
+      const wallMs = performance.now() - startedMs;
+      const code = error === null ? 0 : error.code;
+      if (typeof code === 'number')
+        resolve({ wallMs, cpuMs: cpuMsIn(stderr), code, stdout, stderr: stderr.replace(timesOutput, '') });
+      else if (code === 'ENOENT')
+        reject(new UsageError('there is no bash on the PATH, which measures; install it'));
+      else reject(error ?? new HarnessError('bash ended without a code'));
+    });
+  });
+}
+
+/** User and system time of the children, `0m0.350s 0m0.040s`. */
+export function cpuMsIn(stderr: string): number {
+  const last = stderr.trim().split('\n').at(-1) ?? '';
+  const parts = [...last.matchAll(/(\d+)m([\d.]+)s/g)];
+  return parts.reduce(
+    (sum, [, minutes, seconds]) => sum + (Number(minutes) * 60 + Number(seconds)) * 1000,
+    0,
+  );
+}

@@ -1,0 +1,55 @@
+/** The steps of a benchmark. Each is reported when it starts and journaled when it ends; a journaled step is not repeated. */
+import type { BenchFolder } from './folder.ts';
+import { secondsOf, type Step } from './plan/duration.ts';
+
+export type StepProgress =
+  | { readonly type: 'step-started'; readonly description: string }
+  /** `estimatedSeconds` is the step's part of the estimate for the whole benchmark. */
+  | { readonly type: 'step-finished'; readonly estimatedSeconds: number };
+
+const lateFactor = 1.1;
+/** Allows for the step in progress. */
+const graceSeconds = 15;
+
+export class BenchSteps {
+  private readonly journal: Pick<BenchFolder, 'stored' | 'store'>;
+  private readonly onProgress: (progress: StepProgress) => void;
+  private readonly startedMs = performance.now();
+  private finishedSeconds = 0;
+
+  constructor(journal: BenchSteps['journal'], onProgress: BenchSteps['onProgress']) {
+    this.journal = journal;
+    this.onProgress = onProgress;
+  }
+
+  /** Whether the benchmark is well behind its estimate, which leaves no time to repeat disturbed runs. */
+  get areLate(): boolean {
+    return (performance.now() - this.startedMs) / 1000 > lateFactor * (this.finishedSeconds + graceSeconds);
+  }
+
+  start(description: string): void {
+    this.onProgress({ type: 'step-started', description });
+  }
+
+  /** `parallel` is the number of such steps that run at the same time. */
+  finish(step: Step, result: unknown, parallel = 1): void {
+    this.journal.store(step, result);
+    const estimatedSeconds = secondsOf(step) / parallel;
+    this.finishedSeconds += estimatedSeconds;
+    this.onProgress({ type: 'step-finished', estimatedSeconds });
+  }
+
+  stored<T>(step: Step): T | undefined {
+    return this.journal.stored<T>(step);
+  }
+
+  /** Returns the journaled result of a step, or measures it. */
+  async run<T>(step: Step, description: string, measure: () => Promise<T>): Promise<T> {
+    const stored = this.stored<T>(step);
+    if (stored !== undefined) return stored;
+    this.start(description);
+    const result = await measure();
+    this.finish(step, result);
+    return result;
+  }
+}

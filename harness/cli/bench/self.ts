@@ -1,0 +1,218 @@
+/** The commands that benchmark Ordeal itself. Each loads its measuring code only when it runs. */
+import { Command } from 'commander';
+import { plural } from '../../../reports/data/format.ts';
+import type { RoundOrder } from '../../bench/self/checkers/benchCase.ts';
+import type { CheckersSettings } from '../../bench/self/checkers/benchCheckers.ts';
+import { benchCases } from '../../bench/self/checkers/cases.ts';
+import { measure } from '../../bench/self/checkers/round.ts';
+import { describeGrowth, duration, tableOf } from '../../bench/self/checkers/table.ts';
+import type { HarnessRound, HarnessSettings } from '../../bench/self/harness.ts';
+import type { MaelstromBenchSettings, MaelstromBenchSummary } from '../../bench/self/maelstrom.ts';
+import type { PorcupineRound } from '../../bench/self/porcupine.ts';
+import type { SimBenchSummary } from '../../bench/self/sim.ts';
+import type { Times } from '../../bench/self/timedProcess.ts';
+import { exitCodes, HarnessError, Interrupted } from '../../contract/exit.ts';
+import { wholeNumber } from '../flagValues.ts';
+import { ownCommand } from '../ownCommand.ts';
+import { stopOnSignals } from '../stopOnSignals.ts';
+
+type Flags<Settings, Names extends keyof Settings> = Pick<Settings, Names> & { readonly json?: boolean };
+type Counts<Names extends string> = Flags<Readonly<Record<Names, number>>, Names>;
+
+function selfCommand(name: string, description: string, ...examples: readonly string[]): Command {
+  const lines = examples.map((example) => `  npm run bench:${name} -- ${example}`);
+  return new Command(`bench:${name}`)
+    .description(description)
+    .option('--json', 'print the results as JSON')
+    .addHelpText(
+      'after',
+      `\nExamples:\n${lines.join('\n')}\n\nMethod and results: harness/docs/performance.md`,
+    );
+}
+
+async function interruptibly<T>(run: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const stop = stopOnSignals(() => (process.exitCode = exitCodes.interrupted));
+  try {
+    return await run(stop.signal);
+  } catch (error) {
+    throw stop.signal.aborted ? new Interrupted('interrupted before the benchmark finished') : error;
+  } finally {
+    stop.release();
+  }
+}
+
+function progress(line: string): void {
+  process.stderr.write(`${line}\n`);
+}
+
+function print(json: boolean | undefined, summary: unknown, lines: readonly string[]): void {
+  process.stdout.write(`${json ? JSON.stringify(summary) : lines.join('\n')}\n`);
+}
+
+export function benchCheckersCommand(): Command {
+  const width = Math.max(...benchCases.map(({ name }) => name.length));
+  const caseLines = benchCases.map(
+    ({ name, meaning, aimMs }) => `  ${name.padEnd(width)}  ${meaning} (target ${duration(aimMs)})`,
+  );
+  return selfCommand(
+    'checkers',
+    'measure the time and memory of the checkers and the history reader',
+    '--only cas --rounds 3',
+    '--only etcd --histories ~/histories',
+  )
+    .option('--only <word>', 'run only the cases whose name contains this word')
+    .option('--rounds <n>', 'rounds per case, each in a fresh process', wholeNumber(1, 100), 5)
+    .option(
+      '--histories <dir>',
+      'folder with etcd_*.log files and, optionally, their verdicts in EXPECTED.txt',
+    )
+    .addHelpText('after', `\nCases:\n${caseLines.join('\n')}`)
+    .action(async ({ json, ...flags }: Flags<CheckersSettings, 'only' | 'rounds' | 'histories'>) => {
+      const { benchCheckers } = await import('../../bench/self/checkers/benchCheckers.ts');
+      const summary = await interruptibly((signal) =>
+        benchCheckers({
+          ...flags,
+          signal,
+          program: ownCommand('bench-round').slice(1),
+          onSkipped: (name) => progress(`skipping ${name}: it needs --histories DIR`),
+          onRound: (name, { milliseconds, preparationMs, peakMib, result }) =>
+            progress(
+              `${name}: ${duration(milliseconds)}, setup ${duration(preparationMs)}, ${Math.round(peakMib)} MiB, ${result}`,
+            ),
+        }),
+      );
+      const { node, processor, cores, load } = summary.machine;
+      print(json, summary, [
+        tableOf(summary.cases),
+        ...summary.growth.map(describeGrowth),
+        `${plural(flags.rounds, 'cold round')} per case; Node ${node}, ${cores} × ${processor}, load ${load.toFixed(1)}. '!' marks a time above its target.`,
+      ]);
+      const wrong = summary.cases.filter(({ isExpected }) => !isExpected).map(({ name }) => name);
+      if (wrong.length > 0) throw new HarnessError(`wrong result in ${wrong.join(', ')}`);
+    });
+}
+
+/** A round is a command so that it starts exactly as `check` does. */
+export function benchRoundCommand(): Command {
+  return new Command('bench-round')
+    .description('run one round of bench:checkers (internal)')
+    .argument('<order>', 'the case, as JSON')
+    .action((order: string) => print(true, measure(JSON.parse(order) as RoundOrder), []));
+}
+
+export function benchHarnessCommand(): Command {
+  const onRound = ({
+    harnessPerSecond: harness,
+    autocannonPerSecond: autocannon,
+    writesPerFsync,
+  }: HarnessRound): void =>
+    progress(
+      `harness ${Math.round(harness)}/s, autocannon ${Math.round(autocannon)}/s, ratio ${(harness / autocannon).toFixed(2)}, ${writesPerFsync.toFixed(1)} writes per fsync`,
+    );
+  return selfCommand(
+    'harness',
+    'compare the throughput of the harness and autocannon on a 3-node Raft cluster',
+    '--rounds 3 --connections 32',
+  )
+    .option('--rounds <n>', 'rounds; each runs the harness, then autocannon', wholeNumber(1, 100), 5)
+    .option('--seconds <n>', 'length of a run, including one second of warm-up', wholeNumber(2, 600), 5)
+    .option('--connections <n>', 'concurrent clients', wholeNumber(1, 1000), 10)
+    .action(async ({ json, ...flags }: Flags<HarnessSettings, 'rounds' | 'seconds' | 'connections'>) => {
+      const { benchHarness } = await import('../../bench/self/harness.ts');
+      const summary = await benchHarness({ ...flags, onRound });
+      print(json, summary, [
+        `the harness reaches ${summary.ratio.toFixed(2)} times autocannon's throughput (median of ${plural(flags.rounds, 'round')}; target ${summary.ratioAim})`,
+        `${summary.writesPerFsync.toFixed(1)} acknowledged writes per fsync on the leader`,
+      ]);
+    });
+}
+
+export function benchMaelstromCommand(): Command {
+  type MaelstromFlags = Flags<MaelstromBenchSettings, 'nodes' | 'seconds' | 'requests' | 'rate'> &
+    Counts<'latency'>;
+  return selfCommand(
+    'maelstrom',
+    'measure how fast the harness routes Maelstrom messages, and how accurately it delays them',
+    '--nodes 5 --seconds 3',
+  )
+    .option('--nodes <n>', 'number of nodes', wholeNumber(2, 25), 25)
+    .option('--seconds <n>', 'length of each of the two tests', wholeNumber(1, 600), 10)
+    .option('--requests <n>', 'throughput test: concurrent requests per node', wholeNumber(1, 1000), 20)
+    .option('--latency <ms>', 'delay test: network latency', wholeNumber(1, 1000), 100)
+    .option('--rate <n>', 'delay test: broadcasts per second', wholeNumber(1, 1000), 100)
+    .action(async ({ json, latency: latencyMs, ...flags }: MaelstromFlags) => {
+      const { benchMaelstrom } = await import('../../bench/self/maelstrom.ts');
+      const summary = await interruptibly((signal) => benchMaelstrom({ ...flags, latencyMs, signal }));
+      print(json, summary, maelstromLines(summary));
+    });
+}
+
+export function maelstromLines(summary: MaelstromBenchSummary): readonly string[] {
+  const { nodes, messagesPerSecond, cpuUsPerMessage, latencyMs, messages, lateMs } = summary;
+  const [median, p99, max] = [lateMs.median, lateMs.p99, lateMs.max].map((ms) => `${ms.toFixed(2)} ms`);
+  return [
+    `${Math.round(messagesPerSecond)} messages per second with ${nodes} echo nodes (target ${summary.messagesPerSecondAim})`,
+    `  ${cpuUsPerMessage.toFixed(1)} µs of harness CPU time per message`,
+    `extra delay on a ${latencyMs} ms network: median ${median}, p99 ${p99} (target ${summary.lateMsAim} ms)`,
+    `  maximum ${max} over ${messages} messages`,
+  ];
+}
+
+export function benchPorcupineCommand(): Command {
+  const times = ({ wallMs, cpuMs }: Times): string => `${duration(wallMs)}, CPU ${duration(cpuMs)}`;
+  const onRound = ({ ordeal, porcupine }: PorcupineRound): void =>
+    progress(`check ${times(ordeal)}; Porcupine ${times(porcupine)}`);
+  return selfCommand(
+    'porcupine',
+    'compare the speed and verdicts of check and Porcupine on the same logs',
+    './peer ~/porcupine/test_data/jepsen --rounds 9',
+  )
+    .argument(
+      '<peer>',
+      'your executable that calls Porcupine: it takes log paths as arguments and prints one line for each, true (linearizable) or false',
+    )
+    .argument('[logs...]', 'Jepsen logs of a CAS register, or folders of *.log files; empty logs are skipped')
+    .option('--rounds <n>', 'rounds; each runs check, then the peer', wholeNumber(1, 100), 5)
+    .action(async (peer: string, logs: readonly string[], { json, rounds }: Counts<'rounds'>) => {
+      const { benchPorcupine } = await import('../../bench/self/porcupine.ts');
+      const check = ownCommand('check');
+      const summary = await interruptibly((signal) =>
+        benchPorcupine({ check, peer, logs, rounds, signal, onRound }),
+      );
+      const { ratio, skipped, disputed } = summary;
+      print(json, summary, [
+        `check      ${times(summary.ordeal)}`,
+        `Porcupine  ${times(summary.porcupine)}`,
+        `check takes ${ratio.wall.toFixed(2)} times Porcupine's wall time and ${ratio.cpu.toFixed(2)} times its CPU time (median of ${plural(rounds, 'round')})`,
+        `the verdicts ${summary.agree ? 'agree on all' : `DIFFER on ${disputed.length} of`} ${plural(summary.logs, 'log')}`,
+        ...skipped.map((log) => `skipped ${log}: it is empty`),
+      ]);
+      const each = disputed.map(
+        ({ log, ordeal, porcupine }) => `${log} (check ${ordeal}, Porcupine ${porcupine})`,
+      );
+      if (each.length > 0) throw new HarnessError(`the verdicts differ: ${each.join(', ')}`);
+    });
+}
+
+export function benchSimCommand(): Command {
+  const describe = ({ seedsPerMinute, cpuMsPerSeed, operationsPerSeed }: SimBenchSummary): string =>
+    `${Math.round(seedsPerMinute)} seeds per minute; ${cpuMsPerSeed.toFixed(1)} ms of CPU time and ${Math.round(operationsPerSeed)} operations per seed`;
+  const onRound = (round: SimBenchSummary): void => progress(describe(round));
+  return selfCommand(
+    'sim',
+    'measure how many seeds the simulator runs and checks per minute on one core',
+    '--seeds 100 --rounds 5',
+  )
+    .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
+    .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
+    .action(async ({ json, seeds, rounds }: Counts<'seeds' | 'rounds'>) => {
+      const { benchSim } = await import('../../bench/self/sim.ts');
+      const summary = await interruptibly((signal) =>
+        benchSim({ sim: ownCommand('sim'), seeds, rounds, signal, onRound }),
+      );
+      print(json, summary, [
+        describe(summary),
+        `median of ${plural(rounds, 'round')} of ${seeds} seeds; the target is ${summary.seedsPerMinuteAim} per minute on an idle core`,
+      ]);
+    });
+}

@@ -1,0 +1,127 @@
+/** The top of the page, made for ten seconds: the question, and its two answers. */
+import type { JSX } from 'preact';
+import type { Recommendation, SubjectResults } from '../../harness/contract/bench.ts';
+import { listed, percent, plural } from '../data/format.ts';
+import { visible } from '../data/text.ts';
+import { doesBothTwice, planesOf, replicasOf, sizeOf, someOf } from './planes.ts';
+import { modeNames, type BenchView, type SubjectView } from './view.ts';
+
+/** When each question is the one to ask. */
+const needs: Readonly<Record<Recommendation['question'], string>> = {
+  linearizable: 'If every read must see the latest write',
+  fresh: 'If reads may be 10 ms behind',
+};
+
+export function headline(view: BenchView): string {
+  if (view.subjects.length === 1) return 'What does it cost?';
+  return planesOf(view.subjects) ? 'How large should quorums be?' : 'Which one should it be?';
+}
+
+export function Recommendations({ view }: { readonly view: BenchView }): JSX.Element {
+  const { answers, isPartial } = view.results;
+  return (
+    <header class="answers" id="answers">
+      <h1>{headline(view)}</h1>
+      <p class="note">
+        {comparedOf(view)}
+        {isUnfair(view) &&
+          ' Clients are next to the node that they ask: all clients of a leader are in its region, and the way there from another one would come on top.'}
+      </p>
+      {isPartial && (
+        <p class="warning">This benchmark was interrupted: it shows what had been measured until then.</p>
+      )}
+      <div class="columns">
+        {answers.map((answer) => (
+          <RecommendationCard key={answer.question} answer={answer} view={view} />
+        ))}
+      </div>
+    </header>
+  );
+}
+
+function RecommendationCard({
+  answer,
+  view,
+}: {
+  readonly answer: Recommendation;
+  readonly view: BenchView;
+}): JSX.Element {
+  const { question, subject, sentence, details } = answer;
+  const isNamed = subject !== null && sentence.startsWith(subject);
+  const sizes = sizesInWords(view.subjects.find(({ results }) => results.subject.name === subject));
+  return (
+    <article class={`answer ${subject === null ? 'none' : question}`}>
+      <h2>{needs[question]}</h2>
+      <p class="sentence">
+        {isNamed && <strong>{visible(subject, 60)}</strong>}
+        {unbroken(visible(isNamed ? sentence.slice(subject.length) : sentence, 400))}
+      </p>
+      {sizes !== null && <p>{sizes}</p>}
+      {details.map((detail) => (
+        <p key={detail} class="note">
+          {unbroken(visible(detail, 600))}
+        </p>
+      ))}
+    </article>
+  );
+}
+
+/** What r and w mean, for those who have not met them. */
+function sizesInWords(subject: SubjectView | undefined): string | null {
+  const [r, w] = subject ? [sizeOf(subject, 'r'), sizeOf(subject, 'w')] : [null, null];
+  if (!subject || r === null || w === null) return null;
+  const n = replicasOf(subject);
+  if (r === w || !doesBothTwice(subject))
+    return `A read waits for ${someOf(r, n)} replicas, a write for ${someOf(w, n)}.`;
+  return `A read hears from ${someOf(r, n)} replicas, a write is held by ${someOf(w, n)}; both need ${someOf(Math.max(r, w), n)} to be up.`;
+}
+
+/** No line ends between a number and its unit. */
+function unbroken(text: string): string {
+  return text.replace(/(\d|p99) (?=[mµ]s|%|\d)/g, '$1\u00a0');
+}
+
+/** Where nodes are far from each other, those of a leader look as if clients everywhere were near it. */
+function isUnfair({ results, subjects }: BenchView): boolean {
+  const hasLeader = subjects.some(({ measured }) =>
+    measured?.failures.some(({ failure }) => failure === 'leader-killed'),
+  );
+  return hasLeader && new Set(results.network.places).size > 1;
+}
+
+/** `9 configurations of quorum on 3 nodes, over the network lan, compared in virtual time with 50 % reads.` */
+function comparedOf({ results, mode, subjects: views }: BenchView): string {
+  const { subjects, network } = results;
+  const origin = origins[network.name];
+  const models = [...new Set(subjects.map(({ subject }) => visible(subject.model, 40)))];
+  const sizes = [...new Set(subjects.map(({ subject }) => subject.nodes))].sort((a, b) => a - b).map(String);
+  const fixed = fixedIn(subjects);
+  const [load] = views.flatMap((view) => view.load ?? []);
+  return [
+    `${plural(subjects.length, 'configuration')} of ${listed(models)}`,
+    fixed.length > 0 && ` with ${listed(fixed)}`,
+    ` on ${sizes.join() === '1' ? '1 node' : `${listed(sizes)} nodes`}, over the network ${visible(network.name, 60)}`,
+    origin !== undefined && ` (${origin})`,
+    load && `, compared ${modeNames[mode]} with ${percent(load.readShare, 1)} reads`,
+    '.',
+  ]
+    .filter(Boolean)
+    .join('');
+}
+
+/** `readRepair=off`: options that somebody chose for all. */
+function fixedIn(subjects: readonly SubjectResults[]): readonly string[] {
+  const chosen = subjects.flatMap(({ subject: { options, swept } }) =>
+    Object.entries(options)
+      .filter(([name]) => !Object.hasOwn(swept, name))
+      .map(([name, value]) => visible(`${name}=${value}`, 60)),
+  );
+  return [...new Set(chosen)];
+}
+
+/** What latencies a network has, where its name does not tell. */
+const origins: Readonly<Record<string, string>> = {
+  'lnkd-ssd': 'as measured at LinkedIn, with solid state disks',
+  'lnkd-disk': 'as measured at LinkedIn, with slow disks',
+  ymmr: 'as measured at Yammer',
+};

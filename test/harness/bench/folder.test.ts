@@ -1,0 +1,83 @@
+/** What the folder of a benchmark keeps, and which config a later one may go on with. */
+import assert from 'node:assert/strict';
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { BenchFolder } from '../../../harness/bench/folder.ts';
+import { reproCommand, resumedConfig, type BenchConfig } from '../../../harness/bench/config.ts';
+import { UsageError } from '../../../harness/contract/exit.ts';
+
+const config: BenchConfig = { sim: true, set: ['w=2'], sweep: ['r=1..n'], latency: 'wan', seed: 7 };
+
+describe('the folder of a benchmark', () => {
+  let out = '';
+  beforeEach(() => (out = mkdtempSync(join(tmpdir(), 'ordeal-bench-folder-'))));
+  afterEach(() => rmSync(out, { recursive: true, force: true }));
+
+  it('keeps steps and config for whoever goes on', () => {
+    const first = BenchFolder.create('quorum', config, out);
+    first.store('sim a', { ms: 1.5 });
+    first.store('sim b', null);
+    for (const place of [out, first.path]) {
+      const again = BenchFolder.resume(place);
+      assert.equal(again.path, first.path);
+      assert.deepEqual(again.config, config);
+      assert.deepEqual([again.stored('sim a'), again.stored('sim b')], [{ ms: 1.5 }, null]);
+      assert.equal(again.stored('sim c'), undefined);
+    }
+  });
+
+  it('forgets the step that was being written when it was killed, and no other', () => {
+    const first = BenchFolder.create('quorum', config, out);
+    first.store('sim a', 1);
+    appendFileSync(first.file('journal.jsonl'), '{"step":"sim b","resu');
+    const again = BenchFolder.resume(out);
+    assert.equal(again.stored('sim b'), undefined);
+    again.store('sim b', 2);
+    assert.deepEqual(
+      [BenchFolder.resume(out).stored('sim a'), BenchFolder.resume(out).stored('sim b')],
+      [1, 2],
+    );
+  });
+
+  it('refuses a journal that is damaged, naming the line, and a place without one', () => {
+    const { path } = BenchFolder.create('quorum', config, out);
+    const file = join(path, 'journal.jsonl');
+    writeFileSync(file, `${readFileSync(file, 'utf8')}{"step"\n{}\n`);
+    assert.throws(() => BenchFolder.resume(out), /journal.jsonl:2 is damaged/);
+    assert.throws(() => BenchFolder.resume(join(out, 'nowhere')), /there is nothing to resume/);
+  });
+});
+
+describe('the config of a benchmark', () => {
+  it('is repeated by one line', () => {
+    assert.equal(
+      reproCommand({ ...config, sweep: ['r=1..n', 'reads=a b'] }),
+      "npm run bench -- --sim --set w=2 --sweep r=1..n --sweep 'reads=a b' --latency wan --seed 7",
+    );
+  });
+
+  it('goes on when nothing else is typed, or the same', () => {
+    assert.deepEqual(resumedConfig(config, { set: [], sweep: [] }, 'x'), config);
+    assert.deepEqual(resumedConfig(config, { set: ['w=2'], sweep: [], sim: true, seed: 7 }, 'x'), config);
+  });
+
+  it('is refused when it is another one, by saying what differs', () => {
+    const differing: readonly (readonly [Partial<BenchConfig>, RegExp])[] = [
+      [
+        { seed: 8 },
+        /x answers another question: --seed 8 instead of --seed 7\. It was\n {2}npm run bench -- --sim/,
+      ],
+      [{ real: true }, /--real instead of no --real/],
+      [
+        { sweep: ['r=1..3'], latency: 'lan' },
+        /--sweep r=1..3 instead of --sweep r=1..n; --latency lan instead/,
+      ],
+    ];
+    for (const [now, why] of differing)
+      assert.throws(
+        () => resumedConfig(config, { set: [], sweep: [], ...now }, 'x'),
+        (error: Error) => error instanceof UsageError && why.test(error.message),
+      );
+  });
+});

@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { newSince } from '../../../../harness/bench/plan/baseline.ts';
+import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
+import { percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
+import { baselineFor, readBaseline } from '../../../../harness/bench/plan/baselineFile.ts';
+import { planBench } from '../../../../harness/bench/plan/plan.ts';
+import type { BenchResults, Subject } from '../../../../harness/contract/bench.ts';
+import { load, measured, results, times } from './measured.ts';
+
+describe('the baseline of a benchmark', () => {
+  let folder = '';
+  before(() => (folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'))));
+  after(() => rmSync(folder, { recursive: true, force: true }));
+
+  const plan = (...sweep: readonly string[]) =>
+    planBench({ sim: true, latency: 'lan', set: [], sweep, seed: 1 });
+  const resultsFor = (subjects: readonly Subject[]): BenchResults => {
+    const latencies = new LatencyHistogram();
+    for (let ms = 1; ms <= 100; ms++) latencies.record(ms);
+    const all = { ...times({}), response: percentilesOf(latencies) };
+    const sim = measured({ loads: [load({ all })] });
+    const claim = { guarantees: [], because: '' };
+    return results(...subjects.map((subject) => ({ subject, claim, sim })));
+  };
+  const fileWith = (text: string): string => {
+    writeFileSync(join(folder, 'bench.json'), text);
+    return folder;
+  };
+
+  it('is a file with results', () => {
+    assert.throws(() => readBaseline('no-such-file'), /'no-such-file' does not exist. Give the bench\.json/);
+    assert.throws(() => readBaseline('README.md'), /is no JSON. Give/);
+  });
+
+  it('is refused at once if its latencies are damaged', () => {
+    const text = JSON.stringify(resultsFor(plan('r=1,2').subjects));
+    assert.equal(readBaseline(fileWith(text)).subjects.length, 2);
+    const damaged = text.replaceAll(/"histogram":"[^"]{20}/g, '"histogram":"');
+    assert.throws(() => readBaseline(fileWith(damaged)), /nobody can read the latencies of quorum r=1/);
+  });
+
+  it('knows a configuration again, whether its defaults were typed or not', () => {
+    const earlier = fileWith(JSON.stringify(resultsFor(plan('n=3,5', 'r=1..n', 'w=1..n').subjects)));
+    const now = plan();
+    assert.equal(now.subjects.length, 9);
+    assert.deepEqual(newSince(baselineFor(now, earlier), resultsFor(now.subjects)), []);
+    assert.throws(
+      () => baselineFor(plan('timestamps=wall'), earlier),
+      /it compares quorum n=3 r=1 w=1, .* and 31 more, and now quorum timestamps=wall/,
+    );
+  });
+});

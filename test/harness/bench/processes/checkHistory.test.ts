@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import { checkFaultyRun, checkLoad, worstOf } from '../../../../harness/bench/processes/checkHistory.ts';
+import { unlimited } from '../../../../harness/checkers/budget.ts';
+import type { Op } from '../../../../harness/contract/event.ts';
+import { systemFor } from './systemFor.ts';
+
+const event = (index: number, type: Op['type'], f: string, value: number | null): Op => ({
+  index,
+  timeNs: index * 1e6,
+  process: 0,
+  type,
+  f,
+  key: 'k1',
+  value,
+});
+
+/** Two writes, and a read that returns the first one. */
+const stale: readonly Op[] = [
+  event(0, 'invoke', 'write', 1),
+  event(1, 'ok', 'write', 1),
+  event(2, 'invoke', 'write', 2),
+  event(3, 'ok', 'write', 2),
+  event(4, 'invoke', 'read', null),
+  event(5, 'ok', 'read', 1),
+];
+
+describe('what a history says of a system', () => {
+  const strict = systemFor('quorum', 3, 'r=2', 'w=2');
+  const loose = systemFor('quorum', 3, 'r=1', 'w=1');
+
+  it('a stale read breaks a claim to be linearizable, and says how', () => {
+    for (const verdict of [checkLoad(strict, stale, unlimited), checkFaultyRun(strict, stale, unlimited)]) {
+      assert.deepEqual([verdict.valid, verdict.linearizable], [false, false]);
+      assert.match(verdict.why ?? '', /read of k1/);
+    }
+    assert.match(checkFaultyRun(strict, stale, unlimited).repro ?? '', /--model quorum .*--seed 1/);
+  });
+
+  it('where less is claimed it breaks nothing, but is told', () => {
+    const verdict = checkLoad(loose, stale, unlimited);
+    assert.deepEqual([verdict.valid, verdict.linearizable], [true, false]);
+    assert.equal(checkFaultyRun(loose, stale, unlimited).linearizable, false);
+  });
+
+  it('where less is claimed, no violation is no proof', () => {
+    const fine = stale.slice(0, 4);
+    assert.equal(checkLoad(strict, fine, unlimited).linearizable, true);
+    for (const verdict of [checkLoad(loose, fine, unlimited), checkFaultyRun(loose, fine, unlimited)])
+      assert.equal(verdict.linearizable, 'unknown');
+  });
+
+  it('all together are as good as the worst one', () => {
+    const fine = checkFaultyRun(strict, stale.slice(0, 4), unlimited);
+    assert.deepEqual(fine, { valid: true, linearizable: true, runs: 1 });
+    const all = worstOf([fine, checkLoad(strict, stale, unlimited), fine]);
+    assert.deepEqual([all.valid, all.linearizable, all.runs], [false, false, 2]);
+    assert.match(all.why ?? '', /read of k1/);
+  });
+});

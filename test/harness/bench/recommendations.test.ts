@@ -1,0 +1,332 @@
+import assert from 'node:assert/strict';
+import { recommend } from '../../../harness/bench/recommendations.ts';
+import type {
+  Recommendation,
+  FailureResults,
+  SubjectResults,
+  Times,
+} from '../../../harness/contract/bench.ts';
+import type { Validity } from '../../../harness/contract/verdict.ts';
+import type { Guarantee } from '../../../nodes/kernel/model.ts';
+
+interface Traits {
+  readonly nodes?: number;
+  readonly readMs: number;
+  readonly writeMs: number;
+  readonly claim?: Guarantee;
+  readonly valid?: Validity;
+  readonly linearizable?: Validity;
+  /** Of so many reads this share was fresh after 10 ms. */
+  readonly fresh?: {
+    readonly share: number;
+    readonly low: number;
+    readonly high: number;
+    readonly predicted?: number;
+  };
+  /** What still works while one node is down. */
+  readonly down?: { readonly read: number; readonly write: number } | null;
+  /** The same while it is the leader. */
+  readonly leaderless?: { readonly read: number; readonly write: number };
+}
+
+function times(ms: number): Times {
+  const response = {
+    meanMs: ms,
+    at: { p50: ms, p90: ms, p99: 2 * ms, 'p99.9': null },
+    curve: [],
+    histogram: '',
+  };
+  return { count: 100, errors: 0, dropped: 0, response, service: response };
+}
+
+function subject(name: string, traits: Traits): SubjectResults {
+  const { readMs, writeMs, claim = 'linearizable', fresh, nodes = 3 } = traits;
+  const { down = { read: 1, write: 1 } } = traits;
+  const { valid = true, linearizable = claim === 'linearizable' } = traits;
+  const failures = (['node-down', 'leader-killed'] as const).flatMap((failure): FailureResults[] => {
+    const works = failure === 'node-down' ? down : traits.leaderless;
+    if (!works) return [];
+    const available = { ...works, all: (works.read + works.write) / 2 };
+    return [{ failure, goodput: 1, available, recoveredMs: null }];
+  });
+  return {
+    subject: { name, model: 'quorum', nodes, options: {}, swept: {} },
+    claim: { guarantees: [claim], because: '' },
+    sim: {
+      loads: [
+        {
+          readShare: 0.5,
+          keys: 'uniform',
+          perSecond: 100,
+          ofCapacity: null,
+          read: times(readMs),
+          write: times(writeMs),
+          all: times((readMs + writeMs) / 2),
+          runs: [],
+        },
+      ],
+      capacity: null,
+      staleness: fresh
+        ? {
+            fresh: [{ afterMs: 10, fresh: fresh.share, reads: 1000, predicted: null, ...fresh }],
+            freshAfterMs: { measured: null, predicted: null },
+            versions: [],
+            excluded: 0,
+          }
+        : null,
+      failures,
+      verdict: { valid, linearizable, runs: 10 },
+    },
+  };
+}
+
+const linearizable = (...subjects: readonly SubjectResults[]): Recommendation | undefined =>
+  recommend(subjects)[0];
+const fresh = (...subjects: readonly SubjectResults[]): Recommendation | undefined => recommend(subjects)[1];
+
+describe('the answers of a benchmark', () => {
+  const fast = subject('fast', { readMs: 1, writeMs: 1, claim: 'convergence' });
+  const cheap = subject('cheap', { readMs: 2, writeMs: 4 });
+  const dear = subject('dear', { readMs: 4, writeMs: 4 });
+
+  it('name the least mean latency, with what it costs beside the fastest', () =>
+    assert.deepEqual(linearizable(dear, fast, cheap), {
+      question: 'linearizable',
+      subject: 'cheap',
+      sentence:
+        'cheap is the cheapest that is linearizable: reads take 2 ms (p99 4 ms), writes 4 ms (p99 8 ms).',
+      details: ['The fastest of all is fast: reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms).'],
+    }));
+
+  it('tell how fresh the fastest is, where that is the question', () => {
+    const all = subject('all', { readMs: 2, writeMs: 2, fresh: { share: 1, low: 0.9995, high: 1 } });
+    const few = { share: 0.94, low: 0.93, high: 0.95 };
+    const most = subject('most', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few });
+    const cost = 'reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms)';
+    assert.deepEqual(fresh(all, most)?.details, [
+      `The fastest of all is most: ${cost}, and 94 % of its reads are fresh.`,
+    ]);
+    // A busy machine makes reads staler: what stands beside the latency is of the same mode.
+    const busy = subject('most', { readMs: 9, writeMs: 9, fresh: { share: 0.8, low: 0.7, high: 0.9 } }).sim;
+    assert.match(
+      fresh(all, { ...most, ...(busy && { real: busy }) })?.details.join() ?? '',
+      /and 94 % of its/,
+    );
+    assert.deepEqual(linearizable(all, most)?.details, [`The fastest of all is most: ${cost}.`]);
+  });
+
+  it('warn of what guarantees nothing, however fresh its reads were', () => {
+    const all = subject('all', { readMs: 1, writeMs: 1, fresh: { share: 1, low: 0.9995, high: 1 } });
+    const claim = { guarantees: [], because: 'a lost leader takes along what it answered' };
+    const careless = { ...all, claim };
+    assert.match(
+      fresh(careless)?.details.join(' ') ?? '',
+      /It guarantees nothing: a lost leader takes along what it answered\./,
+    );
+    assert.doesNotMatch(fresh(all)?.details.join(' ') ?? '', /guarantees/);
+  });
+
+  it('tell no percentile that the sample does not carry', () => {
+    const told = (at: object): string | undefined => {
+      const { response, ...rest } = times(4);
+      const write = { ...rest, response: { ...response, at: { ...response.at, ...at } } };
+      const loads = (cheap.sim?.loads ?? []).map((load) => ({ ...load, write }));
+      const few = { ...cheap, ...(cheap.sim && { sim: { ...cheap.sim, loads } }) };
+      return linearizable(few)?.sentence.replace(/.*, writes /, '');
+    };
+    assert.equal(told({}), '4 ms (p99 8 ms).');
+    assert.equal(told({ p99: null }), '4 ms (p90 4 ms).');
+    assert.equal(told({ p99: null, p90: null }), '4 ms.');
+    assert.equal(told({ p99: null, p90: null, p50: null }), '4 ms on average.');
+  });
+
+  it('prefer what survives the loss of a node, and name what is faster', () => {
+    const sturdy = subject('sturdy', { readMs: 3, writeMs: 4, down: { read: 0.7, write: 0.7 } });
+    const fragile = subject('fragile', { readMs: 1, writeMs: 4, down: { read: 1, write: 0 } });
+    const answer = linearizable(fragile, sturdy);
+    assert.equal(answer?.subject, 'sturdy');
+    assert.match(
+      answer?.details.join(' ') ?? '',
+      /fragile is faster, but its writes fail while one node is down/,
+    );
+    const unknown = linearizable(subject('unknown', { readMs: 1, writeMs: 1, down: null }));
+    assert.match(
+      unknown?.details.join(' ') ?? '',
+      /Whether it goes on while one node is down was not measured/,
+    );
+    const alone = linearizable(fragile);
+    assert.equal(alone?.subject, 'fragile');
+    assert.match(
+      alone?.details.join(' ') ?? '',
+      /Its writes fail while one node is down, as with all that qualify/,
+    );
+  });
+
+  it('count the loss of a leader as that of any node', () => {
+    const led = subject('led', { readMs: 1, writeMs: 1, leaderless: { read: 0, write: 0 } });
+    const answer = linearizable(led, dear);
+    assert.equal(answer?.subject, 'dear');
+    assert.match(answer?.details.join(' ') ?? '', /led is faster, but its reads and writes fail/);
+  });
+
+  it('warn where the machine was disturbed', () => {
+    const quiet = linearizable(dear)?.details.join(' ') ?? '';
+    assert.doesNotMatch(quiet, /disturbed/);
+    const three = { p50: 1, p90: 1, p99: 1 };
+    const run = {
+      seed: 1,
+      block: 0,
+      all: three,
+      read: three,
+      write: three,
+      perSecond: 1,
+      lagMs: 9,
+      repeated: 2,
+    };
+    const loads = (dear.sim?.loads ?? []).map((load) => ({
+      ...load,
+      runs: [{ ...run, isDisturbed: true as const }],
+    }));
+    const busy = { ...dear, ...(dear.sim ? { sim: { ...dear.sim, loads } } : {}) };
+    assert.match(linearizable(busy)?.details.join(' ') ?? '', /The machine was disturbed meanwhile/);
+  });
+
+  function failing(results: SubjectResults, errors: number): SubjectResults {
+    const loads = (results.sim?.loads ?? []).map((load) => ({ ...load, all: { ...load.all, errors } }));
+    return { ...results, ...(results.sim && { sim: { ...results.sim, loads } }) };
+  }
+
+  it('say how many operations failed, since latencies leave them out', () => {
+    const told = (errors: number): string => linearizable(failing(dear, errors))?.details.join(' ') ?? '';
+    assert.match(told(25), /20 % of its operations failed/);
+    assert.doesNotMatch(told(0), /failed/);
+  });
+
+  it('prefer what answers everybody to what is fast for some', () => {
+    const answer = linearizable(failing(cheap, 25), dear);
+    assert.equal(answer?.subject, 'dear');
+    assert.match(answer.details.join(' '), /cheap is faster, but 20 % of its operations failed/);
+    const fragile = subject('fragile', { readMs: 9, writeMs: 9, down: { read: 1, write: 0 } });
+    assert.equal(linearizable(failing(cheap, 25), fragile)?.subject, 'fragile');
+  });
+
+  it('say which differences on real processes may be chance', () => {
+    const onProcesses = ({ sim, ...rest }: SubjectResults): SubjectResults => ({
+      ...rest,
+      ...(sim && { real: sim }),
+    });
+    const found = (isSignificant: boolean): string => {
+      const figures = { figure: 'p50', differenceMs: 2, low: -1, high: 4, pairs: 8, p: 0.2 } as const;
+      const comparison = { a: 'dear', b: 'cheap', ...figures, isSignificant };
+      const [answer] = recommend([cheap, dear].map(onProcesses), [comparison]);
+      assert.equal(answer?.subject, 'cheap');
+      return answer.details.join(' ');
+    };
+    assert.match(found(false), /No significant difference from: dear\./);
+    assert.doesNotMatch(found(true), /significant/);
+  });
+
+  it('take the smaller cluster where the difference is none', () => {
+    const large = subject('large', { readMs: 2.9, writeMs: 3, nodes: 5 });
+    const small = subject('small', { readMs: 3, writeMs: 3 });
+    assert.equal(linearizable(large, small)?.subject, 'small');
+    assert.match(
+      linearizable(large, small)?.details.join(' ') ?? '',
+      /About as cheap, within 5 %: large on 5 nodes/,
+    );
+    const named = subject('quorum n=5', { readMs: 2.9, writeMs: 3, nodes: 5 });
+    assert.match(linearizable(named, small)?.details.join(' ') ?? '', /within 5 %: quorum n=5\./);
+    assert.equal(
+      linearizable(subject('large', { readMs: 2, writeMs: 3, nodes: 5 }), small)?.subject,
+      'large',
+    );
+  });
+
+  it('take the stronger guarantee where the difference is none', () => {
+    const all = { share: 1, low: 0.9995, high: 1 };
+    const weak = subject('weak', { readMs: 2.9, writeMs: 3, claim: 'regular', fresh: all });
+    const strong = subject('strong', { readMs: 3, writeMs: 3, fresh: all });
+    assert.equal(fresh(weak, strong)?.subject, 'strong');
+    assert.deepEqual(fresh(weak, strong)?.details, [
+      'Nothing that was measured is faster by more than 5 %.',
+      'About as cheap, within 5 %: weak.',
+    ]);
+    assert.equal(fresh(weak, subject('dear', { readMs: 3, writeMs: 4, fresh: all }))?.subject, 'weak');
+  });
+
+  it('tell those with fewer nodes what it is for them', () => {
+    const [one, other] = [3, 5].map((nodes) =>
+      subject(`n=${nodes} r=1`, { readMs: 1, writeMs: nodes === 3 ? 1.01 : 1, nodes, claim: 'convergence' }),
+    );
+    const large = subject('n=5 r=3', { readMs: 2, writeMs: 2, nodes: 5 });
+    const small = subject('n=3 r=2', { readMs: 3, writeMs: 3 });
+    assert(one && other);
+    assert.deepEqual(linearizable(one, other, large, small)?.details, [
+      'On 3 nodes it is n=3 r=2: reads take 3 ms (p99 6 ms), writes 3 ms (p99 6 ms).',
+      'The fastest of all is n=3 r=1: reads take 1 ms (p99 2 ms), writes 1.01 ms (p99 2.02 ms).',
+    ]);
+  });
+
+  it('never recommend what broke its claim, or has none, however often it went well', () => {
+    const broken = subject('broken', { readMs: 0.1, writeMs: 0.1, valid: false });
+    const lucky = subject('lucky', { readMs: 0.1, writeMs: 0.1, claim: 'regular', linearizable: true });
+    assert.equal(linearizable(broken, lucky, dear)?.subject, 'dear');
+    assert.equal(fresh(broken, dear)?.subject, 'dear');
+    assert.deepEqual(linearizable(broken, dear)?.details, [
+      'Faster, but seen to break what is claimed: broken.',
+    ]);
+  });
+
+  it('say what was not decided, and when nothing qualifies', () => {
+    const open = subject('open', { readMs: 1, writeMs: 1, linearizable: 'unknown', valid: 'unknown' });
+    assert.match(linearizable(open, dear)?.details.join(' ') ?? '', /Undecided: open/);
+    assert.deepEqual(linearizable(open), {
+      question: 'linearizable',
+      subject: null,
+      sentence: 'Which is the cheapest that is linearizable was not decided.',
+      details: ['Undecided: open.'],
+    });
+    assert.equal(linearizable(fast)?.sentence, 'None of these is linearizable.');
+    const silent = { ...dear, ...(dear.sim && { sim: { ...dear.sim, loads: [] } }) };
+    assert.equal(linearizable(silent, fast)?.sentence, 'None that answered is linearizable.');
+    assert.match(linearizable(silent, cheap)?.sentence ?? '', /^cheap is the cheapest that is/);
+    const unclaimed = subject('unclaimed', {
+      readMs: 1,
+      writeMs: 1,
+      claim: 'regular',
+      linearizable: 'unknown',
+    });
+    assert.equal(linearizable(unclaimed, fast)?.sentence, 'None of these is known to be linearizable.');
+    const few = { share: 1, low: 0.99, high: 1 };
+    assert.deepEqual(
+      fresh(subject('few', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few }))?.details,
+      ['Undecided: few.', 'It takes some 4,000 reads without a stale one, or a reason to expect as much.'],
+    );
+    const unmeasured = { subject: dear.subject, claim: dear.claim };
+    assert.equal(linearizable(unmeasured)?.subject, null);
+    assert.match(linearizable(unmeasured, cheap)?.details.join(' ') ?? '', /1 of 2 were not measured/);
+    assert.match(linearizable(unmeasured, cheap)?.sentence ?? '', /^cheap is so far the cheapest that is/);
+    assert.equal(linearizable(unmeasured, fast)?.sentence, 'None that was measured so far is linearizable.');
+  });
+
+  it('take a share of fresh reads for true only with its interval, or a reason to expect it', () => {
+    const weak = { readMs: 1, writeMs: 1, claim: 'convergence' } as const;
+    const found = (share: number, low: number, high: number, predicted?: number): string | null | undefined =>
+      fresh(
+        subject('weak', { ...weak, fresh: { share, low, high, ...(predicted ? { predicted } : {}) } }),
+        dear,
+      )?.subject;
+    const stale = (name: string, share: number) =>
+      subject(name, { ...weak, fresh: { share, low: share - 0.001, high: share + 0.001 } });
+    assert.deepEqual(fresh(stale('a', 0.5), stale('b', 0.9957))?.details, ['The freshest is b: 99.57 %.']);
+    assert.equal(found(1, 0.9995, 1), 'weak');
+    assert.equal(found(1, 0.996, 1), 'dear');
+    assert.equal(found(1, 0.996, 1, 0.9999), 'weak');
+    assert.equal(found(0.99, 0.98, 0.995, 0.9999), 'dear');
+    const undecided = (predicted: number): boolean => {
+      const point = { share: 0.9985, low: 0.9967, high: 0.9993, predicted };
+      return /Undecided/.test(fresh(subject('a', { ...weak, fresh: point }), dear)?.details.join(' ') ?? '');
+    };
+    assert.deepEqual([0.9963, 0.9995].map(undecided), [false, true]);
+  });
+});
