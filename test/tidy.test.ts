@@ -29,7 +29,7 @@ function importsOf(file: string): { target: string; typeOnly: boolean }[] {
  * may import only rooms above it in this table.
  */
 const mayImport: Record<string, readonly string[]> = {
-  'nodes/kernel': [],
+  'nodes/kernel': ['seedrandom'],
   'nodes/machines': ['nodes/kernel', 'sql.js'],
   'nodes/log': ['nodes/kernel', 'nodes/machines'],
   'nodes/host': ['nodes/kernel', 'nodes/index.ts', 'node:', 'ajv', '@grpc/', 'ordeal:'],
