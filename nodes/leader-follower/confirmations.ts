@@ -2,6 +2,7 @@
  * How many copies of an entry, the leader's own included, each promise takes. Any two majorities share a node, so what a
  * majority has is found by whoever asks a majority before a new leader is chosen.
  */
+import { majority } from '../kernel/quorum.ts';
 import type { LeaderFollowerOptions } from './options.ts';
 
 /** Numbers of copies. */
@@ -12,11 +13,6 @@ export interface Copies {
   readonly toShow: number;
   /** Before it is certain that no change of leaders loses it. */
   readonly toBeSafe: number;
-}
-
-/** The smallest number of nodes that is more than half. */
-export function majority(nodes: number): number {
-  return Math.floor(nodes / 2) + 1;
 }
 
 /**
@@ -41,9 +37,4 @@ function copiesToAnswer(ack: LeaderFollowerOptions['ack'], nodes: number): numbe
     default:
       return ack + 1;
   }
-}
-
-/** The highest value that `count` nodes have reached, given what each has; -∞ if there are not so many nodes. */
-export function reachedBy(count: number, values: readonly number[]): number {
-  return values.toSorted((left, right) => right - left)[count - 1] ?? Number.NEGATIVE_INFINITY;
 }

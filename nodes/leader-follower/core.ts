@@ -1,16 +1,15 @@
 /**
- * The node: an event goes in, effects come out. A handler takes note of what it was told; the step ends by drawing the
- * consequences in one fixed order: count, apply, answer, replicate, compact. So each follower gets at most what one step
- * has gathered for it, and nothing is decided in two places.
+ * The leader–follower node. Handlers only update state; `settle` then acts on it in a fixed order: count copies, apply,
+ * respond, replicate, compact. So each step's messages to a follower are batched, and each decision is made in one place.
  */
 import { assert, assertNever } from '../kernel/assert.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import type { Effects, NodeEvent, Now, ProtocolCore } from '../kernel/protocol.ts';
-import * as waiting from '../log/waitingReads.ts';
+import { LogCore } from '../log/core.ts';
+import { expireFollowerReads, onReadIndex, serveFollowerReads } from '../log/followerReads.ts';
 import { onLeader } from './following.ts';
 import { advance, answerWrites, onAnswer, onHeartbeatTimeout, replicate } from './leading.ts';
-import type { LeaderFollowerProtocol, Message, Status, Timer } from './messages.ts';
+import type { LeaderFollowerProtocol, Message, Request, Status, Timer } from './messages.ts';
 import { recover } from './recovery.ts';
 import { firstLeader, setEpoch, type Replica } from './replica.ts';
 import { onAskLogEnd, onLogEnd } from './followerReads.ts';
@@ -19,27 +18,16 @@ import { enterEpoch, lead, watchForSilence } from './roles.ts';
 import { maybeCompact } from './snapshot.ts';
 import { onAsk, onLead, onPromise, onSilence } from './takeover.ts';
 
-export class LeaderFollowerCore implements ProtocolCore<LeaderFollowerProtocol> {
-  private readonly replica: Replica;
+export class LeaderFollowerCore extends LogCore<LeaderFollowerProtocol, Replica> {
   private readonly isFresh: boolean;
 
   constructor(init: CoreInit<LeaderFollowerProtocol>) {
-    this.replica = recover(init);
+    super(recover(init));
     this.isFresh = init.recovered.length === 0;
   }
 
-  step(event: NodeEvent<LeaderFollowerProtocol>, now: Now): Effects<LeaderFollowerProtocol> {
-    const { replica } = this;
-    replica.now = now;
-    this.dispatch(event);
-    this.settle();
-    assert((replica.role === 'leader') === (replica.leadership !== null), 'leaders alone have a leadership');
-    assert((replica.role === 'asking') === (replica.tally !== null), 'askers alone have a tally');
-    return replica.out.drain();
-  }
-
   status(): Status {
-    const { replica } = this;
+    const replica = this.state;
     return {
       role: replica.role,
       epoch: replica.epoch,
@@ -54,31 +42,11 @@ export class LeaderFollowerCore implements ProtocolCore<LeaderFollowerProtocol> 
     };
   }
 
-  private dispatch(event: NodeEvent<LeaderFollowerProtocol>): void {
-    switch (event.kind) {
-      case 'start':
-        this.onStart();
-        return;
-      case 'message':
-        this.onMessage(event.from, event.message);
-        return;
-      case 'request':
-        onRequest(this.replica, event.id, event.request);
-        return;
-      case 'timeout':
-        this.onTimeout(event.timer);
-        return;
-      default:
-        assertNever(event);
-    }
-  }
-
-  /** What follows from what the handlers noted. */
-  private settle(): void {
-    const { replica } = this;
+  protected settle(): void {
+    const replica = this.state;
     if (replica.leadership !== null) advance(replica, replica.leadership);
     applyShown(replica);
-    waiting.answerFollowerReads(replica);
+    serveFollowerReads(replica);
     if (replica.leadership !== null) {
       answerWrites(replica, replica.leadership);
       advanceRounds(replica.leadership);
@@ -86,14 +54,16 @@ export class LeaderFollowerCore implements ProtocolCore<LeaderFollowerProtocol> 
       replicate(replica, replica.leadership);
     }
     maybeCompact(replica);
+    assert((replica.role === 'leader') === (replica.leadership !== null), 'leaders alone have a leadership');
+    assert((replica.role === 'asking') === (replica.tally !== null), 'askers alone have a tally');
   }
 
   /**
    * The first node leads epoch 1. Where others may follow it, only in its first life: later somebody else may lead, and
    * it has to ask like anyone.
    */
-  private onStart(): void {
-    const { replica, isFresh } = this;
+  protected onStart(): void {
+    const { state: replica, isFresh } = this;
     const { failover } = replica.options;
     replica.leader = failover === 'none' ? firstLeader : null;
     if (replica.self === firstLeader && (failover === 'none' || isFresh)) {
@@ -103,24 +73,28 @@ export class LeaderFollowerCore implements ProtocolCore<LeaderFollowerProtocol> 
     } else watchForSilence(replica);
   }
 
-  private onTimeout(timer: Timer): void {
+  protected onRequest(id: RequestId, request: Request): void {
+    onRequest(this.state, id, request);
+  }
+
+  protected onTimeout(timer: Timer): void {
     switch (timer) {
       case 'heartbeat':
-        onHeartbeatTimeout(this.replica);
+        onHeartbeatTimeout(this.state);
         return;
       case 'silence':
-        onSilence(this.replica);
+        onSilence(this.state);
         return;
       case 'reads':
-        waiting.refuseOldReads(this.replica, this.replica.options.heartbeatTimeout);
+        expireFollowerReads(this.state, this.state.options.heartbeatTimeout);
         return;
       default:
         assertNever(timer);
     }
   }
 
-  private onMessage(from: NodeId, message: Message): void {
-    const { replica } = this;
+  protected onMessage(from: NodeId, message: Message): void {
+    const replica = this.state;
     assert(from !== replica.self, 'a node does not write to itself');
     switch (message.type) {
       case 'append':
@@ -147,7 +121,7 @@ export class LeaderFollowerCore implements ProtocolCore<LeaderFollowerProtocol> 
         onAskReadIndex(replica, from, message);
         return;
       case 'read-index':
-        waiting.onReadIndex(replica, message);
+        onReadIndex(replica, message);
         return;
       case 'ask-log-end':
         onAskLogEnd(replica, from, message);

@@ -8,35 +8,18 @@
  *               shown is in one of them. What is not shown yet is waited for
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
-import { awaitedBy, letWait, type WaitingRead } from '../log/waitingReads.ts';
+import { majority } from '../kernel/quorum.ts';
+import { notLeader, type FollowerReader, type Reader } from '../log/leaderReads.ts';
+import { awaitedBy, queueRead, type WaitingRead } from '../log/followerReads.ts';
 import type { Query } from '../machines/index.ts';
-import { unavailable } from '../machines/machine.ts';
-import { majority } from './confirmations.ts';
-import type { Index, Message } from './messages.ts';
-import { redirect, type Reader, type Replica } from './replica.ts';
+import type { Index, Message, Outcome } from './messages.ts';
+import type { Replica } from './replica.ts';
 
-/** Takes a read, unless it is one that only a leader answers. Says whether it did. */
-export function takeRead(replica: Replica, id: RequestId, query: Query): boolean {
-  const { options, rules, leadership, leader, out } = replica;
-  const mode = options.proxy ? options.proxyReads : 'leader';
-  if (mode === 'leader') return false;
-  // A leader knows, and where any node answers as it is, none asks.
-  if (mode === 'follower' && (leadership !== null || options.reads === 'any')) return false;
-  if (mode === 'follower' && !rules.followersAskForIndex) {
-    out.reply(id, replica.machine.query(query));
-  } else if (mode === 'follower' && leader === null) {
-    redirect(replica, id);
-  } else {
-    askForIndex(replica, id, query);
-  }
-  return true;
-}
-
-function askForIndex(replica: Replica, id: RequestId, query: Query): void {
+export function onFollowerRead(replica: Replica, id: RequestId, query: Query): void {
   const { options, leader, peers, out } = replica;
-  const waiting = letWait(replica, { id, query, lookAfterMs: options.heartbeatTimeout });
-  if (waiting === null) return;
-  const { read, ticket } = waiting;
+  const queued = queueRead(replica, id, query, options.heartbeatTimeout);
+  if (queued === null) return;
+  const { read, ticket } = queued;
   if (options.proxyReads === 'quorum') {
     // What is in this log counts at once: nothing leaves before it is durable (host law 2).
     hearEnd(replica, read, replica.self, replica.log.lastIndex);
@@ -72,15 +55,14 @@ function hearEnd({ peers }: Replica, read: WaitingRead<Index>, node: NodeId, las
 /** What this node shows, for a read elsewhere; null: it does not lead. */
 export function sendReadIndex(
   { out }: Replica,
-  { node, incarnation, ticket }: Extract<Reader, { kind: 'node' }>,
+  { node, incarnation, ticket }: FollowerReader,
   index: Index | null,
 ): void {
   out.send(node, { type: 'read-index', incarnation, ticket, index });
 }
 
-/** This node does not lead, or cannot be certain of it; `why` is null where somebody else is known to lead. */
-export function refuseReader(replica: Replica, reader: Reader, why: string | null): void {
+/** Rejects a read at the leader. Without an `error`, clients are redirected. */
+export function rejectReader(replica: Replica, reader: Reader, error: Outcome = notLeader(replica)): void {
   if (reader.kind === 'node') sendReadIndex(replica, reader, null);
-  else if (why === null) redirect(replica, reader.id);
-  else replica.out.reply(reader.id, unavailable(why));
+  else replica.out.reply(reader.id, error);
 }

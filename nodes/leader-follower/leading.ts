@@ -4,8 +4,9 @@
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId } from '../kernel/ids.ts';
-import { majority, reachedBy } from './confirmations.ts';
-import { refuseReader } from './followerReads.ts';
+import { majority, reachedBy } from '../kernel/quorum.ts';
+import { takeReads, unconfirmedRead } from '../log/leaderReads.ts';
+import { rejectReader } from './followerReads.ts';
 import type { Index, Message } from './messages.ts';
 import type { Progress } from './progress.ts';
 import { inForm, type Leadership, type Replica } from './replica.ts';
@@ -56,11 +57,8 @@ function refuseOldRequests(replica: Replica, leadership: Leadership, beforeMs: n
     const why = 'not enough followers have confirmed the write in time; it may still be kept';
     replica.out.reply(id, inForm(form, { type: 'refused', error: 'timeout', why }));
   }
-  const isOld = ({ sinceMs }: { sinceMs: number }): boolean => sinceMs <= beforeMs;
-  if (!leadership.reads.some(isOld)) return;
-  for (const { reader } of leadership.reads.filter(isOld))
-    refuseReader(replica, reader, 'no majority confirms that this node still leads');
-  leadership.reads = leadership.reads.filter((read) => !isOld(read));
+  for (const { reader } of takeReads(leadership, ({ sinceMs }) => sinceMs <= beforeMs))
+    rejectReader(replica, reader, unconfirmedRead);
 }
 
 /** A follower answers; whatever it says, it has recognised this leader in this epoch. */

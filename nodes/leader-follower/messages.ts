@@ -6,7 +6,7 @@ import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Json } from '../kernel/wire.ts';
 import type { Index, LogView } from '../log/log.ts';
-import type { Ticket } from '../log/waitingReads.ts';
+import type { Ticket } from '../log/followerReads.ts';
 import type { MachineRequest, MachineState, Operation } from '../machines/index.ts';
 import type { KeyValues } from '../machines/keyValue.ts';
 import type { MachineResult } from '../machines/machine.ts';

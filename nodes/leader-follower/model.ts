@@ -1,8 +1,7 @@
 /** The leader–follower model as hosts and harness see it. */
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
-import { checkedMachine, prepareMachine } from '../machines/index.ts';
-import { keptByOneLog } from '../machines/claims.ts';
+import { localReadsClaim, logModel, logSettling } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { LeaderFollowerCore } from './core.ts';
 import { routes, servedRoutes, toAnswer } from './http.ts';
@@ -30,11 +29,7 @@ function claim(values: OptionValues): Claim {
   const options = parseOptions(values);
   const { failover, heartbeatInterval, heartbeatTimeout } = options;
   const reads = readersOf(options);
-  // Before anybody copies anything, a leader may have to be found: one attempt takes two timeouts at most.
-  const converges = {
-    intervalMs: 2 * heartbeatTimeout + 2 * heartbeatInterval,
-    deadlineMs: 10_000 + 20 * heartbeatTimeout,
-  };
+  const converges = logSettling(heartbeatTimeout, heartbeatInterval);
   if (mayLose(values)) {
     const because = 'a leader that is lost takes with it what it had answered and no majority had';
     // Where the leader alone answers reads, there is nobody else whose answers could agree with its own.
@@ -45,24 +40,7 @@ function claim(values: OptionValues): Claim {
       converges,
     };
   }
-  if (reads === 'any' && options.proxy) {
-    return {
-      guarantees: ['convergence', ...keptByOneLog],
-      because:
-        'a proxy takes reads from node to node, each of which may be behind, and none of which loses anything',
-      converges,
-    };
-  }
-  if (reads === 'any') {
-    return {
-      guarantees: ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', ...keptByOneLog],
-      because:
-        'a node answers from a prefix of the one log that only grows, a restart included, but may be behind what its client wrote',
-      sessions: 'reads-at-one-node',
-      // A node that lags when it is read last would else look like one that has lost what it is about to copy.
-      converges,
-    };
-  }
+  if (reads === 'any') return localReadsClaim(options.proxy, converges);
   return {
     guarantees: ['linearizable', 'strict-serializable'],
     because: options.proxy
@@ -77,10 +55,7 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   name: 'leader-follower',
   summary: 'a leader writes a log, followers copy it; confirmations, failover and reads are options',
   nodesDefault: 3,
-  workloads: ['register'],
-  api: 'key-value',
-  sized: checkedMachine,
-  servedApi: (options) => (parseOptions(options).machine === 'sql' ? 'sql' : 'key-value'),
+  ...logModel,
   survives: () => ['partitions', 'crashes', 'pauses', 'poor-links', 'clocks', 'disks'],
   // A request that was applied, and lost with its leader, is a new one to the next leader.
   deduplicates: (options) => !mayLose(options),
@@ -96,6 +71,5 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   toAnswer,
   firstLeads: true,
   leader: ({ leader, epoch }) => ({ leader, term: epoch }),
-  prepare: (options) => prepareMachine(parseOptions(options).machine),
   create: (init) => new LeaderFollowerCore(init),
 };

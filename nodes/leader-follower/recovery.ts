@@ -3,7 +3,7 @@ import { assert, assertNever } from '../kernel/assert.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
 import { Log } from '../log/log.ts';
-import { noWaitingReads } from '../log/waitingReads.ts';
+import { noWaitingReads } from '../log/followerReads.ts';
 import { createMachine } from '../machines/index.ts';
 import { Sessions } from '../machines/sessions.ts';
 import { rulesOf } from './bugs.ts';

@@ -8,9 +8,10 @@ import type { Prng } from '../kernel/prng.ts';
 import type { Now } from '../kernel/protocol.ts';
 import type { Json } from '../kernel/wire.ts';
 import type { Log } from '../log/log.ts';
-import type { Ticket, WaitingReads } from '../log/waitingReads.ts';
-import type { Machine, Query } from '../machines/index.ts';
-import { unavailable, type MachineResult } from '../machines/machine.ts';
+import type { Rounds } from '../log/leaderReads.ts';
+import type { WaitingReads } from '../log/followerReads.ts';
+import type { Machine } from '../machines/index.ts';
+import type { MachineResult } from '../machines/machine.ts';
 import type { Sessions } from '../machines/sessions.ts';
 import type { Copies } from './confirmations.ts';
 import type {
@@ -41,30 +42,13 @@ export interface WaitingWrite {
   result: MachineResult | null;
 }
 
-/** For whom a read is confirmed: a client of the leader, or a node that answers one of its own (followerReads.ts). */
-export type Reader =
-  | { readonly kind: 'client'; readonly id: RequestId; readonly query: Query }
-  | ({ readonly kind: 'node'; readonly node: NodeId } & Ticket);
-
-/** A read that waits until it is certain that this node still leads. */
-export interface WaitingRead {
-  readonly reader: Reader;
-  readonly sinceMs: number;
-  /** The round of heartbeats that confirms it; 0 when none is needed. */
-  readonly round: number;
-}
-
 /** What a leader has, from its beginning to its end. */
-export interface Leadership {
+export interface Leadership extends Rounds {
   readonly followers: ReadonlyMap<NodeId, Progress>;
   /** The last entry as the leadership began: once it is shown, nothing older is missing in a read. */
   readonly startIndex: Index;
-  /** The latest round of heartbeats, and the latest that a majority has answered. */
-  round: number;
-  confirmedRound: number;
   /** By index, in their order. */
   readonly writes: Map<Index, WaitingWrite>;
-  reads: WaitingRead[];
 }
 
 /** Who has answered an ask, and where its log ends. */
@@ -139,16 +123,6 @@ export function journalShown(replica: Replica): void {
   if (replica.journaledShownIndex >= replica.shownIndex) return;
   replica.journaledShownIndex = replica.shownIndex;
   replica.out.persist({ type: 'shown', index: replica.shownIndex });
-}
-
-/** Refuses a request that was not started: definite. Says whom to ask, if that is known. */
-export function redirect(replica: Replica, id: RequestId, form: Form = 'key-value'): void {
-  const { leader, self } = replica;
-  const response =
-    leader !== null && leader !== self
-      ? ({ type: 'not-leader', leader } as const)
-      : unavailable('no leader is known');
-  replica.out.reply(id, inForm(form, response));
 }
 
 /** The same answer in the words of the course, if the client asked by its routes. */

@@ -1,29 +1,19 @@
 /** What clients ask, and where each request goes: into the log, to the reads, or to what every node knows of itself. */
 import { assertNever } from '../kernel/assert.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
+import { majority, reachedBy } from '../kernel/quorum.ts';
+import { isFollowerRead } from '../log/followerReads.ts';
+import { isRoundDue, notLeader, takeReads, type Reader } from '../log/leaderReads.ts';
 import type { Operation, Query } from '../machines/index.ts';
 import { unavailable, type MachineResult } from '../machines/machine.ts';
-import type { Serial } from '../machines/sessions.ts';
-import { majority, reachedBy } from './confirmations.ts';
+import { applyOnce, type Serial } from '../machines/sessions.ts';
 import { onReplicate } from './courseLeader.ts';
-import { refuseReader, sendReadIndex, takeRead } from './followerReads.ts';
+import { onFollowerRead, rejectReader, sendReadIndex } from './followerReads.ts';
 import type { Command, Form, Message, Request } from './messages.ts';
-import {
-  appendEntries,
-  inForm,
-  journalShown,
-  redirect,
-  type Leadership,
-  type Reader,
-  type Replica,
-  type WaitingRead,
-} from './replica.ts';
-import { applyCommand } from './snapshot.ts';
+import { appendEntries, inForm, journalShown, type Leadership, type Replica } from './replica.ts';
 
 /** So many clients of one kind wait at most: who comes later is refused, and nothing was started. */
 const waitingMax = 10_000;
-/** Rounds of reads on their way at the same time. More answer sooner, and cost more messages. */
-const readRoundsMax = 2;
 
 export function onRequest(replica: Replica, id: RequestId, request: Request): void {
   const { out, self, role, epoch, leader, alive } = replica;
@@ -87,7 +77,7 @@ function write(
 ): void {
   const { leadership, log, epoch, now } = replica;
   if (leadership === null) {
-    redirect(replica, id, form);
+    replica.out.reply(id, inForm(form, notLeader(replica)));
     return;
   }
   if (leadership.writes.size >= waitingMax) {
@@ -102,37 +92,29 @@ function write(
 
 /** Applies what may be shown, in order; the clients that wait for it are answered when it is confirmed. */
 export function applyShown(replica: Replica): void {
-  const { log, leadership, machine, sessions } = replica;
+  const { log, leadership } = replica;
   // Bounded by the log as well: nothing but a broken rule shows what is not there.
   const last = Math.min(replica.shownIndex, log.lastIndex);
   while (replica.appliedIndex < last) {
     const entry = log.entryAt(++replica.appliedIndex);
-    if (entry === undefined) continue;
-    const { result, isRepeated } = applyCommand({ machine, sessions }, entry.command);
-    if (isRepeated) replica.out.probe('request-deduplicated');
+    if (entry?.command.type !== 'operation') continue;
+    const result = applyOnce(replica, entry.command, replica.out);
     const waiting = leadership?.writes.get(entry.index);
     if (waiting !== undefined) waiting.result = result;
   }
 }
 
 function onQuery(replica: Replica, id: RequestId, query: Query): void {
-  const { leadership } = replica;
-  if (takeRead(replica, id, query)) return;
-  if (replica.options.reads === 'any') {
-    // A restart must not take back what a read has shown: the index is durable before the answer leaves.
+  const { leadership, out } = replica;
+  const isLocal = replica.options.reads === 'any';
+  if (isFollowerRead(replica, isLocal)) onFollowerRead(replica, id, query);
+  else if (isLocal) {
+    // A restart must not take back what a read has shown: the index is durable before the response leaves.
     journalShown(replica);
-    replica.out.reply(id, replica.machine.query(query));
-    return;
-  }
-  if (leadership === null) {
-    redirect(replica, id);
-    return;
-  }
-  if (leadership.reads.length >= waitingMax) {
-    replica.out.reply(id, unavailable('too many reads wait'));
-    return;
-  }
-  addRead(replica, leadership, { kind: 'client', id, query });
+    out.reply(id, replica.machine.query(query));
+  } else if (leadership === null) out.reply(id, notLeader(replica));
+  else if (leadership.reads.length >= waitingMax) out.reply(id, unavailable('too many reads wait'));
+  else addRead(replica, leadership, { kind: 'client', id, query });
 }
 
 /** A node that does not lead asks up to where its own read has to see. */
@@ -144,7 +126,7 @@ export function onAskReadIndex(
   const { leadership, self } = replica;
   const reader = { kind: 'node', node, incarnation, ticket } as const;
   if (to !== self) return;
-  if (leadership === null || leadership.reads.length >= waitingMax) refuseReader(replica, reader, null);
+  if (leadership === null || leadership.reads.length >= waitingMax) rejectReader(replica, reader);
   else addRead(replica, leadership, reader);
 }
 
@@ -164,9 +146,7 @@ export function advanceRounds(leadership: Leadership): void {
     leadership.confirmedRound = Math.max(leadership.confirmedRound, confirmed);
   };
   confirm();
-  // Later reads wait for later rounds, so the last one tells whether any round is awaited.
-  const isAwaited = (leadership.reads.at(-1)?.round ?? 0) > leadership.round;
-  if (!isAwaited || leadership.round - leadership.confirmedRound >= readRoundsMax) return;
+  if (!isRoundDue(leadership)) return;
   leadership.round++;
   // Nobody answers a leader that is a majority by itself.
   confirm();
@@ -175,11 +155,7 @@ export function advanceRounds(leadership: Leadership): void {
 /** Answers the reads that are confirmed, once all is shown that earlier leaders may have answered. */
 export function answerReads(replica: Replica, leadership: Leadership): void {
   if (leadership.reads.length === 0 || replica.appliedIndex < leadership.startIndex) return;
-  const isReady = ({ round }: WaitingRead): boolean => round <= leadership.confirmedRound;
-  const ready = leadership.reads.filter(isReady);
-  if (ready.length === 0) return;
-  leadership.reads = leadership.reads.filter((read) => !isReady(read));
-  for (const { reader } of ready) {
+  for (const { reader } of takeReads(leadership, ({ round }) => round <= leadership.confirmedRound)) {
     if (reader.kind === 'client') replica.out.reply(reader.id, replica.machine.query(reader.query));
     else sendReadIndex(replica, reader, replica.appliedIndex);
   }

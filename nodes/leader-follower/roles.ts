@@ -10,7 +10,7 @@
 import { assert } from '../kernel/assert.ts';
 import type { Epoch } from './messages.ts';
 import { Progress } from './progress.ts';
-import { refuseReader } from './followerReads.ts';
+import { rejectReader } from './followerReads.ts';
 import { appendEntries, inForm, setEpoch, type Replica } from './replica.ts';
 
 /** Waits for the leader anew. With failover each wait is drawn again, so that nodes rarely ask at the same time. */
@@ -60,7 +60,7 @@ export function stepDown(replica: Replica): void {
     const why = 'this node does not lead any more, and the entry is not confirmed';
     replica.out.reply(id, inForm(form, { type: 'refused', error: 'timeout', why }));
   }
-  for (const { reader } of leadership.reads) refuseReader(replica, reader, null);
+  for (const { reader } of leadership.reads) rejectReader(replica, reader);
 }
 
 /** A later epoch is known: fenced. */

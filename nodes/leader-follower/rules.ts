@@ -36,7 +36,7 @@ export interface Rules {
   newEntries(log: Log<Entry>, sent: Sent): readonly Entry[] | null;
 
   /** Which copies of the log count: that of the leader, and one of each follower. */
-  copiesThatCount(own: Index, matches: readonly Index[]): readonly Index[];
+  copiesThatCount(own: Index, matches: readonly Index[]): Index[];
   /** Counting speaks for entries of the leader's own epoch alone; those before follow with them. */
   countsCopies(entryEpoch: Epoch | null, epoch: Epoch): boolean;
   /** How many copies each promise takes. */

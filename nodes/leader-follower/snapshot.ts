@@ -4,9 +4,8 @@
  */
 import { assert } from '../kernel/assert.ts';
 import { createMachine, type Machine } from '../machines/index.ts';
-import type { MachineResult } from '../machines/machine.ts';
-import { Sessions } from '../machines/sessions.ts';
-import type { Command, Index, JournalRecord } from './messages.ts';
+import { applyOnce, Sessions } from '../machines/sessions.ts';
+import type { Index, JournalRecord } from './messages.ts';
 import type { Replica } from './replica.ts';
 
 /** What the entries up to `index` have made of nothing. */
@@ -14,20 +13,6 @@ export interface State {
   readonly index: Index;
   readonly machine: Machine;
   readonly sessions: Sessions;
-}
-
-/** Applies a command once, however often its client had to send it. Null: there was nothing to apply. */
-export function applyCommand(
-  { machine, sessions }: Pick<State, 'machine' | 'sessions'>,
-  command: Command,
-): { readonly result: MachineResult | null; readonly isRepeated: boolean } {
-  if (command.type !== 'operation') return { result: null, isRepeated: false };
-  const { operation, serial } = command;
-  const earlier = serial === undefined ? null : sessions.resultOf(serial);
-  if (earlier !== null) return { result: earlier, isRepeated: true };
-  const result = machine.apply(operation);
-  if (serial !== undefined) sessions.record(serial, result);
-  return { result, isRepeated: false };
 }
 
 /** The state after the entry at `index`, made anew from the snapshot. O(keys + entries since the snapshot). */
@@ -39,7 +24,7 @@ export function stateAt({ snapshot, log, options, rules }: Replica, index: Index
   for (let at = (snapshot?.index ?? 0) + 1; at <= index; at++) {
     const entry = log.entryAt(at);
     assert(entry !== undefined, 'what the snapshot does not hold is in the log');
-    applyCommand(state, entry.command);
+    if (entry.command.type === 'operation') applyOnce(state, entry.command);
   }
   return state;
 }

@@ -9,7 +9,7 @@
  * and it names one node. If that one does not lead, the silence goes on, and somebody asks for the epoch after it.
  */
 import type { NodeId } from '../kernel/ids.ts';
-import { majority } from './confirmations.ts';
+import { majority } from '../kernel/quorum.ts';
 import { forgetReplicated } from './courseLeader.ts';
 import type { Epoch, LogEnd, Message } from './messages.ts';
 import { firstLeader, type Replica, type Tally } from './replica.ts';

@@ -1,8 +1,7 @@
-/** One printer for each type of the machines, used by logs, tests and scenario scripts alike. */
+/** Formats the operations of the state machines for invariant violations. */
 import { assertNever } from '../kernel/assert.ts';
 import type { Json } from '../kernel/wire.ts';
-import type { Operation, Query } from './index.ts';
-import type { MachineResult } from './machine.ts';
+import type { Operation } from './index.ts';
 import type { SqlStatement } from './sql/sqlMachine.ts';
 
 function show(value: Json): string {
@@ -28,25 +27,4 @@ export function describeOperation(operation: Operation): string {
 
 function describeStatement({ sql, params }: SqlStatement): string {
   return params === undefined ? sql : `${sql} ${show(params)}`;
-}
-
-export function describeQuery(query: Query): string {
-  return query.type === 'get' ? `get ${query.key}` : describeOperation(query);
-}
-
-export function describeResult(result: MachineResult): string {
-  switch (result.type) {
-    case 'value':
-      return `${result.key} is ${show(result.value)}`;
-    case 'written':
-      return `${result.key} set to ${show(result.value)}`;
-    case 'txn':
-      return `txn ${show(result.txn)}`;
-    case 'sql':
-      return `sql ${show(result.results.map(({ rows }) => rows))}`;
-    case 'refused':
-      return `${result.error}: ${result.why}`;
-    default:
-      return assertNever(result);
-  }
 }

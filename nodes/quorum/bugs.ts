@@ -3,7 +3,7 @@
  * runs in which it does harm, and the same runs clean without it.
  */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
-import { majority } from './options.ts';
+import { majority } from '../kernel/quorum.ts';
 import { correctRules, type Rules } from './rules.ts';
 
 const bugs: readonly Bug<Rules>[] = [

@@ -1,6 +1,7 @@
 /** The options of a quorum node (`--set name=value`), their typed form, and what they are in a cluster of some size. */
 import type { OptionSpec, OptionValues } from '../kernel/model.ts';
 import { OptionsError } from '../kernel/options.ts';
+import { majority } from '../kernel/quorum.ts';
 import type { Level } from './messages.ts';
 
 /** When a read brings replicas that lag up to date: before it answers, afterwards, or not at all. */
@@ -139,11 +140,6 @@ function typed(values: OptionValues): QuorumOptions {
     handoffInterval: Number(valueOf('handoffInterval')),
     requestTimeoutMs: Number(valueOf('requestTimeoutMs')),
   };
-}
-
-/** The smallest number that is more than half. */
-export function majority(count: number): number {
-  return Math.floor(count / 2) + 1;
 }
 
 /** The options in a cluster of so many nodes: n, r and w are what they stand for. */

@@ -4,9 +4,10 @@
  * is taken out leads until that is committed, without counting itself, and then steps down (§4.2.2).
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
+import { notLeader } from '../log/leaderReads.ts';
 import { unavailable } from '../machines/machine.ts';
 import { changedMembers, type MembershipChange } from './membership.ts';
-import { appendEntries, committedTerm, redirect, type Leadership, type Raft } from './raft.ts';
+import { appendEntries, committedTerm, type Leadership, type Raft } from './raft.ts';
 import { Progress } from './progress.ts';
 
 /** Rounds of catching up; each is shorter than the one before unless the new server is too slow (§4.2.1). */
@@ -17,7 +18,7 @@ type CatchingUp = Extract<MembershipChange, { phase: 'catching-up' }>;
 export function onChangeRequest(raft: Raft, id: RequestId, kind: 'add' | 'remove', node: NodeId): void {
   const { leadership, membership, rules, log, now } = raft;
   if (leadership === null) {
-    redirect(raft, id);
+    raft.out.reply(id, notLeader(raft));
     return;
   }
   const isAllowed = rules.mayChangeMembers({

@@ -1,19 +1,18 @@
 /**
- * The Raft node: an event goes in, effects come out. A handler takes note of what it was told; the step ends by drawing
- * the consequences in one fixed order: commit, apply, answer, replicate, compact. So each follower gets at most what
- * one step has gathered for it, and nothing is decided in two places.
+ * The Raft node. Handlers only update state; `settle` then acts on it in a fixed order: commit, apply, respond, replicate,
+ * compact. So each step's messages to a follower are batched, and each decision is made in one place.
  */
 import { assert, assertNever } from '../kernel/assert.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import type { Effects, NodeEvent, Now, ProtocolCore } from '../kernel/protocol.ts';
-import * as waiting from '../log/waitingReads.ts';
+import { LogCore } from '../log/core.ts';
+import { expireFollowerReads, onReadIndex, serveFollowerReads } from '../log/followerReads.ts';
 import { advanceChange, isRemoved } from './changes.ts';
 import { onElectionTimeout, onRequestVote, onTimeoutNow, onVote } from './election.ts';
-import type { Message, RaftProtocol, Status, Timer } from './messages.ts';
+import type { Message, RaftProtocol, Request, Status, Timer } from './messages.ts';
 import { quorumValue, type Leadership, type Raft } from './raft.ts';
 import { onAskLogEnd, onLogEnd } from './followerReads.ts';
-import { advanceRounds, answerReads, onAskReadIndex, refuseOldReads } from './reads.ts';
+import { advanceRounds, answerReads, onAskReadIndex, expireReads } from './reads.ts';
 import { recover } from './recovery.ts';
 import { beginRound, onAppended, receiveEntries, replicate } from './replication.ts';
 import { applyCommitted, onRequest } from './requests.ts';
@@ -24,28 +23,18 @@ import { advanceTransfer, onTransferTimeout, resolveTransfer } from './transfer.
 type FromLeader = Extract<Message, { type: 'append-entries' | 'install-snapshot' }>;
 type FromFollower = Extract<Message, { type: 'appended' | 'snapshot-received' }>;
 
-export class RaftCore implements ProtocolCore<RaftProtocol> {
-  private readonly raft: Raft;
+export class RaftCore extends LogCore<RaftProtocol, Raft> {
   private readonly isRestart: boolean;
   private shown: Status | null = null;
 
   constructor(init: CoreInit<RaftProtocol>) {
-    this.raft = recover(init);
+    super(recover(init));
     this.isRestart = init.recovered.length > 0;
-  }
-
-  step(event: NodeEvent<RaftProtocol>, now: Now): Effects<RaftProtocol> {
-    const { raft } = this;
-    raft.now = now;
-    this.dispatch(event);
-    this.settle();
-    assert((raft.role === 'leader') === (raft.leadership !== null), 'leaders alone have a leadership');
-    return raft.out.drain();
   }
 
   /** The same object until something changes: most steps change nothing that is shown. */
   status(): Status {
-    const { raft, shown } = this;
+    const { state: raft, shown } = this;
     const status: Status = {
       role: raft.role,
       term: raft.term,
@@ -63,31 +52,11 @@ export class RaftCore implements ProtocolCore<RaftProtocol> {
     return this.shown ?? status;
   }
 
-  private dispatch(event: NodeEvent<RaftProtocol>): void {
-    switch (event.kind) {
-      case 'start':
-        this.onStart();
-        return;
-      case 'message':
-        this.onMessage(event.from, event.message);
-        return;
-      case 'request':
-        onRequest(this.raft, event.id, event.request);
-        return;
-      case 'timeout':
-        this.onTimeout(event.timer);
-        return;
-      default:
-        assertNever(event);
-    }
-  }
-
-  /** What follows from what the handlers noted. */
-  private settle(): void {
-    const { raft } = this;
+  protected settle(): void {
+    const raft = this.state;
     if (raft.leadership !== null) maybeCommit(raft, raft.leadership);
     applyCommitted(raft);
-    waiting.answerFollowerReads(raft);
+    serveFollowerReads(raft);
     if (raft.leadership !== null) {
       advanceRounds(raft, raft.leadership);
       answerReads(raft, raft.leadership);
@@ -98,28 +67,33 @@ export class RaftCore implements ProtocolCore<RaftProtocol> {
     }
     resolveTransfer(raft);
     maybeCompact(raft);
+    assert((raft.role === 'leader') === (raft.leadership !== null), 'leaders alone have a leadership');
   }
 
-  private onStart(): void {
-    const { raft } = this;
+  protected onStart(): void {
+    const raft = this.state;
     // This node may have acknowledged a leader's heartbeat just before it went down: a lease may rest on it.
     if (this.isRestart && raft.rules.restartWithholdsVotes) raft.leaderContactMs = raft.now.monotonicMs;
     resetElectionTimer(raft);
   }
 
-  private onTimeout(timer: Timer): void {
+  protected onRequest(id: RequestId, request: Request): void {
+    onRequest(this.state, id, request);
+  }
+
+  protected onTimeout(timer: Timer): void {
     switch (timer) {
       case 'election':
-        onElectionTimeout(this.raft);
+        onElectionTimeout(this.state);
         return;
       case 'heartbeat':
-        onHeartbeatTimeout(this.raft);
+        onHeartbeatTimeout(this.state);
         return;
       case 'transfer':
-        onTransferTimeout(this.raft);
+        onTransferTimeout(this.state);
         return;
       case 'reads':
-        waiting.refuseOldReads(this.raft, this.raft.options.electionTimeoutMs);
+        expireFollowerReads(this.state, this.state.options.electionTimeoutMs);
         return;
       default:
         assertNever(timer);
@@ -127,8 +101,8 @@ export class RaftCore implements ProtocolCore<RaftProtocol> {
   }
 
   /** A later term deposes any role (§3.3), except in votes, which have rules of their own. */
-  private onMessage(from: NodeId, message: Message): void {
-    const { raft } = this;
+  protected onMessage(from: NodeId, message: Message): void {
+    const raft = this.state;
     assert(from !== raft.self, 'a node does not write to itself');
     const isPreVoteGrant = message.type === 'vote' && message.preVote && message.granted;
     if (message.type !== 'request-vote' && !isPreVoteGrant && message.term > raft.term) {
@@ -156,7 +130,7 @@ export class RaftCore implements ProtocolCore<RaftProtocol> {
         onAskReadIndex(raft, from, message);
         return;
       case 'read-index':
-        waiting.onReadIndex(raft, message);
+        onReadIndex(raft, message);
         return;
       case 'ask-log-end':
         onAskLogEnd(raft, from, message);
@@ -171,7 +145,7 @@ export class RaftCore implements ProtocolCore<RaftProtocol> {
 
   /** A leader speaks: whoever waits or runs for election in its term follows it (§3.4). */
   private onLeader(from: NodeId, message: FromLeader): void {
-    const { raft } = this;
+    const raft = this.state;
     if (!raft.rules.acceptsAppend(message.term, raft.term)) {
       refuseDeposed(raft, from);
       return;
@@ -186,7 +160,7 @@ export class RaftCore implements ProtocolCore<RaftProtocol> {
 
   /** A follower answers; whatever it says, it has recognised this leader in this term. */
   private onFollower(from: NodeId, message: FromFollower): void {
-    const { raft } = this;
+    const raft = this.state;
     const progress = raft.leadership?.followers.get(from);
     if (progress === undefined || message.term !== raft.term) return;
     progress.lastAckMs = raft.now.monotonicMs;
@@ -235,7 +209,7 @@ function onHeartbeatTimeout(raft: Raft): void {
     becomeFollower(raft, raft.term, null);
     return;
   }
-  refuseOldReads(raft, leadership);
+  expireReads(raft, leadership);
   for (const progress of leadership.followers.values()) progress.retryProbe();
   beginRound(raft, leadership);
   leadership.heartbeatAtMs = now.monotonicMs;

@@ -14,37 +14,16 @@
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { Query } from '../machines/index.ts';
-import { awaitedBy, letWait, type Ticket, type WaitingRead } from '../log/waitingReads.ts';
+import { awaitedBy, queueRead, type Ticket, type WaitingRead } from '../log/followerReads.ts';
 import type { Message } from './messages.ts';
-import { type LogEnd, type Raft, redirect } from './raft.ts';
+import type { LogEnd, Raft } from './raft.ts';
 
-/** Takes a read, unless it is one that only a leader answers. Says whether it did. */
-export function takeRead(raft: Raft, id: RequestId, query: Query): boolean {
-  const { options, rules, leadership, leader, out } = raft;
-  const mode = options.proxy ? options.proxyReads : 'leader';
-  if (mode === 'leader') return false;
-  // A leader knows, and whoever answers as it is does not ask.
-  if (mode === 'follower' && (leadership !== null || options.reads === 'follower')) return false;
-  if (mode === 'follower' && !rules.followersAskForIndex) {
-    out.reply(id, raft.machine.query(query));
-  } else if (mode === 'follower' && leader === null) {
-    redirect(raft, id);
-  } else {
-    askForIndex(raft, { id, query, mode });
-  }
-  return true;
-}
-
-function askForIndex(
-  raft: Raft,
-  asked: { readonly id: RequestId; readonly query: Query; readonly mode: 'follower' | 'quorum' },
-): void {
+export function onFollowerRead(raft: Raft, id: RequestId, query: Query): void {
   const { term, leader, options, out } = raft;
-  const waiting = letWait(raft, { ...asked, lookAfterMs: 2 * options.electionTimeoutMs });
-  if (waiting === null) return;
-  const { read, ticket } = waiting;
-  if (asked.mode === 'quorum') gatherEnds(raft, read, ticket);
-  else if (leader !== null) out.send(leader, { type: 'ask-read-index', term, ...ticket });
+  const queued = queueRead(raft, id, query, 2 * options.electionTimeoutMs);
+  if (queued === null) return;
+  if (options.proxyReads === 'quorum') gatherEnds(raft, queued.read, queued.ticket);
+  else if (leader !== null) out.send(leader, { type: 'ask-read-index', term, ...queued.ticket });
 }
 
 /** A node that does not lead asks how far its log reaches. */

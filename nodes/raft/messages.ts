@@ -5,7 +5,7 @@
 import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Index, LogView } from '../log/log.ts';
-import type { Ticket } from '../log/waitingReads.ts';
+import type { Ticket } from '../log/followerReads.ts';
 import type { MachineRequest, MachineState, Operation } from '../machines/index.ts';
 import type { MachineResult } from '../machines/machine.ts';
 import type { SavedSessions, Serial } from '../machines/sessions.ts';

@@ -1,8 +1,7 @@
 /** Raft as a model: what it claims with which options, what it survives, and how to make a node. */
-import type { Claim, FaultKind, NodeModel, OptionValues, Settling } from '../kernel/model.ts';
+import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
-import { checkedMachine, prepareMachine } from '../machines/index.ts';
-import { keptByOneLog } from '../machines/claims.ts';
+import { keptByOneLog, localReadsClaim, logModel, logSettling } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { RaftCore } from './core.ts';
 import { membership, routes, servedRoutes, toAnswer } from './http.ts';
@@ -31,23 +30,7 @@ function claimBehindProxies(options: RaftOptions): Claim {
         'every write goes through the log, and whoever answers a read has applied all that was committed when the leader confirmed that it still led',
     };
   }
-  return {
-    guarantees: ['convergence', ...keptByOneLog],
-    because:
-      'a proxy takes reads from node to node, each of which may be behind, and none of which loses anything',
-    converges: settlingOf(options),
-  };
-}
-
-/**
- * A node that lags when it is read last would else look like one that has lost what it is about to copy. Before anybody
- * copies anything, a leader may have to be elected: a timeout is twice the shortest at most.
- */
-function settlingOf({ electionTimeoutMs, heartbeatMs }: RaftOptions): Settling {
-  return {
-    intervalMs: 2 * electionTimeoutMs + 2 * heartbeatMs,
-    deadlineMs: 10_000 + 20 * electionTimeoutMs,
-  };
+  return localReadsClaim(true, logSettling(options.electionTimeoutMs, options.heartbeatMs));
 }
 
 function claim(values: OptionValues): Claim {
@@ -73,13 +56,7 @@ function claim(values: OptionValues): Claim {
         sessions: 'one-node',
       };
     case 'follower':
-      return {
-        guarantees: ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', ...keptByOneLog],
-        because:
-          'a node answers from a prefix of the one log that only grows, a restart included, but may be behind what its client wrote',
-        sessions: 'reads-at-one-node',
-        converges: settlingOf(options),
-      };
+      return localReadsClaim(false, logSettling(options.electionTimeoutMs, options.heartbeatMs));
   }
 }
 
@@ -93,10 +70,7 @@ export const raft: NodeModel<RaftProtocol> = {
   name: 'raft',
   summary: "Raft, complete, as in Ongaro's thesis: a replicated log, and a key–value store on it",
   nodesDefault: 5,
-  workloads: ['register'],
-  api: 'key-value',
-  sized: checkedMachine,
-  servedApi: (options) => (parseOptions(options).machine === 'sql' ? 'sql' : 'key-value'),
+  ...logModel,
   survives,
   deduplicates: true,
   options: [...optionSpecs, transportOption],
@@ -111,6 +85,5 @@ export const raft: NodeModel<RaftProtocol> = {
     message.type === 'install-snapshot' || (message.type === 'append-entries' && message.entries.length > 0),
   toAnswer,
   leader: ({ leader, term }) => ({ leader, term }),
-  prepare: (options) => prepareMachine(parseOptions(options).machine),
   create: (init) => new RaftCore(init),
 };

@@ -6,51 +6,37 @@ import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import type { Prng } from '../kernel/prng.ts';
 import type { Now } from '../kernel/protocol.ts';
+import { reachedBy } from '../kernel/quorum.ts';
 import type { Log } from '../log/log.ts';
-import type { Ticket, WaitingReads } from '../log/waitingReads.ts';
-import type { Machine, Query } from '../machines/index.ts';
-import { unavailable } from '../machines/machine.ts';
+import type { LeaderRead, Rounds } from '../log/leaderReads.ts';
+import type { WaitingReads } from '../log/followerReads.ts';
+import type { Machine } from '../machines/index.ts';
 import type { Sessions } from '../machines/sessions.ts';
 import type { Membership, MembershipChange } from './membership.ts';
 import type { Entry, Index, Message, RaftProtocol, Role, Snapshot, Term } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import type { Progress } from './progress.ts';
-import { reachedByQuorum } from './quorum.ts';
 import type { Rules } from './rules.ts';
 
-/** For whom a read is confirmed: a client of the leader, or a node that answers one of its own (followerReads.ts). */
-export type Reader =
-  | { readonly kind: 'client'; readonly id: RequestId; readonly query: Query }
-  | ({ readonly kind: 'node'; readonly node: NodeId } & Ticket);
-
 /** A read that waits to be confirmed and applied. */
-export interface WaitingRead {
-  readonly reader: Reader;
-  readonly sinceMs: number;
-  /** The heartbeat round that confirms it (§6.4). */
-  readonly round: number;
+export interface WaitingRead extends LeaderRead {
   /** The commit index that must be applied; null until the leader knows what is committed. */
   readIndex: Index | null;
 }
 
 /** What a leader has, from its election to the end of its leadership. */
-export interface Leadership {
+export interface Leadership extends Rounds<WaitingRead> {
   readonly followers: Map<NodeId, Progress>;
-  /** The latest heartbeat round; every message carries it, and every answer echoes it. */
-  round: number;
   /** When the heartbeat timer last ran out. */
   heartbeatAtMs: number;
   /** When the rounds that are not confirmed yet began, oldest first. */
   openRounds: { readonly round: number; readonly sentAtMs: number }[];
-  /** The latest round that a majority has acknowledged. */
-  confirmedRound: number;
   /** Until when reads need no confirmation (§6.4.1). */
   leaseUntilMs: number;
   /** Set by a transfer: followers may vote at any moment from now on, however late TimeoutNow reaches its target. */
   leaseEnded: boolean;
   /** Clients of appended entries. */
   readonly pending: Map<Index, RequestId>;
-  reads: WaitingRead[];
   change: MembershipChange | null;
   /** A transfer in progress: no new entries are taken (§3.10). */
   transfer: { readonly to: NodeId; readonly timeoutNowSent: boolean } | null;
@@ -124,19 +110,12 @@ export function journalCommit(raft: Raft): void {
 /** The highest value that a majority of the members in force has reached. */
 export function quorumValue(raft: Raft, valueOf: (member: NodeId) => number): number {
   const { members } = raft.membership;
-  return reachedByQuorum(members, raft.rules.quorumOf(members.length), valueOf);
+  return reachedBy(raft.rules.quorumOf(members.length), members.map(valueOf));
 }
 
 /** Whether an entry of the leader's own term is committed; until then it does not know what is (§6.4). */
 export function committedTerm(raft: Raft): Term | null {
   return raft.log.termAt(raft.commitIndex);
-}
-
-/** Refuses a request that was not started: definite. Says whom to ask, if that is known. */
-export function redirect(raft: Raft, id: RequestId): void {
-  const { leader, self } = raft;
-  if (leader !== null && leader !== self) raft.out.reply(id, { type: 'not-leader', leader });
-  else raft.out.reply(id, unavailable('no leader is known'));
 }
 
 /** What a node tells of its log. */

@@ -11,37 +11,38 @@
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
+import { isFollowerRead } from '../log/followerReads.ts';
+import {
+  isRoundDue,
+  notLeader,
+  takeReads,
+  unconfirmedRead,
+  type FollowerReader,
+  type Reader,
+} from '../log/leaderReads.ts';
 import type { Query } from '../machines/index.ts';
-import { unavailable } from '../machines/machine.ts';
-import { takeRead } from './followerReads.ts';
-import type { Index, Message } from './messages.ts';
+import { onFollowerRead } from './followerReads.ts';
+import type { Index, Message, Response } from './messages.ts';
 import {
   committedTerm,
   journalCommit,
   quorumValue,
-  redirect,
   type Leadership,
   type Raft,
-  type Reader,
   type WaitingRead,
 } from './raft.ts';
 import { beginRound } from './replication.ts';
 
-type NodeReader = Extract<Reader, { kind: 'node' }>;
 type Ticketed = Extract<Message, { type: 'ask-read-index' }>;
 
-/** Rounds of reads on their way at the same time. More answer sooner, and cost more messages. */
-const readRoundsMax = 2;
-
 export function onQuery(raft: Raft, id: RequestId, query: Query): void {
-  if (takeRead(raft, id, query)) return;
-  if (raft.options.reads === 'follower') {
+  const isLocal = raft.options.reads === 'follower';
+  if (isFollowerRead(raft, isLocal)) onFollowerRead(raft, id, query);
+  else if (isLocal) {
     // A restart must not take back what a read has shown: the commit index is durable before the answer leaves.
     journalCommit(raft);
     raft.out.reply(id, raft.machine.query(query));
-    return;
-  }
-  if (raft.leadership === null) redirect(raft, id);
+  } else if (raft.leadership === null) raft.out.reply(id, notLeader(raft));
   else addRead(raft, raft.leadership, { kind: 'client', id, query });
 }
 
@@ -75,9 +76,7 @@ function needsRound(raft: Raft, leadership: Leadership): boolean {
  */
 export function advanceRounds(raft: Raft, leadership: Leadership): void {
   confirmRounds(raft, leadership);
-  // Later reads wait for later rounds, so the last one tells whether any round is awaited.
-  const isAwaited = (leadership.reads.at(-1)?.round ?? 0) > leadership.round;
-  if (!isAwaited || leadership.round - leadership.confirmedRound >= readRoundsMax) return;
+  if (!isRoundDue(leadership)) return;
   beginRound(raft, leadership);
   // Nobody answers a leader that is a majority by itself.
   confirmRounds(raft, leadership);
@@ -131,26 +130,23 @@ function answerReader(raft: Raft, reader: Reader, readIndex: Index): void {
   else sendReadIndex(raft, reader, readIndex);
 }
 
-function sendReadIndex(raft: Raft, { node, incarnation, ticket }: NodeReader, index: Index | null): void {
+function sendReadIndex(raft: Raft, { node, incarnation, ticket }: FollowerReader, index: Index | null): void {
   raft.out.send(node, { type: 'read-index', term: raft.term, incarnation, ticket, index });
 }
 
-/** The leader steps down: whoever reads has to ask the next one. */
-export function leaveReaders(raft: Raft, { reads }: Leadership): void {
-  for (const { reader } of reads) {
-    if (reader.kind === 'client') redirect(raft, reader.id);
-    else sendReadIndex(raft, reader, null);
-  }
+function rejectReader(raft: Raft, reader: Reader, error: Response): void {
+  if (reader.kind === 'client') raft.out.reply(reader.id, error);
+  else sendReadIndex(raft, reader, null);
 }
 
-/** A leader that cannot reach a majority says so, instead of letting its readers wait. */
-export function refuseOldReads(raft: Raft, leadership: Leadership): void {
+/** The leader steps down: its readers must retry at the next one. */
+export function leaveReaders(raft: Raft, { reads }: Leadership): void {
+  for (const { reader } of reads) rejectReader(raft, reader, notLeader(raft));
+}
+
+/** A leader that cannot reach a majority rejects its reads instead of letting them wait. */
+export function expireReads(raft: Raft, leadership: Leadership): void {
   const oldestMs = raft.now.monotonicMs - 2 * raft.options.electionTimeoutMs;
-  const isOld = (read: WaitingRead): boolean => read.sinceMs <= oldestMs;
-  if (!leadership.reads.some(isOld)) return;
-  for (const { reader } of leadership.reads.filter(isOld)) {
-    if (reader.kind === 'node') sendReadIndex(raft, reader, null);
-    else raft.out.reply(reader.id, unavailable('no majority confirms that this node still leads'));
-  }
-  leadership.reads = leadership.reads.filter((read) => !isOld(read));
+  for (const { reader } of takeReads(leadership, ({ sinceMs }) => sinceMs <= oldestMs))
+    rejectReader(raft, reader, unconfirmedRead);
 }

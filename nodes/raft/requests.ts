@@ -1,11 +1,13 @@
 /** What clients ask, and where each request goes: into the log, to the reads, or to an admin procedure. */
 import { assert, assertNever } from '../kernel/assert.ts';
 import type { RequestId } from '../kernel/ids.ts';
+import { notLeader } from '../log/leaderReads.ts';
 import type { Operation, Query } from '../machines/index.ts';
-import { unavailable, type MachineResult } from '../machines/machine.ts';
+import { unavailable } from '../machines/machine.ts';
+import { applyOnce } from '../machines/sessions.ts';
 import { onChangeRequest } from './changes.ts';
 import type { Request } from './messages.ts';
-import { appendEntries, redirect, type Raft } from './raft.ts';
+import { appendEntries, type Raft } from './raft.ts';
 import { onQuery } from './reads.ts';
 import { onTransferRequest } from './transfer.ts';
 
@@ -45,7 +47,7 @@ function refuses(raft: Raft, id: RequestId, asked: Operation | Query): boolean {
 function propose(raft: Raft, id: RequestId, command: Extract<Request, { type: 'operation' }>): void {
   const { leadership, log, rules } = raft;
   if (leadership === null) {
-    redirect(raft, id);
+    raft.out.reply(id, notLeader(raft));
     return;
   }
   if (leadership.transfer !== null) {
@@ -67,26 +69,12 @@ export function applyCommitted(raft: Raft): void {
     const entry = log.entryAt(++raft.appliedIndex);
     assert(entry !== undefined, 'what is not applied is not compacted');
     if (entry.command.type !== 'operation') continue;
-    const result = applyOperation(raft, entry.command);
+    const result = raft.rules.deduplicates
+      ? applyOnce(raft, entry.command, raft.out)
+      : raft.machine.apply(entry.command.operation);
     const id = leadership?.pending.get(entry.index);
     if (id === undefined) continue;
     leadership?.pending.delete(entry.index);
     raft.out.reply(id, result);
   }
-}
-
-/** Applies an operation once, however often its client had to send it (§6.3). */
-function applyOperation(
-  raft: Raft,
-  { operation, serial }: Extract<Request, { type: 'operation' }>,
-): MachineResult {
-  if (serial === undefined || !raft.rules.deduplicates) return raft.machine.apply(operation);
-  const earlier = raft.sessions.resultOf(serial);
-  if (earlier !== null) {
-    raft.out.probe('request-deduplicated');
-    return earlier;
-  }
-  const result = raft.machine.apply(operation);
-  raft.sessions.record(serial, result);
-  return result;
 }

@@ -8,7 +8,7 @@ import type { Log } from '../log/log.ts';
 import type { SavedSessions } from '../machines/sessions.ts';
 import type { Entry, Index, JournalRecord, Term } from './messages.ts';
 import { clockDriftRatio } from './options.ts';
-import { majority } from './quorum.ts';
+import { majority } from '../kernel/quorum.ts';
 
 /** Where a log ends. */
 export interface LogEnd {

@@ -3,14 +3,15 @@
  * election at once. If nobody else leads within an election timeout, it goes on leading.
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
+import { notLeader } from '../log/leaderReads.ts';
 import { unavailable } from '../machines/machine.ts';
-import { redirect, type Leadership, type Raft } from './raft.ts';
+import { type Leadership, type Raft } from './raft.ts';
 import { endLease } from './reads.ts';
 
 export function onTransferRequest(raft: Raft, id: RequestId, to: NodeId): void {
   const { leadership, membership, self } = raft;
   if (leadership === null) {
-    redirect(raft, id);
+    raft.out.reply(id, notLeader(raft));
     return;
   }
   if (!membership.includes(to)) {

@@ -4,7 +4,7 @@ import type { MembershipRequests } from '../../../nodes/kernel/model.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
 import { toWire } from '../../client/profile.ts';
 import { openLink, type ClusterAction, type LinkRule, type WireOutcome } from '../../contract/world.ts';
-import { answered, helpText, parseLine, type ConsoleCommand, type Question } from './consoleLine.ts';
+import { continuePrompt, helpText, parseLine, type ConsoleCommand, type Prompt } from './consoleLine.ts';
 import { HttpClient } from './httpClient.ts';
 import { describeOutcome } from './introduce.ts';
 import type { NodeClient } from './nodeClient.ts';
@@ -40,7 +40,7 @@ export class ClusterConsole {
   private readonly http = new HttpClient();
   private leader: NodeId | null = null;
   /** What was asked last, and not answered yet. */
-  private question: Question | null = null;
+  private prompt: Prompt | null = null;
   /** By link, which has one rule at a time: how it is cut. */
   private readonly cuts = new Map<string, LinkRule['mode']>();
 
@@ -51,8 +51,8 @@ export class ClusterConsole {
 
   /** Carries out one line; answers with what to print, or null to quit. */
   async run(line: string): Promise<string | null> {
-    const command = this.question === null ? parseLine(line) : answered(this.question, line);
-    this.question = command.kind === 'question' ? command : null;
+    const command = this.prompt === null ? parseLine(line) : continuePrompt(this.prompt, line);
+    this.prompt = command.kind === 'prompt' ? command : null;
     if (command.kind === 'quit') return null;
     try {
       return await this.carryOut(command);
@@ -75,7 +75,7 @@ export class ClusterConsole {
         const among = command.asClient === true && entrances.length > 0 ? entrances : undefined;
         return this.ask(toWire(profile, command.action), command.at, client, among);
       }
-      case 'question':
+      case 'prompt':
         return `${command.missing}:`;
       case 'kill':
       case 'stop':

@@ -8,7 +8,7 @@ import type { Action } from '../../contract/action.ts';
 export type ConsoleCommand =
   /** `at`: the node that is asked; the leader when absent, or whomever clients ask. */
   | { readonly kind: 'ask'; readonly action: Action; readonly at: NodeId | null; readonly asClient?: true }
-  | Question
+  | Prompt
   | { readonly kind: 'kill' | 'stop' | 'start' | 'pause' | 'resume'; readonly node: NodeId }
   | { readonly kind: 'remove' | 'transfer'; readonly node: NodeId }
   | {
@@ -23,8 +23,8 @@ export type ConsoleCommand =
   | { readonly kind: 'problem'; readonly why: string };
 
 /** The next line is the word that is missing. */
-export interface Question {
-  readonly kind: 'question';
+export interface Prompt {
+  readonly kind: 'prompt';
   readonly choice: MenuChoice;
   readonly words: readonly string[];
   readonly missing: string;
@@ -148,7 +148,7 @@ export function parseLine(line: string): ConsoleCommand {
 }
 
 /** What the answer to a question makes of it; an empty one gives it up. */
-export function answered({ choice, words }: Question, line: string): ConsoleCommand {
+export function continuePrompt({ choice, words }: Prompt, line: string): ConsoleCommand {
   const word = line.trim();
   return (word === '' ? null : chosen(choice, [...words, word])) ?? { kind: 'nothing' };
 }
@@ -156,7 +156,7 @@ export function answered({ choice, words }: Question, line: string): ConsoleComm
 function chosen(choice: MenuChoice, words: readonly string[]): ConsoleCommand | null {
   const needed = menuWords[choice];
   const missing = needed[words.length];
-  if (missing !== undefined) return { kind: 'question', choice, words, missing };
+  if (missing !== undefined) return { kind: 'prompt', choice, words, missing };
   if (words.length > needed.length) return null;
   const [key = '', value = ''] = words;
   const action: Action =

@@ -44,18 +44,18 @@ export interface ClusterObserver {
 
 type Done = (outcome: WireOutcome) => void;
 
-/** What a client asks: it ends once, by the answer or by the timeout. */
-interface Question {
+/** A client request in flight. It ends once, with a response or a timeout. */
+interface Call {
   readonly node: NodeId;
   readonly request: WireRequest;
   readonly done: Done;
   isOver: boolean;
 }
 
-function endQuestion({ question, outcome }: { question: Question; outcome: WireOutcome }): void {
-  if (question.isOver) return;
-  question.isOver = true;
-  question.done(outcome);
+function endCall({ call, outcome }: { call: Call; outcome: WireOutcome }): void {
+  if (call.isOver) return;
+  call.isOver = true;
+  call.done(outcome);
 }
 
 export class SimCluster {
@@ -161,15 +161,15 @@ export class SimCluster {
   /** One attempt of a client to ask a node. `done` is called once. */
   ask(node: NodeId, request: WireRequest, timeoutMs: number, done: Done): void {
     const { scheduler } = this.setup;
-    const question: Question = { node, request, done, isOver: false };
-    scheduler.after(this.clientUs(), this.onQuestion, question);
+    const call: Call = { node, request, done, isOver: false };
+    scheduler.after(this.clientUs(), this.onCall, call);
     const timeoutUs = Math.max(1, Math.round(timeoutMs * 1000));
-    scheduler.after(timeoutUs, endQuestion, { question, outcome: { kind: 'timeout' } });
+    scheduler.after(timeoutUs, endCall, { call, outcome: { kind: 'timeout' } });
   }
 
-  private readonly onQuestion = (question: Question): void => {
-    this.arrive(this.host(question.node), question.request, (outcome) => {
-      this.setup.scheduler.after(this.clientUs(), endQuestion, { question, outcome });
+  private readonly onCall = (call: Call): void => {
+    this.arrive(this.host(call.node), call.request, (outcome) => {
+      this.setup.scheduler.after(this.clientUs(), endCall, { call, outcome });
     });
   };
 

@@ -1,8 +1,9 @@
 /** What the model says of itself, for each of its options. */
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { copiesOf, majority, reachedBy } from '../../../nodes/leader-follower/confirmations.ts';
-import { keptByOneLog } from '../../../nodes/machines/claims.ts';
+import { majority, reachedBy } from '../../../nodes/kernel/quorum.ts';
+import { copiesOf } from '../../../nodes/leader-follower/confirmations.ts';
+import { keptByOneLog } from '../../../nodes/log/model.ts';
 import { leaderFollower } from '../../../nodes/leader-follower/model.ts';
 import { parseOptions } from '../../../nodes/leader-follower/options.ts';
 import { n1 } from './stepper.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { changedMembers, Membership } from '../../../nodes/raft/membership.ts';
 import type { Entry } from '../../../nodes/raft/messages.ts';
-import { majority } from '../../../nodes/raft/quorum.ts';
+import { majority } from '../../../nodes/kernel/quorum.ts';
 
 const nodes = (...numbers: number[]): NodeId[] => numbers.map(nodeId);
 const entry = (index: number, ...numbers: number[]): Entry => ({

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { keptByOneLog } from '../../../nodes/machines/claims.ts';
+import { keptByOneLog } from '../../../nodes/log/model.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 import { n1 } from './stepper.ts';
 

@@ -1,6 +1,6 @@
 /** What the log holds and when it counts, one test for each property of the thesis; each names its section. */
 import assert from 'node:assert/strict';
-import { describeLog } from '../../../nodes/raft/describe.ts';
+import { describeLog } from './describe.ts';
 import { from, n1, n2, n3, n4, n5, ofType, Stepper, to } from './stepper.ts';
 
 const noOp = { type: 'no-op' } as const;

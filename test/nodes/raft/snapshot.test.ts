@@ -1,6 +1,6 @@
 /** Log compaction (§5.1) and InstallSnapshot in chunks (Figure 5.3). */
 import assert from 'node:assert/strict';
-import { describeLog } from '../../../nodes/raft/describe.ts';
+import { describeLog } from './describe.ts';
 import { n1, n2, n3, ofType, Stepper, to } from './stepper.ts';
 
 const options = { snapshotEntries: 4, snapshotChunkBytes: 20 };

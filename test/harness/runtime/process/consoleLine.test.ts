@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { answered, helpText, parseLine } from '../../../../harness/runtime/process/consoleLine.ts';
+import { continuePrompt, helpText, parseLine } from '../../../../harness/runtime/process/consoleLine.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 
 const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
@@ -61,12 +61,12 @@ describe('a line of the console', () => {
 
   it('asks for what a choice of the menu leaves open, line by line', () => {
     const key = parseLine('1');
-    assert.ok(key.kind === 'question' && key.missing === 'key');
-    const value = answered(key, ' k ');
-    assert.ok(value.kind === 'question' && value.missing === 'value');
+    assert.ok(key.kind === 'prompt' && key.missing === 'key');
+    const value = continuePrompt(key, ' k ');
+    assert.ok(value.kind === 'prompt' && value.missing === 'value');
     const action = { kind: 'write', key: 'k', value: 'two words' };
-    assert.deepEqual(answered(value, 'two words'), { kind: 'ask', action, at: null, asClient: true });
-    assert.deepEqual(answered(value, ''), { kind: 'nothing' });
+    assert.deepEqual(continuePrompt(value, 'two words'), { kind: 'ask', action, at: null, asClient: true });
+    assert.deepEqual(continuePrompt(value, ''), { kind: 'nothing' });
   });
 
   it('suggests the command that was meant', () => {

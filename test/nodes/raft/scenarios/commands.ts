@@ -19,7 +19,8 @@ import type { OptionValues } from '../../../../nodes/kernel/model.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { Operation, Query } from '../../../../nodes/machines/keyValue.ts';
 import type { Serial } from '../../../../nodes/machines/sessions.ts';
-import { describeEntry, describeStatus } from '../../../../nodes/raft/describe.ts';
+import { describeEntry } from '../../../../nodes/raft/describe.ts';
+import { describeStatus } from '../describe.ts';
 import type { Request } from '../../../../nodes/raft/messages.ts';
 import { Stage } from './stage.ts';
 

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { nodeId, type NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { NodeModel, OptionValues } from '../../../../nodes/kernel/model.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
-import { describeMessage, describeResponse } from '../../../../nodes/raft/describe.ts';
+import { describeMessage, describeResponse } from '../describe.ts';
 import type { Message, Request, Response, Status } from '../../../../nodes/raft/messages.ts';
 import { raft } from '../../../../nodes/raft/model.ts';
 import { SimHost } from '../../../../harness/runtime/sim/host.ts';

@@ -1,0 +1,33 @@
+/** The step of a model with a log: run the handler for the event, then act on the new state in `settle`. */
+import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { Outbox } from '../kernel/outbox.ts';
+import type { Effects, NodeEvent, Now, Protocol, ProtocolCore } from '../kernel/protocol.ts';
+
+export abstract class LogCore<
+  P extends Protocol,
+  State extends { now: Now; readonly out: Outbox<P> },
+> implements ProtocolCore<P> {
+  protected readonly state: State;
+
+  constructor(state: State) {
+    this.state = state;
+  }
+
+  step(event: NodeEvent<P>, now: Now): Effects<P> {
+    this.state.now = now;
+    if (event.kind === 'message') this.onMessage(event.from, event.message);
+    else if (event.kind === 'request') this.onRequest(event.id, event.request);
+    else if (event.kind === 'timeout') this.onTimeout(event.timer);
+    else this.onStart();
+    this.settle();
+    return this.state.out.drain();
+  }
+
+  abstract status(): P['status'];
+  protected abstract onStart(): void;
+  protected abstract onMessage(from: NodeId, message: P['message']): void;
+  protected abstract onRequest(id: RequestId, request: P['request']): void;
+  protected abstract onTimeout(timer: P['timer']): void;
+  /** Runs after the handler, in every step. */
+  protected abstract settle(): void;
+}

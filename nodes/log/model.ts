@@ -1,0 +1,49 @@
+/** What the models with a replicated log have in common: their client API, and their claims when reads may lag. */
+import type { Claim, Guarantee, NodeModel, Settling } from '../kernel/model.ts';
+import { checkedMachine, machineOf, prepareMachine } from '../machines/index.ts';
+
+export const logModel = {
+  workloads: ['register'],
+  api: 'key-value',
+  sized: checkedMachine,
+  servedApi: (options) => (machineOf(options) === 'sql' ? 'sql' : 'key-value'),
+  prepare: (options) => prepareMachine(machineOf(options)),
+} satisfies Partial<NodeModel>;
+
+/**
+ * These hold whichever node serves reads, as long as the log loses nothing: updates take effect in log order, and a read
+ * sees a prefix of the log. Locks and stock are decided in the log, never by a read.
+ */
+export const keptByOneLog: readonly Guarantee[] = [
+  'serializable',
+  'no-lost-writes',
+  'mutual-exclusion',
+  'never-oversold',
+];
+
+/**
+ * The claim when any node serves reads from local state. Without `converges`, a node that lags during the final reads
+ * would appear to have lost writes. Proxies spread reads over the nodes, which rules out session guarantees.
+ */
+export function localReadsClaim(isProxied: boolean, converges: Settling): Claim {
+  if (isProxied) {
+    return {
+      guarantees: ['convergence', ...keptByOneLog],
+      because:
+        'a proxy takes reads from node to node, each of which may be behind, and none of which loses anything',
+      converges,
+    };
+  }
+  return {
+    guarantees: ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', ...keptByOneLog],
+    because:
+      'a node answers from a prefix of the one log that only grows, a restart included, but may be behind what its client wrote',
+    sessions: 'reads-at-one-node',
+    converges,
+  };
+}
+
+/** Replication may have to wait for an election, which takes up to twice the shortest timeout. */
+export function logSettling(timeoutMs: number, heartbeatMs: number): Settling {
+  return { intervalMs: 2 * timeoutMs + 2 * heartbeatMs, deadlineMs: 10_000 + 20 * timeoutMs };
+}
