@@ -41,9 +41,9 @@ export function whyNot(
   const options = usualOptions(model, workload);
   const profile = profileOf(options);
   if (!isServed(workload, profile) && !isServed(workload, clientProfileOf(model, options)))
-    return `it needs ${needsOf(workload)}, and ${model.name} does not do that`;
+    return `it needs ${needsOf(workload)}, which ${model.name} does not support`;
   const claim = model.claim(options);
-  if (seesNothing(workload, claim)) return `it shows nothing of what ${model.name} claims`;
+  if (seesNothing(workload, claim)) return `it cannot check anything that ${model.name} claims`;
   return workload.misjudges?.(serviceOf(profile), claim.guarantees) ?? null;
 }
 

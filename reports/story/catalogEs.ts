@@ -95,20 +95,20 @@ const starting: Catalog = [
 /** Programs that answer otherwise than they say, or not at all. */
 const answering: Catalog = [
   [
-    '{a} started, but ended by itself when it was asked (<b>)',
+    '{a} started, but exited when it received a request (<b>)',
     '{a} arrancó, pero terminó solo cuando se le preguntó (<b>)',
   ],
   [
-    '{a} started, but ended by itself when it was asked',
+    '{a} started, but exited when it received a request',
     '{a} arrancó, pero terminó solo cuando se le preguntó',
   ],
-  ['{a} accepts connections, but answered nobody', '{a} acepta conexiones, pero no respondió a nadie'],
+  ['{a} accepts connections, but never responded', '{a} acepta conexiones, pero no respondió a nadie'],
   [
-    '{a} accepts connections, but answered nobody (<b>)',
+    '{a} accepts connections, but never responded (<b>)',
     '{a} acepta conexiones, pero no respondió a nadie (<b>)',
   ],
-  ['{a} answered no request with success', '{a} no respondió con éxito a ninguna petición'],
-  ['{a} answered no request with success (<b>)', '{a} no respondió con éxito a ninguna petición (<b>)'],
+  ['{a} returned an error for every request', '{a} no respondió con éxito a ninguna petición'],
+  ['{a} returned an error for every request (<b>)', '{a} no respondió con éxito a ninguna petición (<b>)'],
   ['connection broken: <a>', 'conexión rota: <a>'],
   ['connection refused', 'conexión rechazada'],
   ['the connection ended before the answer', 'la conexión acabó antes que la respuesta'],
@@ -124,15 +124,15 @@ const answering: Catalog = [
   ],
   ['{a} printed: {b}', '{a} escribió: {b}'],
   [
-    'look at the lines above: an error that nobody catches ends a program',
+    'look for an uncaught error in the output above',
     'mira las líneas de arriba: un error que nadie captura termina el programa',
   ],
   [
-    'does every handler end its answer? If nodes need longer until they answer, say so with "readySeconds" in submission.json',
+    'check that every handler finishes its response. If nodes need longer to start, set "readySeconds" in submission.json',
     '¿termina cada función su respuesta? Si los nodos tardan más en responder, dilo con "readySeconds" en submission.json',
   ],
   [
-    'ask a node by yourself, with curl, to see why it refuses',
+    'send a request to a node with curl to see why it fails',
     'pregunta tú mismo a un nodo, con curl, para ver por qué rechaza',
   ],
   [

@@ -39,7 +39,7 @@ describe('a run on a disk that fills up', () => {
     assert.equal(status, 255, stderr);
     assert.match(
       stderr,
-      /error: the history cannot be written: \S+history\.jsonl: EFBIG.*\n.*judged as far as it went.*--out/,
+      /error: the history cannot be written: \S+history\.jsonl: EFBIG.*\n.*the history so far was checked.*--out/,
     );
     assert.doesNotMatch(stderr, /^ {4}at /m);
     const { valid, operations } = JSON.parse(stdout) as { valid: boolean; operations: { ok: number } };

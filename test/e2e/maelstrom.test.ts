@@ -114,8 +114,8 @@ describe('a program written for Maelstrom', () => {
     assert.equal(code, 3, stderr);
     const { problem } = JSON.parse(stdout) as Results;
     assert.equal(problem?.kind, 'no-answer');
-    assert.match(problem.explanation, /ended by itself when it was asked \(n\d exited with code 7/);
-    assert.match(problem.explanation, /does it speak the workload echo\?/);
+    assert.match(problem.explanation, /exited when it received a request \(n\d exited with code 7/);
+    assert.match(problem.explanation, /does it implement the echo workload\?/);
   });
 
   it('has to answer init', async () => {

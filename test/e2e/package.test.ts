@@ -70,6 +70,18 @@ describe('the installed package', () => {
     assert.match((JSON.parse(stdout) as Results).repro, /^npx ordeal jepsen --submission \/\S+\/mine /);
   });
 
+  it('runs tests from an ES module and from CommonJS, and prints nothing', () => {
+    const call = `runTest({ model: 'quorum', bug: 'quorum-of-live-nodes', test: 'stale-read' })
+      .then(({ valid, repro }) => console.log(valid, repro))`;
+    writeFileSync(join(project, 'run.mjs'), `import { runTest } from 'ordeal'; ${call}`);
+    writeFileSync(join(project, 'run.cjs'), `const { runTest } = require('ordeal'); ${call}`);
+    for (const script of ['run.mjs', 'run.cjs']) {
+      const { stdout, stderr } = spawnSync(process.execPath, [script], { cwd: project, encoding: 'utf8' });
+      assert.equal(stderr, '');
+      assert.match(stdout, /^false npx ordeal jepsen --model quorum --test stale-read .*\n$/);
+    }
+  });
+
   it('simulates, with the same outcome as the sources', () => {
     const flags = ['sim', '--model', 'raft', '--seeds', '4', '--seed', '1', '--json'];
     const { hash } = JSON.parse(ordeal(...flags).stdout) as { readonly hash: string };

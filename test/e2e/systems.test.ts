@@ -47,7 +47,7 @@ describe('a database under test', () => {
       const { operations, repro, warnings } = JSON.parse(stdout) as Results;
       assert.ok(operations.ok > 0, JSON.stringify(operations));
       assert.match(repro, /--system .* --network loopback/);
-      assert.match(warnings.join(), /nothing between them could be cut/);
+      assert.match(warnings.join(), /no partitions were injected/);
     } finally {
       process.env['PATH'] = path;
     }

@@ -106,7 +106,7 @@ describe('what the harness says in English', () => {
 
   it('is said in Spanish whatever it is made of', () => {
     assert.equal(
-      es.said('x started, but ended by itself when it was asked (n1 exited with code 1: Error: boom)'),
+      es.said('x started, but exited when it received a request (n1 exited with code 1: Error: boom)'),
       'x arrancó, pero terminó solo cuando se le preguntó (n1 terminó con el código 1: Error: boom)',
     );
     assert.equal(

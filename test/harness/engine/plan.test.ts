@@ -47,7 +47,7 @@ describe('the faults of a run', () => {
     const changing = { faults: 'kill,membership,rejoin-empty' };
     assert.throws(
       () => faultsOf(changing),
-      /membership, rejoin-empty cannot be injected: the members of quorum are fixed/,
+      /membership, rejoin-empty cannot be injected: membership is fixed in quorum/,
     );
     assert.throws(
       () => faultsOf({ ...changing, model: 'raft', set: ['proxy=on'] }),
@@ -71,11 +71,11 @@ describe('a workload that the model does not serve with these options', () => {
       assert.throws(() => planRun(referenceTarget({ ...flags, ...more })), message);
     refused(
       { model: 'raft', set: ['machine=sql', 'transport=grpc'] },
-      /register needs read and write; raft with machine=sql transport=grpc does not do that, but with machine=kv, or with transport=http it does$/,
+      /register needs read and write, which raft with machine=sql transport=grpc does not support\. Try machine=kv or transport=http$/,
     );
     refused(
       { model: 'crdt', set: ['type=g-set', 'transport=grpc'], workload: 'counter' },
-      /crdt with type=g-set transport=grpc does not do that$/,
+      /crdt with type=g-set transport=grpc does not support$/,
     );
   });
 });

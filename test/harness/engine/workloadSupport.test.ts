@@ -49,7 +49,7 @@ describe('the table of models and workloads', () => {
     assert.equal(whyNot(quorum, mine), null);
     assert.equal(
       whyNot(quorum, { ...mine, needs: [['read', 'cas'], ['txn']] }),
-      'it needs read and cas, or txn, and quorum does not do that',
+      'it needs read and cas, or txn, which quorum does not support',
     );
     assert.equal(
       whyNot(quorum, { ...mine, checker: () => null, always: [] }),

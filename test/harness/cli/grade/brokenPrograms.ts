@@ -28,7 +28,7 @@ export const brokenPrograms: Readonly<Record<string, Program>> = {
     lostFor: /did not listen/,
   },
   'exits-at-start': { first: `throw new Error('no settings')`, lostFor: /exited with code 1[^]+no settings/ },
-  hangs: { answer: '', readySeconds: 1, lostFor: /answered nobody/ },
+  hangs: { answer: '', readySeconds: 1, lostFor: /never responded/ },
   'ignores-sigterm': { first: `process.on('SIGTERM', () => undefined)`, lostFor: null },
   'leaves-children': {
     first: `spawn('sleep', ['1000', place], { detached: true, stdio: 'ignore' }).unref()`,
