@@ -12,7 +12,7 @@ const operationsMax = 120;
 
 export const counter: Workload = {
   name: 'counter',
-  meaning: 'amounts are added to counters and taken from them, and sums are read',
+  meaning: 'counters are incremented, decremented and read',
   needs: [['increment', 'count']],
   spec: counterSpec.name,
   generator: (options) =>

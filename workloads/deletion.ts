@@ -33,7 +33,7 @@ const levels: ReadonlySet<Guarantee> = new Set([
 
 export const deletion: Workload = {
   name: 'deletion',
-  meaning: 'keys are written, read and deleted, and stay deleted',
+  meaning: 'keys are written, read and deleted; deleted keys must stay deleted',
   needs: [['read', 'write', 'delete']],
   spec: kv.name,
   generator: (options) =>

@@ -6,7 +6,7 @@ import { echo as echoSpec } from '../harness/specs/echo.ts';
 
 export const echo: Workload = {
   name: 'echo',
-  meaning: 'nodes are told values, and have to answer the same',
+  meaning: 'nodes must echo the values that they are sent',
   needs: [['echo']],
   spec: echoSpec.name,
   generator: () =>

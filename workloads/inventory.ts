@@ -25,7 +25,7 @@ const levels: ReadonlySet<Guarantee> = new Set(['never-oversold', 'convergence']
 
 export const inventory: Workload = {
   name: 'inventory',
-  meaning: 'stock of products is sold in several regions at the same time, until nothing is left',
+  meaning: 'several regions sell the same stock concurrently until it runs out',
   needs: [
     ['restock', 'sell', 'stock'],
     ['write', 'stock'],
@@ -33,7 +33,7 @@ export const inventory: Workload = {
   misjudges: (service, claims) =>
     isAtomic(service) || !claims.some((level) => implies(level, 'never-oversold'))
       ? null
-      : 'it sells by a read and a write there, and so the same unit twice, though each of them is right',
+      : 'a sale would be a separate read and write, so even a correct store could sell a unit twice',
   spec: inventorySpec.name,
   generator: (options) =>
     perKeyGroups({

@@ -18,7 +18,7 @@ const operationsMax = 200;
 
 export const kafka: Workload = {
   name: 'kafka',
-  meaning: 'messages are sent to logs, polled from offsets on, and committed',
+  meaning: 'messages are appended to logs and polled by offset, and offsets are committed',
   needs: [['send', 'poll', 'commit', 'committed']],
   spec: log.name,
   generator: (options) =>

@@ -7,7 +7,7 @@ import { nodeId } from '../nodes/kernel/ids.ts';
 
 export const leader: Workload = {
   name: 'leader',
-  meaning: 'every node is asked who leads, and in which term',
+  meaning: 'every node is queried for the current leader and term',
   needs: [['leader']],
   spec: leaderSpec.name,
   generator: ({ nodes }) =>

@@ -17,7 +17,7 @@ const operationsMax = 150;
 
 export const queue: Workload = {
   name: 'queue',
-  meaning: 'unique elements are enqueued and dequeued, and queues are emptied in the end',
+  meaning: 'unique elements are enqueued and dequeued, and the queues are drained at the end',
   needs: [['enqueue', 'dequeue']],
   spec: queueSpec.name,
   generator: (options) =>

@@ -22,7 +22,7 @@ const operationsMax = 150;
 
 export const register: Workload = {
   name: 'register',
-  meaning: 'several keys at a time are read, written, and compared and set',
+  meaning: 'reads, writes and compare-and-set on several keys',
   needs: [['read', 'write']],
   spec: casRegister.name,
   generator: (options) =>

@@ -8,7 +8,7 @@ import { ofTransactions, type Micro } from './transactions.ts';
 
 export const rwRegister: Workload = ofTransactions(
   'rw-register',
-  'transactions read and write several registers, most of which they have read before',
+  'transactions read and write several registers, usually reading before they write',
   spec,
   (key, unused, prng) => {
     const read: Micro = ['r', key, null];

@@ -31,7 +31,7 @@ const levels: ReadonlySet<Guarantee> = new Set(['ccv', 'cc', ...ofSessions, ...o
 
 export const session: Workload = {
   name: 'session',
-  meaning: 'processes read and write a few registers, and go from node to node meanwhile',
+  meaning: 'clients read and write a few registers while moving between nodes',
   needs: [['read', 'write']],
   spec: registerSpec.name,
   generator: roaming,

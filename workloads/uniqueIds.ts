@@ -6,7 +6,7 @@ import { uniqueIds as uniqueIdsSpec } from '../harness/specs/uniqueIds.ts';
 
 export const uniqueIds: Workload = {
   name: 'unique-ids',
-  meaning: 'every node gives out ids, and none twice',
+  meaning: 'every node generates ids, which must be globally unique',
   needs: [['generate']],
   spec: uniqueIdsSpec.name,
   generator: () => repeat({ f: 'generate', value: null }),

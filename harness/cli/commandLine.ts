@@ -26,11 +26,11 @@ function report(error: unknown): number {
     return error instanceof Interrupted ? exitCodes.interrupted : exitCodes.harness;
   }
   if (isOfMachine(error)) {
-    process.stderr.write(`error: this machine refused: ${legible(error.message)}\n`);
+    process.stderr.write(`error: system call failed: ${legible(error.message)}\n`);
     return exitCodes.harness;
   }
   const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  process.stderr.write(`error: this is a defect of the harness, please report it:\n${legible(detail)}\n`);
+  process.stderr.write(`error: this is a bug in Ordeal; please report it:\n${legible(detail)}\n`);
   return exitCodes.harness;
 }
 
@@ -103,7 +103,7 @@ async function run(
   const corrected = correctedLine(script, command.options, args, process.env);
   command.name(spelled(`npm run ${script} --`));
   if (corrected !== null)
-    throw new UsageError(`npm kept the flags for itself, because '--' is missing. Write:\n  ${corrected}`);
+    throw new UsageError(`npm did not pass the flags on, because '--' is missing. Run:\n  ${corrected}`);
   await command.parseAsync(args, { from: 'user' });
 }
 

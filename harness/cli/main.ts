@@ -20,12 +20,11 @@ Commands:
 ${lines.join('\n')}
 
 Examples:
-  npm run jepsen -- --model raft                 a cluster under faults, and the verdict
-  npm run jepsen -- --model raft --bug ack-before-commit
-  npm run jepsen -- --submission my-program      a program of your own; the folder has a submission.json
-  npm run check -- runs/latest                   the same history judged again; or FILE, a history of your own
-  npm run sim -- --model raft --seeds 1000       a thousand runs in virtual time
-  npm run jepsen -- --help                       all flags of a command, with examples
+  npm run jepsen -- --model raft               test the reference Raft under faults
+  npm run jepsen -- --submission my-program    test your own program
+  npm run check -- history.edn                 check a recorded history
+  npm run sim -- --model raft --seeds 1000     simulate a thousand runs
+  npm run jepsen -- --help                     show the flags of a command
 
 Manual: ${relative('.', projectFile('README.md'))}
 `;

@@ -42,7 +42,7 @@ export interface Operation {
   readonly completion?: Op;
 }
 
-/** A history in which a process has two operations in flight, or completes what it never invoked. */
+/** A history in which a process has two operations in flight, or completes an operation that it never invoked. */
 export class MalformedHistory extends Error {
   override name = 'MalformedHistory';
   readonly index: number;
@@ -63,14 +63,17 @@ export function operationsOf(history: readonly Op[]): Operation[] {
       if (pending)
         throw new MalformedHistory(
           op.index,
-          `process ${op.process} invokes while its last operation is open; what runs at the same time needs a process of its own`,
+          `process ${op.process} invokes an operation before its previous one completed; concurrent operations need different processes`,
         );
       const operation = { invocation: op };
       operations.push(operation);
       open.set(op.process, operation);
     } else {
       if (!pending)
-        throw new MalformedHistory(op.index, `process ${op.process} completes what it never invoked`);
+        throw new MalformedHistory(
+          op.index,
+          `process ${op.process} completes an operation that it never invoked`,
+        );
       pending.completion = op;
       open.delete(op.process);
     }

@@ -115,12 +115,12 @@ export interface Results {
 export function claimInWords(held: Results['guarantee']['claimHeld']): string {
   switch (held) {
     case true:
-      return 'it held, as far as this run shows';
+      return 'it held in this run';
     case false:
       return 'it was violated';
     case 'unknown':
-      return 'this run does not decide it';
+      return 'the result is unknown';
     default:
-      return 'this run does not judge it';
+      return 'it was not checked';
   }
 }

@@ -26,7 +26,7 @@ export function asClientsSee(model: NodeModel): NodeModel {
   };
 }
 
-const noClaim: Claim = { guarantees: [], because: 'only what is expected of operations is judged' };
+const noClaim: Claim = { guarantees: [], because: 'only the expected outcomes of operations are checked' };
 
 /** The run of a test. Requests are sent once, unless it is about that, so that a test does the same each time. */
 export function directedRun(test: DirectedTest, options: DirectedOptions): Runner {

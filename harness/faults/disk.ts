@@ -14,8 +14,7 @@ const weights: Readonly<Record<Target, number>> = { one: 2, minority: 2, majorit
 
 export const disk: Fault = {
   name: 'disk',
-  meaning:
-    'SIGKILL to the node; what was written but not synced is cut, torn or flipped before it starts again',
+  meaning: 'kills a node, then truncates, tears or corrupts its unsynced writes before it restarts',
   kind: 'disks',
   simulated: 'seldom',
   plot: { color: '#5a6c1d', label: 'disk' },

@@ -24,7 +24,7 @@ export interface ClusterView {
 
 /** What a fault may know of a cluster whose members can be changed. */
 export interface MembershipView {
-  /** The name that a new node would have; null when there have been as many nodes as there may be. */
+  /** The name that a new node would have; null when no node ids are left. */
   readonly fresh: NodeId | null;
   /** The members that no other entry adds, takes out, or has lost. */
   readonly free: readonly NodeId[];

@@ -60,7 +60,7 @@ export function faultWarnings(
     .filter(([, { effective }]) => !effective)
     .map(([fault, { injected, unavailable }]) =>
       injected > 0
-        ? `the fault ${fault} had no effect, though it was injected ${times(injected)}`
+        ? `the fault ${fault} had no effect, although it was injected ${times(injected)}`
         : `the fault ${fault} was never injected${unavailable > 0 ? `: ${whyUnavailable(history, fault)}` : ''}`,
     );
   const injected = Object.values(reports).some((report) => report.injected > 0);
@@ -69,10 +69,10 @@ export function faultWarnings(
   for (const op of history) {
     if (op.process !== 'nemesis') continue;
     const { node, nodes, why, problems } = fieldsOf(op.value);
-    if (op.f === 'members-given-up') warnings.push('the membership that faults had changed was not restored');
+    if (op.f === 'members-given-up') warnings.push('the original membership could not be restored');
     if (op.f === 'node-exited') warnings.push(exitWarning(textOf(node), textOf(why)));
     if (op.f === 'no-answer' && Array.isArray(nodes))
-      warnings.push(`no answer after the faults were healed: ${nodes.join(', ')}`);
+      warnings.push(`no response after the faults were healed: ${nodes.join(', ')}`);
     if (Array.isArray(problems))
       warnings.push(...(problems as readonly Json[]).map((problem) => problemWarning(textOf(problem))));
   }
@@ -93,7 +93,7 @@ export function exitWarning(node: string, why: string): string {
 
 /** An action of a fault failed. */
 export function problemWarning(problem: string): string {
-  return `a fault could not be carried out: ${problem}`;
+  return `a fault could not be injected: ${problem}`;
 }
 
 function textOf(value: Json | undefined): string {

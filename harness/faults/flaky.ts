@@ -5,7 +5,7 @@ import { numberOf } from './targets.ts';
 
 export const flaky: Fault = {
   name: 'flaky',
-  meaning: 'connections are reset at random, and requests of reference models may arrive twice',
+  meaning: 'resets connections at random; reference models may also receive duplicates',
   kind: 'poor-links',
   simulated: 'often',
   plot: { color: '#7a5c99', label: 'flaky' },

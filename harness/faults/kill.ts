@@ -6,7 +6,7 @@ import { nodeFault } from './nodeFault.ts';
 
 export const kill = nodeFault({
   name: 'kill',
-  meaning: 'SIGKILL to the node, started again on the same data when the fault ends',
+  meaning: 'kills a node with SIGKILL, and later restarts it on the same data',
   kind: 'crashes',
   simulated: 'often',
   plot: { color: '#d1495b', label: 'kill' },

@@ -11,7 +11,7 @@ const modes = ['add', 'remove', 'replace'] as const;
 
 export const membership: Fault = {
   name: 'membership',
-  meaning: 'a new node joins, a member is taken out, or one replaces another, where the model supports it',
+  meaning: 'adds, removes or replaces a member, if the model supports it',
   kind: 'members',
   simulated: 'never',
   plot: { color: '#2a9d8f', label: 'membership' },

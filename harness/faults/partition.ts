@@ -23,7 +23,7 @@ const weights: Readonly<Record<Shape, number>> = {
 
 export const partition: Fault = {
   name: 'partition',
-  meaning: 'links between groups of nodes are cut: held, dropped or reset',
+  meaning: 'cuts the links between groups of nodes; messages are held or dropped, or connections reset',
   kind: 'partitions',
   simulated: 'often',
   plot: { color: '#30638e', label: 'partition' },

@@ -6,7 +6,7 @@ import { nodeFault } from './nodeFault.ts';
 
 export const pause = nodeFault({
   name: 'pause',
-  meaning: 'SIGSTOP to the node, SIGCONT when the fault ends',
+  meaning: 'pauses a node with SIGSTOP, and later resumes it',
   kind: 'pauses',
   simulated: 'often',
   plot: { color: '#edae49', label: 'pause' },

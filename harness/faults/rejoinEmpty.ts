@@ -7,7 +7,7 @@ import { drawMember, memberOf, noNameLeft } from './memberTargets.ts';
 
 export const rejoinEmpty: Fault = {
   name: 'rejoin-empty',
-  meaning: 'a node is killed and its disk lost; a new, empty node takes its place when the fault ends',
+  meaning: 'kills a node and erases its disk; an empty node later replaces it',
   kind: 'members',
   simulated: 'never',
   plot: { color: '#6a4c93', label: 'rejoin-empty' },
@@ -18,8 +18,7 @@ export const rejoinEmpty: Fault = {
     if ('unavailable' in found) return found;
     const { target, node, membership } = found;
     const { fresh, mayLose } = membership;
-    if (!mayLose)
-      return { unavailable: 'a majority might not be left without one more disk', isWorthAWait: true };
+    if (!mayLose) return { unavailable: 'losing another disk could lose the majority', isWorthAWait: true };
     if (fresh === null) return noNameLeft;
     return {
       members: { leaves: node, joins: fresh, isLasting: true, isLost: true },

@@ -9,7 +9,7 @@ const manners = ['kill', 'stop'] as const;
 
 export const restartAll: Fault = {
   name: 'restart-all',
-  meaning: 'SIGKILL, or SIGTERM, to all nodes at once; all are started again on the same data',
+  meaning: 'kills or stops all nodes at once, and restarts them on the same data',
   kind: 'crashes',
   simulated: 'never',
   plot: { color: '#8f2d56', label: 'restart-all' },

@@ -5,7 +5,7 @@ import { numberOf } from './targets.ts';
 
 export const slow: Fault = {
   name: 'slow',
-  meaning: 'links get latency, jitter and, in a third of the cases, a narrow bandwidth',
+  meaning: 'adds latency and jitter to links, and in a third of cases limits their bandwidth',
   kind: 'poor-links',
   simulated: 'often',
   plot: { color: '#8d96a3', label: 'slow' },

@@ -3,7 +3,7 @@ import { nodeFault } from './nodeFault.ts';
 
 export const stop = nodeFault({
   name: 'stop',
-  meaning: 'SIGTERM to the node, started again on the same data when the fault ends',
+  meaning: 'stops a node with SIGTERM, and later restarts it on the same data',
   kind: 'crashes',
   simulated: 'never',
   plot: { color: '#b56576', label: 'stop' },

@@ -33,7 +33,7 @@ const usualRegions = regions.slice(0, 5);
 const longestMs = 10_000;
 
 /** What may be asked for, for texts of help. */
-export const networkForms = `a time (5ms, 0.5ms), uniform:5ms or exponential:5ms for times of this mean, ${[...everywhere.keys()].join(', ')}, wan, or wan: and regions of your choice (wan:virginia,ireland,tokyo)`;
+export const networkForms = `a constant delay (5ms, 0.5ms), a distribution with its mean (uniform:5ms, exponential:5ms), ${[...everywhere.keys()].join(', ')}, wan, or wan: with a list of regions (wan:virginia,ireland,tokyo)`;
 
 /** The network of this name, in any case of letters. Throws a `UsageError` that lists what there is. */
 export function networkNamed(text: string): NetworkLatency {
@@ -42,7 +42,7 @@ export function networkNamed(text: string): NetworkLatency {
   if (legs !== null) return { name, places: ['anywhere'], between: { anywhere: { anywhere: legs } } };
   if (name === 'wan') return wideArea(name, usualRegions);
   if (name.startsWith('wan:')) return wideArea(name, name.slice('wan:'.length).split(',').map(regionNamed));
-  throw new UsageError(`there is no network "${text}"; it is ${networkForms}`);
+  throw new UsageError(`unknown network "${text}". Use ${networkForms}`);
 }
 
 /** The distributions of messages from one node to another. */
@@ -62,7 +62,7 @@ function ofMean(name: string): Legs | null {
   if (amount === undefined) return null;
   const ms = Number(amount) * (unit === 's' ? 1000 : 1) * (unit === 'us' ? 0.001 : 1);
   if (!(ms >= 0.001 && ms <= longestMs))
-    throw new UsageError(`a message cannot travel for ${name}: it takes from 1us to ${longestMs / 1000}s`);
+    throw new UsageError(`the delay ${name} is out of range: use 1us to ${longestMs / 1000}s`);
   if (kind === 'uniform') return alike({ kind, minMs: 0, maxMs: 2 * ms });
   return alike(kind === 'exponential' ? { kind, minMs: 0, meanMs: ms } : { kind: 'constant', ms });
 }
@@ -70,7 +70,7 @@ function ofMean(name: string): Legs | null {
 function regionNamed(name: string): Region {
   const region = regions.find((known) => known === name);
   if (region !== undefined) return region;
-  throw new UsageError(`there is no region "${name}"; there are ${regions.join(', ')}`);
+  throw new UsageError(`unknown region "${name}". Choose from ${regions.join(', ')}`);
 }
 
 /** Several nodes may be in one region: between these it is a local network. */

@@ -37,12 +37,12 @@ export function claimQuestion(workload: JudgingWorkload, claim: Claim, asked: Gu
     observers: spec?.observers ?? [],
     ...(claim.guarantees.length === 0 &&
       asked === null &&
-      !workload.always.includes(expectations) && { nothing: 'nothing is claimed, so nothing is judged' }),
+      !workload.always.includes(expectations) && { nothing: 'no guarantee is claimed, so none was checked' }),
   };
 }
 
 function whyNot({ name, checker }: JudgingWorkload): string {
   const judgeable = guarantees.filter((level) => checker(level) !== null);
-  const instead = judgeable.length > 0 ? `; with --guarantee it can judge ${judgeable.join(', ')}` : '';
+  const instead = judgeable.length > 0 ? `; with --guarantee it can check ${judgeable.join(', ')}` : '';
   return `the workload ${name} has no checker for it${instead}`;
 }

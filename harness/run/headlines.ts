@@ -76,7 +76,7 @@ const reasons: Readonly<Record<FigureName, (question: Question) => string>> = {
   },
 };
 
-function reasonOf({ reason = 'undecided, without a reason' }: Verdict): string {
+function reasonOf({ reason = 'unknown, with no reason given' }: Verdict): string {
   return reason;
 }
 

@@ -115,7 +115,7 @@ function reasonOf(name: string, verdict: Verdict | undefined): string[] {
   const { anomalies, reason } = verdict;
   const [first] = anomalies;
   const more = anomalies.length > 1 ? ` (and ${anomalies.length - 1} more)` : '';
-  return [`${name}: ${first ? first.explanation + more : (reason ?? 'undecided, without a reason')}`];
+  return [`${name}: ${first ? first.explanation + more : (reason ?? 'unknown, with no reason given')}`];
 }
 
 /**

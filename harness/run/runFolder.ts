@@ -180,7 +180,7 @@ function unwritable(path: string, error: unknown): HarnessError {
 }
 
 function cannotWrite(path: string, why: string): string {
-  return `the run folder cannot be written: ${path}: ${why}. Choose another place with --out DIR.`;
+  return `the run folder cannot be written: ${path}: ${why}. Choose another folder with --out DIR.`;
 }
 
 function codeOf(error: unknown): string | undefined {

@@ -194,7 +194,7 @@ export class Runner implements Run {
     } else if (this.phase === 'final-reads') {
       const { endNs, before } = this.finalReads;
       if (port.nowNs < endNs && this.clients.succeeded > before) return port.timers.set('phase', endNs);
-      this.warnings.push('the final reads did not end in time');
+      this.warnings.push('the final reads timed out');
       this.finish();
     }
   }

@@ -33,12 +33,12 @@ const figures: Readonly<Record<string, Figure>> = {
     told: (value) => value.toFixed(1),
   },
   'median-latency': {
-    meaning: 'until every node has a value',
+    meaning: 'median time until every node has a value',
     of: ({ spreadMs }) => spreadMs?.median ?? null,
     told: milliseconds,
   },
   'max-latency': {
-    meaning: 'the same, at most',
+    meaning: 'longest time until every node has a value',
     of: ({ spreadMs }) => spreadMs?.max ?? null,
     told: milliseconds,
   },
@@ -75,8 +75,8 @@ export function thresholdIn(text: string): Threshold {
   if (!Object.hasOwn(figures, name)) {
     const nearest = closest(name, figureNames);
     throw new UsageError(
-      `--fail-if: '${text}' is no threshold${nearest === null ? '' : `; did you mean ${nearest}?`}. ` +
-        `It is one of ${figureNames.join(', ')}, then >, >=, < or <=, and a number, as in 'msgs-per-op>30'`,
+      `--fail-if: '${text}' is not a valid condition${nearest === null ? '' : `; did you mean ${nearest}?`}. ` +
+        `Use one of ${figureNames.join(', ')}, then >, >=, < or <=, and a number, as in 'msgs-per-op>30'`,
     );
   }
   const bound = Number(amount) * (units[unit] ?? 1);

@@ -146,7 +146,7 @@ describe('bad input', () => {
     const line = '"$0" harness/cli/start.js check test/samples/stale-read.edn >/dev/full';
     const { status, stderr } = spawnSync('sh', ['-c', line, process.execPath], { encoding: 'utf8' });
     assert.equal(status, 255);
-    assert.match(stderr, /^error: this machine refused: ENOSPC: no space left on device, write\n$/);
+    assert.match(stderr, /^error: system call failed: ENOSPC: no space left on device, write\n$/);
   });
 
   it('a folder that was removed: exit 255 in one line', () => {
@@ -167,7 +167,7 @@ describe('bad input', () => {
     const node = ['node', '--model', 'raft', '--id', '1', '--port', '0'];
     const { code, stderr } = await startCommand(node, { ...process.env, TMPDIR: '/nowhere' }).ended;
     assert.equal(code, 255);
-    assert.match(stderr, /^error: this machine refused: ENOENT: .* '\/nowhere\/[^\n]*\n$/);
+    assert.match(stderr, /^error: system call failed: ENOENT: .* '\/nowhere\/[^\n]*\n$/);
   });
 
   it('jepsen list shows all names, or one model, or suggests its name', async () => {

@@ -28,14 +28,14 @@ const slowSyncMs = 20;
 
 /** System programs that something optional needs. */
 const programs = [
-  { name: 'chromium', package: 'chromium', so: 'only the browser tests of reports need it' },
-  { name: 'cc', package: 'gcc', so: 'only the clocks of submissions need it, and those that are in C' },
+  { name: 'chromium', package: 'chromium', so: 'needed only for the browser tests' },
+  { name: 'cc', package: 'gcc', so: 'needed only for clock faults on submissions, and for submissions in C' },
 ] as const;
 
 export function doctorCommand(): Command {
   return new Command('doctor')
-    .description('shows what this machine has, and what can run on it')
-    .option('--json', 'one JSON value on stdout')
+    .description('Check which features this machine supports')
+    .option('--json', 'print the findings as JSON')
     .action(async (_: unknown, command: Command) => {
       // The command above has an option of the same name, and takes it first.
       const flags = command.optsWithGlobals<{ json?: boolean }>();
@@ -58,8 +58,13 @@ async function examine(): Promise<readonly Finding[]> {
     ...programs.map(program),
     ...databases.map(database),
     faketime(),
-    isolation('namespaces', '--network netns', whyNoNamespaces(), 'a node can have a network of its own'),
-    isolation('sandbox', '--sandbox', whyNoSandbox(), 'a node can be shown what it needs, and nothing else'),
+    isolation(
+      'namespaces',
+      '--network netns',
+      whyNoNamespaces(),
+      'each node can get its own network namespace',
+    ),
+    isolation('sandbox', '--sandbox', whyNoSandbox(), 'nodes can be isolated from the rest of this machine'),
   ];
 }
 
@@ -84,7 +89,7 @@ function cores(): Finding {
 function load(): Finding {
   const value = Math.round((loadavg()[0] ?? 0) * 100) / 100;
   const isHigh = value > availableParallelism();
-  const so = isHigh ? 'other programs are busy: latencies and rates will be off' : 'quiet enough';
+  const so = isHigh ? 'the machine is busy: latency and throughput will be inaccurate' : 'quiet enough';
   return { name: 'load average', value, state: isHigh ? 'note' : 'good', so };
 }
 
@@ -94,7 +99,7 @@ function syncLatency(folder: string): Finding {
   try {
     const value = Math.round(medianSyncMs(folder) * 100) / 100;
     const isSlow = value > slowSyncMs;
-    const so = isSlow ? 'a slow disk: writes will be slow' : 'the floor of the latency of a write';
+    const so = isSlow ? 'a slow disk: writes will be slow' : 'the minimum latency of a durable write';
     return { name, value, state: isSlow ? 'note' : 'good', so };
   } catch (error) {
     return { name, value: null, state: 'bad', so: `cannot be written: ${(error as Error).message}` };
@@ -131,7 +136,7 @@ function processFiles(): Finding {
   const isThere = existsSync('/proc/self/stat');
   const so = isThere
     ? 'pauses are confirmed, and runaway processes are found'
-    : 'pauses are taken on trust, and processes that leave their group are not found';
+    : 'pauses cannot be confirmed, and processes that leave their group cannot be found';
   return { name: '/proc', value: isThere ? '/proc' : null, state: isThere ? 'good' : 'note', so };
 }
 
@@ -148,7 +153,7 @@ function program({ name, so, package: install }: (typeof programs)[number]): Fin
 function database(described: Database): Finding {
   const { name } = described;
   const line = installLine(described);
-  const so = `only --system ${name} needs it${line === null ? '' : `; ${line}`}`;
+  const so = `needed only for --system ${name}${line === null ? '' : `; ${line}`}`;
   return {
     name,
     value: line === null ? versionOf(described) : null,
@@ -159,13 +164,13 @@ function database(described: Database): Finding {
 
 function faketime(): Finding {
   const value = faketimeLibrary();
-  const so = 'only the fault clock of submissions needs it';
+  const so = 'needed only for clock faults on submissions and databases';
   const install = value === null ? ' (package libfaketime)' : '';
   return { name: 'libfaketime', value, state: value === null ? 'note' : 'good', so: so + install };
 }
 
 function isolation(name: string, flag: string, why: string | null, good: string): Finding {
-  const so = why === null ? good : `only ${flag} needs it; ${why}`;
+  const so = why === null ? good : `needed only for ${flag}; ${why}`;
   return { name, value: why === null ? flag : null, state: why === null ? 'good' : 'note', so };
 }
 

@@ -12,6 +12,11 @@ import { checkerOf } from '../../verdict/levels.ts';
 import { systemOf } from '../../targets/database/asSystem.ts';
 import type { Database } from '../../targets/database/database.ts';
 import { databases } from '../../targets/database/index.ts';
+import { challenges } from '../../targets/maelstrom/challenges.ts';
+import { dialects } from '../../targets/maelstrom/dialects.ts';
+import { topologies } from '../../targets/maelstrom/topology.ts';
+import { networkForms } from '../../latency/networks.ts';
+import { figureNames } from '../../run/traffic.ts';
 import { choose } from '../../contract/choice.ts';
 import { spelled } from '../spelling.ts';
 import { workloadLines, workloadsOf, workloadTable } from '../../engine/workloadSupport.ts';
@@ -72,11 +77,11 @@ function asText(): string {
     ...models.flatMap(describeModel),
     'workloads',
     ...named(workloads),
-    'what is judged (the claims of default options, as far as each workload can judge them)',
+    'what each workload checks, for each model with its default options',
     ...workloadLines(workloadTable(models)),
-    `faults (unless asked otherwise ${faultsDefault.join(', ')}, if the model survives them; --faults all: all that it survives)`,
+    `faults (default: those of ${faultsDefault.join(', ')} that the system claims to survive)`,
     ...named(faults),
-    'directed tests (--test): each forces one mistake to show. It finds a program that …',
+    'directed tests (--test): each catches a program that …',
     ...directedTests.map(({ name, mistake, models }) => `  ${name}: ${mistake} (${models.join(', ')})`),
     'sequential specs (check --spec)',
     ...named(specs),
@@ -84,7 +89,14 @@ function asText(): string {
     ...guarantees.map((level) => `  ${level}: ${meaningOf(level)}`),
     'real databases (--system; harness/targets/database/README.md)',
     ...databases.flatMap(describeDatabase),
-    'programs of your own',
+    'Maelstrom programs (--maelstrom)',
+    `  --workload: ${namesOf(dialects).join(', ')}`,
+    `  --topology: ${topologies.join(', ')}`,
+    `  --challenge: ${namesOf(challenges).join(', ')}`,
+    `  --fail-if: ${figureNames.join(', ')}`,
+    'networks (--latency)',
+    `  ${networkForms}`,
+    'your own programs',
     '  --submission DIR: a folder with a submission.json (harness/targets/submission/README.md; examples in test/submissions)',
     '',
   ].join('\n');
@@ -128,11 +140,9 @@ function asJson(): unknown {
 
 export function listCommand(): Command {
   return new Command('list')
-    .description(
-      'lists everything that has a name: models with their options and planted bugs, workloads, directed tests, faults, guarantees',
-    )
-    .argument('[name]', 'of a model or a database: only that one')
-    .option('--json', 'one JSON value on stdout: everything')
+    .description('List models, options, bugs, workloads, faults and guarantees')
+    .argument('[name]', 'show only this model or database')
+    .option('--json', 'print everything as JSON')
     .action((name: string | undefined, _: unknown, command: Command) => {
       // `jepsen` has a --json of its own, which takes the flag before this command sees it.
       const { json } = command.optsWithGlobals<{ json?: boolean }>();

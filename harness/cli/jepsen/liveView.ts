@@ -104,7 +104,7 @@ export class LiveView {
     if (before !== null && before.leader !== view.leader) this.event(view.elapsedMs, leaderText(view));
     if (before?.phase !== view.phase) this.event(view.elapsedMs, `phase ${view.phase}`);
     if (isSilent(view) && !(before && isSilent(before)))
-      this.event(view.elapsedMs, 'no node has answered yet');
+      this.event(view.elapsedMs, 'no node has responded yet');
     if (this.isTerminal) {
       if (performance.now() - this.paintedMs >= repaintIntervalMs) this.paint();
     } else if (view.elapsedMs - this.progressMs >= progressIntervalMs) {

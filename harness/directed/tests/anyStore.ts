@@ -6,7 +6,7 @@ const stores = ['quorum', 'raft', 'leader-follower', 'eventual', 'causal'] as co
 export const anyStoreTests: readonly DirectedTest[] = [
   {
     name: 'write-and-read',
-    mistake: 'does not start, or does not answer a write and a read',
+    mistake: 'does not start, or does not respond to a write and a read',
     models: stores,
     nodesMin: 1,
     workload: 'register',
@@ -38,7 +38,7 @@ export const anyStoreTests: readonly DirectedTest[] = [
   },
   {
     name: 'written-after-restart',
-    mistake: 'takes what a node writes after a restart for older than what it wrote before',
+    mistake: 'orders writes made after a restart before earlier ones',
     models: ['quorum', 'eventual', 'causal'],
     nodesMin: 2,
     workload: 'register',
@@ -56,7 +56,7 @@ export const anyStoreTests: readonly DirectedTest[] = [
   },
   {
     name: 'older-after-restart',
-    mistake: 'answers with something older after a restart than before',
+    mistake: 'returns an older value after a restart',
     models: stores,
     workload: 'register',
     level: 'monotonic-reads',

@@ -3,7 +3,7 @@ import type { DirectedTest, Step } from '../directedTest.ts';
 
 /** Some programs have a single counter, which has no name. */
 const key = 'counter';
-const alone = 'a replica can answer alone';
+const alone = 'a replica should respond on its own';
 
 /** So many units of a product. */
 const lot = (cantidad: number) => ({ producto_id: 'p', cantidad, region: 'EU-WEST' });
@@ -24,7 +24,7 @@ const rounds = 30;
 export const dataTypeTests: readonly DirectedTest[] = [
   {
     name: 'count-and-read',
-    mistake: 'does not start, or does not answer an addition and a read',
+    mistake: 'does not start, or does not respond to an increment and a read',
     models: ['crdt'],
     nodesMin: 1,
     workload: 'counter',
@@ -37,7 +37,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'sum-overwritten',
-    mistake: 'replaces a sum by that of another node, or adds the same amounts twice',
+    mistake: 'overwrites its total when merging, or counts increments twice',
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -54,7 +54,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'additions-at-once',
-    mistake: 'loses one of several additions that come at the same time',
+    mistake: 'loses concurrent increments',
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -65,7 +65,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'counted-twice',
-    mistake: 'counts an addition again when another node tells it again',
+    mistake: 'counts an increment again when it is retransmitted',
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -82,7 +82,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'missed-additions',
-    mistake: 'tells other nodes once of an addition, whether they hear it or not',
+    mistake: 'never retransmits a lost increment',
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -111,7 +111,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'subtraction-undone',
-    mistake: 'takes the larger of two sums, though something was taken away',
+    mistake: 'merges totals by maximum, which loses decrements',
     models: ['crdt'],
     options: { type: 'pn-counter' },
     workload: 'counter',
@@ -125,7 +125,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'removed-comes-back',
-    mistake: 'lets an element that was removed come back from other nodes',
+    mistake: 'lets other replicas resurrect a removed element',
     models: ['crdt'],
     options: { type: 'or-set' },
     workload: 'set',
@@ -140,7 +140,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'added-after-restart',
-    mistake: 'loses an element that a node adds after it was killed and started again',
+    mistake: 'loses an element added after a restart',
     models: ['crdt'],
     options: { type: 'or-set' },
     workload: 'set',
@@ -160,7 +160,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'sold-twice',
-    mistake: 'sells the same unit at two nodes that do not hear each other',
+    mistake: 'sells the same unit on both sides of a partition',
     models: ['crdt'],
     options: { type: 'bounded-counter' },
     workload: 'inventory',

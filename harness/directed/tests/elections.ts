@@ -16,7 +16,7 @@ export const unheard = (...values: readonly number[]): readonly Step[] =>
 export const electionTests: readonly DirectedTest[] = [
   {
     name: 'term-used-again',
-    mistake: 'forgets in a restart in which term it was, so that two nodes lead in the same one',
+    mistake: 'does not persist its term, so one term can have two leaders',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'leader',
@@ -35,7 +35,7 @@ export const electionTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-entries',
-    mistake: 'takes entries of a leader that was replaced',
+    mistake: 'accepts entries from a deposed leader',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -54,7 +54,7 @@ export const electionTests: readonly DirectedTest[] = [
   },
   {
     name: 'confirmed-unsent',
-    mistake: 'takes a confirmation of earlier entries for one of all that the leader has',
+    mistake: 'treats an acknowledgement of earlier entries as covering the whole log',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -73,7 +73,7 @@ export const electionTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-confirmations',
-    mistake: 'takes what followers acknowledged before a read came for a proof that it still leads',
+    mistake: 'confirms leadership for a read with acknowledgements that predate it',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',

@@ -35,7 +35,7 @@ const onlyOneCanLead = (
 export const leaderTests: readonly DirectedTest[] = [
   {
     name: 'paused-leader-reads',
-    mistake: 'lets a leader that was paused answer with what was true before',
+    mistake: 'serves stale reads from a leader that was paused',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -56,7 +56,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-node-leads',
-    mistake: 'lets a node lead that has missed what was acknowledged',
+    mistake: 'elects a node that is missing acknowledged writes',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -71,7 +71,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'longer-log-leads',
-    mistake: 'lets the node lead that has most entries, though nobody has acknowledged them',
+    mistake: 'elects the node with the longest log, even if its entries are uncommitted',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -87,7 +87,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'old-leader-returns',
-    mistake: 'keeps what an old leader had written while it was cut off',
+    mistake: 'keeps uncommitted entries from a partitioned leader',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -110,7 +110,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'unconfirmed-shown',
-    mistake: 'shows a write that is not acknowledged, and is lost with its leader',
+    mistake: 'exposes an uncommitted write that is lost with its leader',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -130,7 +130,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'missed-then-leads',
-    mistake: 'never gets what it has missed, and leads all the same',
+    mistake: 'lets a node that never caught up become leader',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -148,7 +148,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'leader-lost',
-    mistake: 'loses what a leader had acknowledged when that leader is killed',
+    mistake: 'loses acknowledged writes when the leader is killed',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -164,7 +164,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'cas-without-comparison',
-    mistake: 'carries out a cas, though the value is another one than expected',
+    mistake: 'applies a cas although the current value does not match',
     models: ['raft', 'leader-follower'],
     workload: 'register',
     level: 'linearizable',
@@ -177,7 +177,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'sent-twice',
-    mistake: 'does a request again that comes twice',
+    mistake: 'applies a retried request twice',
     models: ['raft', 'leader-follower'],
     workload: 'append',
     level: 'linearizable',
@@ -189,7 +189,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'sent-again-after-restart',
-    mistake: 'forgets in a restart which requests it has done, and does one again that comes twice',
+    mistake: 'does not persist request ids, so a retry after a restart is applied twice',
     models: ['raft', 'leader-follower'],
     workload: 'append',
     level: 'linearizable',

@@ -2,7 +2,7 @@
 import type { AnyOf, Ask, DirectedTest, Step } from '../directedTest.ts';
 
 const isMajority = 'a majority of nodes was up and connected';
-const isMinority = 'it was cut off from a majority of nodes';
+const isMinority = 'it was partitioned from the majority';
 
 /** Reads and writes ask a majority, as each of these models says it. */
 const majority = { r: 0, w: 0, level: 'QUORUM', ack: 'majority' } as const;
@@ -23,7 +23,7 @@ export const slow = (delayMs: number): Step => ({
 export const oneCopyTests: readonly DirectedTest[] = [
   {
     name: 'stale-read',
-    mistake: 'answers reads from what the asked node has, without asking others',
+    mistake: 'serves reads from local state without contacting other nodes',
     models: ['quorum', 'raft', 'leader-follower'],
     options: majority,
     workload: 'register',
@@ -39,7 +39,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'old-leader-reads',
-    mistake: 'lets a leader that was replaced go on answering reads',
+    mistake: 'lets a deposed leader keep serving reads',
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -55,7 +55,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'no-majority',
-    mistake: 'acknowledges writes that no majority of all nodes has stored',
+    mistake: 'acknowledges writes on the minority side of a partition',
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -88,7 +88,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'one-node-away',
-    mistake: 'needs all nodes, though a majority is enough',
+    mistake: 'needs all nodes, although a majority is enough',
     models: ['quorum', 'raft', 'leader-follower'],
     options: majority,
     workload: 'register',
@@ -101,7 +101,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'one-node-silent',
-    mistake: 'waits for ever for a node that does not answer',
+    mistake: 'waits forever for an unresponsive node',
     models: ['quorum', 'raft', 'leader-follower'],
     options: majority,
     workload: 'register',
@@ -114,7 +114,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'minority-of-two',
-    mistake: 'takes two nodes of five for a majority, or counts one of them twice',
+    mistake: 'treats two of five nodes as a majority, or counts a node twice',
     models: ['quorum', 'raft', 'leader-follower'],
     nodesMin: 5,
     options: failover,
@@ -133,7 +133,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'failed-but-stored',
-    mistake: 'reports a write as failed that other nodes have stored, and that takes effect later',
+    mistake: 'reports a write as failed although it can still take effect',
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -148,7 +148,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'followers-forget',
-    mistake: 'lets followers acknowledge what they have in memory only',
+    mistake: 'lets followers acknowledge entries before persisting them',
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',

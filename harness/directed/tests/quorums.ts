@@ -4,7 +4,7 @@ import type { DirectedTest } from '../directedTest.ts';
 export const quorumTests: readonly DirectedTest[] = [
   {
     name: 'read-goes-back',
-    mistake: 'does not pass on what a read has found, so that the next read may miss it',
+    mistake: 'does not write back the value that a read found, so the next read may miss it',
     models: ['quorum'],
     workload: 'register',
     level: 'linearizable',
@@ -23,7 +23,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-writer',
-    mistake: 'gives a write of a node that was away an older version than others have',
+    mistake: 'gives a new write an outdated version after a node rejoins',
     models: ['quorum'],
     workload: 'register',
     level: 'regular',
@@ -39,7 +39,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'read-one-write-all',
-    mistake: 'shows a write that not all nodes have, though a read asks only one of them',
+    mistake: 'exposes a partially replicated write when reads contact only one node',
     models: ['quorum'],
     options: { r: 1, w: 3 },
     workload: 'register',
@@ -52,7 +52,7 @@ export const quorumTests: readonly DirectedTest[] = [
         value: 2,
         at: 1,
         expect: 'refusal',
-        since: 'one of three nodes was cut off, and w is 3',
+        since: 'one of three nodes was partitioned, and w is 3',
       },
       { ask: 'read', at: 1, expect: 'anything' },
       { ask: 'read', at: 3, expect: 'anything' },
@@ -60,7 +60,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'level-one',
-    mistake: 'asks a majority, though the level ONE was asked for',
+    mistake: 'waits for a majority at consistency level ONE',
     models: ['quorum'],
     options: { level: 'ONE' },
     workload: 'register',
@@ -73,7 +73,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'level-all',
-    mistake: 'acknowledges a write that a node has missed, though the level ALL was asked for',
+    mistake: 'acknowledges a write that a node missed at consistency level ALL',
     models: ['quorum'],
     options: { level: 'ALL' },
     workload: 'register',
@@ -86,7 +86,7 @@ export const quorumTests: readonly DirectedTest[] = [
         value: 2,
         at: 1,
         expect: 'refusal',
-        since: 'the level ALL needs every node, and one was cut off',
+        since: 'the level ALL needs every node, and one was partitioned',
       },
       { stop: 'partition' },
       { ask: 'write', value: 3, at: 1, expect: 'answer', since: 'all nodes were connected again' },
@@ -95,7 +95,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'missed-write',
-    mistake: 'never brings a node what it has missed: no hinted handoff, no exchange',
+    mistake: 'never repairs a replica that missed writes: no hinted handoff or anti-entropy',
     models: ['quorum'],
     options: { level: 'ONE', readRepair: 'off' },
     workload: 'register',
@@ -111,7 +111,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'hint-forgotten',
-    mistake: 'keeps what it will hand over in memory only',
+    mistake: 'keeps hints in memory only',
     models: ['quorum'],
     options: { level: 'ONE', readRepair: 'off', handoff: 'on', antiEntropyInterval: 0 },
     workload: 'register',
@@ -127,7 +127,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'old-hint-wins',
-    mistake: 'lets a write that is handed over late replace a newer one',
+    mistake: 'lets a late hint overwrite a newer value',
     models: ['quorum'],
     options: { handoff: 'on' },
     workload: 'register',

@@ -4,19 +4,19 @@ import type { DirectedTest, Step } from '../directedTest.ts';
 export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'answers-alone',
-    mistake: 'needs other nodes to answer, though every replica can answer alone',
+    mistake: 'waits for other nodes, although each replica should respond on its own',
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'none',
     steps: [
       { start: 'partition', nodes: [1], mode: 'reset' },
-      { ask: 'write', value: 1, at: 1, expect: 'answer', since: 'a replica can answer alone' },
-      { ask: 'read', at: 1, expect: 'answer', since: 'a replica can answer alone' },
+      { ask: 'write', value: 1, at: 1, expect: 'answer', since: 'a replica should respond on its own' },
+      { ask: 'read', at: 1, expect: 'answer', since: 'a replica should respond on its own' },
     ],
   },
   {
     name: 'missed-while-away',
-    mistake: 'never sends a node again what it has missed',
+    mistake: 'never retransmits writes that a replica missed',
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'convergence',
@@ -34,7 +34,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'conflict',
-    mistake: 'settles concurrent writes differently at different nodes',
+    mistake: 'resolves concurrent writes differently on different nodes',
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'convergence',
@@ -57,7 +57,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'conflict-of-three',
-    mistake: 'settles a conflict of two writes in a way that a third one upsets',
+    mistake: 'resolves conflicts with a rule that fails for three concurrent writes',
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'convergence',
@@ -73,7 +73,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'older-wins',
-    mistake: 'lets an older value come back over one that replaced it: it takes a value without its version',
+    mistake: 'merges a value without its version, so an overwritten value comes back',
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -89,7 +89,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'older-arrives',
-    mistake: 'keeps what arrives last, though it is older than what it has',
+    mistake: 'keeps the last write to arrive, even if it is older',
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -104,7 +104,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'copy-wins',
-    mistake: 'takes a copy of an old value for a new write',
+    mistake: 'treats a replicated old value as a new write',
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -120,7 +120,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'seen-elsewhere',
-    mistake: 'answers a client that has seen more at another node',
+    mistake: 'serves a client that has seen newer data on another node',
     models: ['causal'],
     options: { sessions: 'roaming' },
     workload: 'session',
@@ -135,7 +135,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'clock-decides',
-    mistake: 'orders writes by the time of day, which differs between machines',
+    mistake: 'orders writes by wall clocks, which differ between machines',
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -148,7 +148,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'deleted-comes-back',
-    mistake: 'forgets that a key was deleted, so that others bring it back',
+    mistake: 'keeps no tombstones, so other replicas resurrect a deleted key',
     models: ['eventual'],
     workload: 'deletion',
     level: 'no-lost-writes',
@@ -162,7 +162,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'effect-before-cause',
-    mistake: 'shows a write before those that its writer had seen',
+    mistake: 'exposes a write before its causal dependencies',
     models: ['causal'],
     workload: 'session',
     level: 'cc',
@@ -177,7 +177,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'numbered-again',
-    mistake: 'numbers its writes from the start again after a restart, so that others take new ones for old',
+    mistake: 'resets its sequence numbers on restart, so other replicas ignore its new writes',
     models: ['eventual', 'causal'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -195,7 +195,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'state-replaced',
-    mistake: 'takes over the data of another node as they are, and loses what was written here meanwhile',
+    mistake: 'replaces its state with that of a peer instead of merging, which loses local writes',
     models: ['causal'],
     workload: 'session',
     level: 'read-your-writes',

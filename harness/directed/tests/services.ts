@@ -6,7 +6,7 @@ const leading = ['raft', 'leader-follower'] as const;
 export const serviceTests: readonly DirectedTest[] = [
   {
     name: 'lock-forgotten',
-    mistake: 'forgets in a restart who holds a lock, and grants it to another',
+    mistake: 'forgets the lock holder on restart and grants the lock again',
     models: leading,
     nodesMin: 1,
     workload: 'lock',
@@ -24,7 +24,7 @@ export const serviceTests: readonly DirectedTest[] = [
   },
   {
     name: 'queue-forgotten',
-    mistake: 'forgets in a restart what is in a queue',
+    mistake: 'loses queued elements on restart',
     models: leading,
     nodesMin: 1,
     workload: 'queue',

@@ -10,7 +10,7 @@ const key = null;
 export const transactionTests: readonly DirectedTest[] = [
   {
     name: 'half-a-transfer',
-    mistake: 'carries out one half of a transfer whose other half is refused',
+    mistake: 'applies one half of a transfer whose other half fails',
     models: ['raft', 'leader-follower'],
     nodesMin: 1,
     workload: 'bank',

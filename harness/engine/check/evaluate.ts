@@ -218,7 +218,7 @@ function rowOf(
     reasons: [
       ...(plan.nothing === undefined ? [] : [plan.nothing]),
       ...verdicts.flatMap(({ name, verdict }) =>
-        verdict.valid === 'unknown' ? [`${name}: ${verdict.reason ?? 'undecided, without a reason'}`] : [],
+        verdict.valid === 'unknown' ? [`${name}: ${verdict.reason ?? 'unknown, with no reason given'}`] : [],
       ),
     ],
     format: format.name,

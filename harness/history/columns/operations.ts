@@ -129,7 +129,7 @@ function fillIn(operations: Operations, events: Events, session: Int32Array, ses
         throw malformed(
           events,
           index,
-          'invokes while its last operation is open; what runs at the same time needs a process of its own',
+          'invokes an operation before its previous one completed; concurrent operations need different processes',
         );
       start[row] = index;
       end[row] = never;
@@ -141,7 +141,7 @@ function fillIn(operations: Operations, events: Events, session: Int32Array, ses
       input[row] = value[index] as number;
       open[own] = ++row;
     } else {
-      if (pending === 0) throw malformed(events, index, 'completes what it never invoked');
+      if (pending === 0) throw malformed(events, index, 'completes an operation that it never invoked');
       completion[pending - 1] = index;
       outcome[pending - 1] = became;
       if (became !== openOutcome) end[pending - 1] = index;

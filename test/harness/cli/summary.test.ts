@@ -81,7 +81,7 @@ describe('the summary of a run', () => {
   });
 
   it('gives the reason of an undecided run first', () => {
-    const reasons = ['nothing is claimed, so nothing is judged'];
+    const reasons = ['no guarantee is claimed, so none was checked'];
     const told = linesOf({ ...held, valid: 'unknown', reasons });
     assert.deepEqual(told.slice(0, 2), ['? undecided', `  ${reasons[0]}`]);
   });

@@ -51,7 +51,7 @@ describe('the faults of a run', () => {
     );
     assert.throws(
       () => faultsOf({ ...changing, model: 'raft', set: ['proxy=on'] }),
-      /behind proxies members/,
+      /membership is fixed behind proxies/,
     );
     assert.equal(faultsOf({ ...changing, model: 'raft' }).length, 3);
   });

@@ -53,7 +53,7 @@ describe('the table of models and workloads', () => {
     );
     assert.equal(
       whyNot(quorum, { ...mine, checker: () => null, always: [] }),
-      'it shows nothing of what quorum claims',
+      'it cannot check anything that quorum claims',
     );
     const causal = models.find(({ name }) => name === 'causal') as NodeModel;
     assert.match(whyNot(causal, { ...mine, name: 'deletion' }) ?? '', /nothing is seen of causality/);

@@ -80,7 +80,7 @@ describe('the report of a fault', () => {
     const reports = faultReports(void_, { faults: ['kill'] });
     assert.equal(reports['kill']?.effective, false);
     assert.deepEqual(faultWarnings(void_, reports), [
-      'the fault kill had no effect, though it was injected once',
+      'the fault kill had no effect, although it was injected once',
       'no fault ever hit the leader',
     ]);
   });
@@ -95,18 +95,18 @@ describe('the report of a fault', () => {
     assert.deepEqual(faultWarnings(ops, faultReports(ops, { faults: ['kill', 'pause'] })), [
       'the fault kill was never injected: its targets did not exist',
       'node n2 exited on its own: exit code 1',
-      'a fault could not be carried out: n3 is gone',
+      'a fault could not be injected: n3 is gone',
     ]);
   });
 
   it('says why a fault never came, and that members were not put back', () => {
     const ops = history(
-      [100, 'unavailable-membership', { entry: 0, why: 'the members of this cluster cannot be changed' }],
+      [100, 'unavailable-membership', { entry: 0, why: 'the membership of this cluster is fixed' }],
       [200, 'members-given-up', { members: ['n1'] }],
     );
     assert.deepEqual(faultWarnings(ops, faultReports(ops, { faults: ['membership'] })), [
-      'the fault membership was never injected: the members of this cluster cannot be changed',
-      'the membership that faults had changed was not restored',
+      'the fault membership was never injected: the membership of this cluster is fixed',
+      'the original membership could not be restored',
     ]);
   });
 

@@ -111,7 +111,7 @@ describe('the nemesis and disks', () => {
     assert.equal(faultReports(bitten, config)['disk']?.effective, true);
     const vain = reported(eventsOf([]));
     assert.deepEqual(faultWarnings(vain, faultReports(vain, config)), [
-      'the fault disk had no effect, though it was injected once',
+      'the fault disk had no effect, although it was injected once',
     ]);
   });
 

@@ -164,7 +164,7 @@ describe('a history that is given as data', () => {
 
   for (const [name, events, message] of [
     ['two operations of a process in flight', [invoke, invoke], /process 0 invokes while/],
-    ['a completion of nothing', [{ ...invoke, type: 'ok' }], /completes what it never invoked/],
+    ['a completion of nothing', [{ ...invoke, type: 'ok' }], /completes an operation that it never invoked/],
     [
       'a completion of another operation',
       [invoke, { ...invoke, type: 'ok', f: 'write' }],

@@ -67,7 +67,7 @@ describe('a network', () => {
       ['5', /no network "5"; it is a time \(5ms/],
       ['wan:mars', /no region "mars".*virginia.*seoul/],
       ['wan:', /no region ""/],
-      ['0ms', /cannot travel for 0ms/],
+      ['0ms', /0ms is out of range/],
       ['1000s', /1us to 10s/],
     ] as const)
       assert.throws(

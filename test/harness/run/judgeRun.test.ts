@@ -124,7 +124,7 @@ describe('the judge', () => {
 
   it('names the levels that the workload can judge instead', () => {
     const results = judge(input({ sequential: good }, { claims: ['ccv'] }));
-    assert.match(results.reasons.join(), /no checker for it; with --guarantee it can judge sequential$/);
+    assert.match(results.reasons.join(), /no checker for it; with --guarantee it can check sequential$/);
   });
 
   it('judges the strongest levels that follow from the claim where it has no checker of its own', () => {
@@ -291,7 +291,7 @@ describe('the judge', () => {
       leaderHit: 1,
       effective: false,
     };
-    const warning = 'the fault partition had no effect, though it was injected 3 times';
+    const warning = 'the fault partition had no effect, although it was injected 3 times';
     const { warnings } = judge(
       input({ linearizable: good }, { faults: { partition: report }, warnings: ['n1 exited', warning] }),
     );

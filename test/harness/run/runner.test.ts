@@ -188,7 +188,7 @@ describe('a run ends', () => {
       const { world, history, runner } = ending({ muteMs: { from: 5000, to: Infinity } });
       assert.ok(world.nowNs < 30e9, `ended after ${world.nowNs / 1e9} s`);
       assert.ok(asked(history, 15_000).length > 0);
-      assert.ok(runner.view(world.nowNs).warnings.includes('the final reads did not end in time'));
+      assert.ok(runner.view(world.nowNs).warnings.includes('the final reads timed out'));
     });
 
     it('but not when nodes answer late: then the final reads go on until all agree', () => {
@@ -196,7 +196,7 @@ describe('a run ends', () => {
       assert.ok(world.nowNs > 20e9 && world.nowNs < 85e9, `ended after ${world.nowNs / 1e9} s`);
       const read = history.filter(({ type, timeNs }) => type === 'ok' && timeNs > 20e9);
       assert.ok(read.length > 0);
-      assert.ok(!runner.view(world.nowNs).warnings.includes('the final reads did not end in time'));
+      assert.ok(!runner.view(world.nowNs).warnings.includes('the final reads timed out'));
     });
   });
 

@@ -46,7 +46,7 @@ describe('what a challenge measures', () => {
     ]);
   });
 
-  it('names what is no threshold', () => {
+  it('names what is not a valid condition', () => {
     assert.throws(() => thresholdIn('msg-per-op>30'), /did you mean msgs-per-op\?/);
     assert.throws(() => thresholdIn('msgs-per-op=30'), /then >, >=, < or <=/);
   });

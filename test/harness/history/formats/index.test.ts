@@ -95,7 +95,7 @@ describe('formats of histories', () => {
         assert.ok(error instanceof HistoryFileError);
         assert.equal(
           error.message,
-          `${path}:4: process 0 invokes while its last operation is open; what runs at the same time needs a process of its own`,
+          `${path}:4: process 0 invokes an operation before its previous one completed; concurrent operations need different processes`,
         );
         return true;
       },

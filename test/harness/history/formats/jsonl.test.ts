@@ -220,7 +220,7 @@ describe('a line of history.jsonl', () => {
     assert.deepEqual(fastOutcome(bytes, 1000), {
       line: 2,
       problem:
-        'process 3 invokes while its last operation is open; what runs at the same time needs a process of its own',
+        'process 3 invokes an operation before its previous one completed; concurrent operations need different processes',
     });
   });
 });
