@@ -61,12 +61,12 @@ describe('a network', () => {
 
   it('that does not exist is refused with those that do', () => {
     for (const [name, hint] of [
-      ['moon', /no network "moon".*5ms.*lan, lnkd-ssd, lnkd-disk, ymmr, wan/],
-      ['constructor', /no network/],
-      ['', /no network/],
-      ['5', /no network "5"; it is a time \(5ms/],
-      ['wan:mars', /no region "mars".*virginia.*seoul/],
-      ['wan:', /no region ""/],
+      ['moon', /unknown network "moon".*5ms.*lan, lnkd-ssd, lnkd-disk, ymmr, wan/],
+      ['constructor', /unknown network/],
+      ['', /unknown network/],
+      ['5', /unknown network "5". Use a constant delay \(5ms/],
+      ['wan:mars', /unknown region "mars".*virginia.*seoul/],
+      ['wan:', /unknown region ""/],
       ['0ms', /0ms is out of range/],
       ['1000s', /1us to 10s/],
     ] as const)
