@@ -157,7 +157,7 @@ export interface SubmissionGrade {
 /** Which rubric it was; submissions of several models may each have the default one of theirs. */
 export interface RubricName {
   readonly title: Text;
-  /** SHA-256 of its content. */
+  /** SHA-256 of its content, without titles and hints. */
   readonly hash: string;
   readonly seeds: readonly number[];
 }

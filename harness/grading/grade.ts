@@ -8,6 +8,7 @@ import { loadRoster, makeGradeFolder, readGradebook, writeGrades } from './expor
 import { gradeSubmission } from './gradeSubmission.ts';
 import { defaultJobs, runJobs, type JobOptions } from './jobs.ts';
 import { runsWithin, secondsOfAll, withRuns } from './rubrics/budget.ts';
+import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric } from './rubrics/select.ts';
 import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
 import { assignRubrics, runnableRubrics, type GradableSubmission } from './submissions/assignRubrics.ts';
@@ -67,7 +68,9 @@ export async function grade(options: GradeOptions): Promise<Gradebook> {
   const pending = all.filter(({ name }) => selected.some((source) => source.name === name));
 
   const grades = await gradeAll(pending, out, sandbox.options, options);
-  const retained = retainedGrades(stored, pending, { keepOthers: only !== undefined }).filter(
+  const rubrics = all.map((submission) => submission.rubric);
+  const upgraded = stored.map((old) => upgradeHash(old, rubrics));
+  const retained = retainedGrades(upgraded, pending, { keepOthers: only !== undefined }).filter(
     (old) => !grades.some(({ name }) => name === old.name),
   );
   const book: Gradebook = {

@@ -1,12 +1,41 @@
-/** How a gradebook identifies the rubric that produced a grade. */
+/** How a gradebook identifies the rubric that produced a grade. Rewording a rubric does not change its identity. */
 import { createHash } from 'node:crypto';
-import type { Rubric, RubricName } from '../../contract/grading.ts';
+import type { Rubric, RubricName, SubmissionGrade } from '../../contract/grading.ts';
 import { seedsOf } from '../trials/plan.ts';
 
 export function rubricName(rubric: Rubric): RubricName {
   return { title: rubric.title, hash: rubricHash(rubric), seeds: seedsOf(rubric) };
 }
 
+/** Covers everything except titles, hints and the order of fields. */
 export function rubricHash(rubric: Rubric): string {
-  return createHash('sha256').update(JSON.stringify(rubric)).digest('hex');
+  const items = rubric.items.map((item) => ({ ...item, title: undefined, hints: undefined }));
+  return sha256(JSON.stringify({ ...rubric, title: undefined, items }, sortFields));
+}
+
+/** If the grade has the legacy hash of one of these rubrics, returns it with that rubric's current hash. */
+export function upgradeHash(grade: SubmissionGrade, rubrics: readonly Rubric[]): SubmissionGrade {
+  const rubric = rubrics.find((candidate) => legacyHash(candidate, grade) === grade.rubric.hash);
+  return rubric === undefined ? grade : { ...grade, rubric: { ...grade.rubric, hash: rubricHash(rubric) } };
+}
+
+/**
+ * Older gradebooks hashed the rubric as written, wording included. A grade records the titles and hints it was made with, so
+ * putting them back reproduces that hash, for built-in rubrics and files alike.
+ */
+function legacyHash(rubric: Rubric, grade: SubmissionGrade): string {
+  const items = rubric.items.map((item, at) => {
+    const { title, hints } = grade.items[at] ?? item;
+    return { ...item, title, hints };
+  });
+  return sha256(JSON.stringify({ ...rubric, title: grade.rubric.title, items }));
+}
+
+function sortFields(_: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+function sha256(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
 }
