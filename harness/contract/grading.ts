@@ -1,21 +1,21 @@
 /**
- * Grading: a rubric says what is asked of a submission and what that is worth; a gradebook says what became of it. Scores are
- * a pure function of submission, rubric, seeds and results.
+ * The types of grading. A rubric lists what is tested and what it is worth; a gradebook records the results.
+ * Scores are a pure function of the rubric and the trials.
  */
 import type { Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
 import type { Problem } from './results.ts';
 import type { ApiOverrides } from './submission.ts';
 
-/** Words of a teacher: in one language for all, or by language (`en`, `es`). */
+/** Text in a single language, or by language code (`en`, `es`). */
 export type Text = string | Readonly<Record<string, string>>;
 
-/** In the language that is asked for, else in English, else in the first that there is. */
+/** Falls back to English, then to the first available language. */
 export function textIn(text: Text, language: string): string {
   if (typeof text === 'string') return text;
   return text[language] ?? text['en'] ?? Object.values(text)[0] ?? '';
 }
 
-/** What a program is tested as, whatever its submission.json says. What is absent, that file decides. */
+/** Overrides for a program's submission.json. */
 export interface ProgramRules {
   readonly model?: string;
   readonly nodes?: number;
@@ -28,9 +28,9 @@ export interface ProgramRules {
 export interface Rubric extends ProgramRules {
   readonly version?: 1;
   readonly title: Text;
-  /** Where a submission holds several programs: the rules of each, by the name of its folder or of its model. */
+  /** For submissions with several programs: the rules of each, by folder name or model. */
   readonly programs?: Readonly<Record<string, ProgramRules>>;
-  /** For random runs, the same for all submissions. The hidden ones are in no hand-out. */
+  /** Seeds for random runs, the same for all submissions. Hand-outs omit the hidden ones. */
   readonly seeds?: { readonly public?: readonly number[]; readonly hidden?: readonly number[] };
   readonly items: readonly RubricItem[];
 }
@@ -39,38 +39,38 @@ export interface RubricItem {
   readonly id: string;
   readonly title: Text;
   readonly points: number;
-  /** Which of the rubric's `programs` is asked. */
+  /** Which of the rubric's `programs` is tested. */
   readonly program?: string;
-  /** Directed tests by their names (harness/directed): each forces one mistake to show. */
+  /** Names of directed tests (harness/directed). Each provokes one specific bug. */
   readonly tests?: readonly string[];
   /** Runs under random faults. */
   readonly random?: RandomRuns;
-  /** The level that is judged; the claim of the model when absent. */
+  /** The guarantee to check; by default the model's claim. */
   readonly guarantee?: Guarantee;
-  /** Over the options of the program. */
+  /** Overrides the program's options. */
   readonly options?: OptionValues;
   readonly policy?: Policy;
-  /** Items that must have earned points before this one is tried. */
+  /** Items that must earn points before this one runs. */
   readonly requires?: readonly string[];
   readonly visibility?: Visibility;
-  /** What to think of, for whoever loses points here. */
+  /** Shown to students who lose points here. */
   readonly hints?: readonly Text[];
 }
 
 export interface RandomRuns {
-  /** So many of the rubric's seeds, in their order; one when absent. */
+  /** How many of the rubric's seeds to run, in order. Default: 1. */
   readonly runs?: number;
-  /** How long the load lasts; ten when absent. */
+  /** The duration of the workload. Default: 10. */
   readonly seconds?: number;
   readonly workload?: string;
-  /** The defaults of the model when absent; none when empty. */
+  /** By default the model's faults. An empty list means none. */
   readonly faults?: readonly string[];
   readonly faultIntervalSeconds?: number;
 }
 
 /**
- * How trials make points. `all`: one violation takes everything, since a counterexample is a proof. `proportional`: points
- * by the share of trials that held. `atLeast`: so many must hold, for what luck and a busy machine can spoil.
+ * How trials become points. `all`: every trial must pass, since one counterexample is a proof. `proportional`:
+ * points in proportion to the trials passed. `atLeast`: this many must pass, for timing-sensitive items.
  */
 export type Policy = 'all' | 'proportional' | { readonly atLeast: number };
 
@@ -81,36 +81,36 @@ export interface Trial {
   /** The name of a directed test, or `seed 7`. */
   readonly name: string;
   readonly outcome: TrialOutcome;
-  /** Of a violation that is no proof: something did not happen in time, and might another time. */
+  /** The violation is only a missed deadline, so a rerun might pass. */
   readonly isLate?: true;
-  /** In a sentence, by language where it is known in several. */
+  /** One sentence, translated where possible. */
   readonly why?: Text;
-  /** Of a violation, by language: which promise it breaks, what it usually comes from, what to try. */
+  /** For a violation, by language: the broken guarantee, the likely cause and the fix. */
   readonly advice?: Readonly<Record<string, readonly { readonly label: string; readonly text: string }[]>>;
   readonly problem?: Problem;
-  /** The command that repeats it elsewhere. */
+  /** The command that reproduces it on another machine. */
   readonly repeat: string;
-  /** The folder of the run, relative to the gradebook; of trials that held it is not kept. */
+  /** The run folder, relative to the gradebook. Not kept for trials that passed. */
   readonly evidence?: string;
   readonly seconds: number;
 }
 
 /**
  * - `held`, `violated`: decided by the checkers from the history alone;
- * - `vacuous`: nothing was violated, and nothing was shown: too few operations succeeded, no read saw a written value, or the
+ * - `vacuous`: no violation, but no evidence either: too few operations succeeded, no read saw a written value, or the
  *   fault had no effect;
- * - `undecided`: the checkers did not decide it;
- * - `disturbed`: the machine was too busy to say;
- * - `broken`: the program did not start, answered nobody, or has no such routes.
+ * - `undecided`: the checkers returned unknown;
+ * - `disturbed`: the machine was overloaded;
+ * - `broken`: the program did not start, never responded, or lacks the required routes.
  */
 export type TrialOutcome = 'held' | 'violated' | 'vacuous' | 'undecided' | 'disturbed' | 'broken';
 
-/** Which outcome names the reason where several would do, the plainest first; the last two wait for a person. */
-const plainest: readonly TrialOutcome[] = ['broken', 'violated', 'vacuous', 'disturbed', 'undecided'];
+/** The order in which outcomes supply an item's reason. The last two need manual review. */
+const precedence: readonly TrialOutcome[] = ['broken', 'violated', 'vacuous', 'disturbed', 'undecided'];
 
-/** Of an item without all its points: the trial that `why` tells of. */
+/** For an item that lost points, the trial that `why` describes. */
 export function decidingTrial(trials: readonly Trial[], isWithheld: boolean): Trial | undefined {
-  for (const outcome of isWithheld ? plainest.slice(-2) : plainest) {
+  for (const outcome of isWithheld ? precedence.slice(-2) : precedence) {
     const found = trials.find((trial) => trial.outcome === outcome);
     if (found !== undefined) return found;
   }
@@ -119,9 +119,9 @@ export function decidingTrial(trials: readonly Trial[], isWithheld: boolean): Tr
 
 /**
  * - `passed`: all points; `failed`: some or all are lost;
- * - `vacuous`, `broken`: as of its trials, no points;
+ * - `vacuous`, `broken`: a trial had this outcome; no points;
  * - `blocked`: an item that it requires earned none;
- * - `withheld`: a person has to decide, or it has to be repeated; no points until then.
+ * - `withheld`: needs a rerun or manual review; no points until then.
  */
 export type ItemStatus = 'passed' | 'failed' | 'vacuous' | 'broken' | 'blocked' | 'withheld';
 
@@ -131,7 +131,7 @@ export interface ItemGrade {
   readonly status: ItemStatus;
   readonly points: number;
   readonly max: number;
-  /** Of an item without all its points: why, in a sentence. */
+  /** Why it lost points, in one sentence. */
   readonly why?: Text;
   readonly visibility: Visibility;
   readonly hints?: readonly Text[];
@@ -139,22 +139,22 @@ export interface ItemGrade {
 }
 
 export interface SubmissionGrade {
-  /** The name of its folder or archive, without the ending. */
+  /** The name of its folder or archive, without the extension. */
   readonly name: string;
   /** SHA-256 of its files. */
   readonly hash: string;
   readonly rubric: RubricName;
   readonly score: number;
   readonly max: number;
-  /** Whether something is withheld. */
+  /** Whether any item is withheld. */
   readonly needsPerson: boolean;
   readonly items: readonly ItemGrade[];
-  /** Why nothing could be tried: no submission.json, a build that failed … */
+  /** Why no item could be run, such as a missing submission.json or a failed build. */
   readonly problem?: Problem;
   readonly seconds: number;
 }
 
-/** Which rubric it was; submissions of several models may each have the default one of theirs. */
+/** Identifies a rubric. Submissions of different models may have different ones. */
 export interface RubricName {
   readonly title: Text;
   /** SHA-256 of its content, without titles and hints. */
@@ -165,11 +165,11 @@ export interface RubricName {
 /** gradebook.json */
 export interface Gradebook {
   readonly version: 1;
-  /** Of Ordeal, whose checkers decided. */
+  /** The release of Ordeal whose checkers decided. */
   readonly release: string;
-  /** How programs were kept from each other and from the machine; `none` if they were not. */
+  /** How the programs were isolated, or `none`. */
   readonly sandbox: string;
   readonly submissions: readonly SubmissionGrade[];
-  /** Of the roster: who handed nothing in. */
+  /** Students in the roster who have no submission. */
   readonly missing?: readonly string[];
 }

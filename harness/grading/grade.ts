@@ -42,9 +42,7 @@ export interface GradeOptions extends JobOptions {
 export async function grade(options: GradeOptions): Promise<Gradebook> {
   const { only, forGradescope = false, language = 'en', onProgress } = options;
   if (options.submissions.length === 0)
-    throw new UsageError(
-      'no submissions are named: npm run grade -- submissions/* grades all in that folder',
-    );
+    throw new UsageError('no submissions given. Example: npm run grade -- submissions/*');
   const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   const programs = Object.keys(rubric?.programs ?? {});
   const { submissions, skipped } = discoverSubmissions(options.submissions, programs, forGradescope);
@@ -59,7 +57,7 @@ export async function grade(options: GradeOptions): Promise<Gradebook> {
   const roster = loadRoster(options, [...names]);
   const count = only === undefined ? selected.length : names.size;
   if (forGradescope && count !== 1)
-    throw new UsageError(`Gradescope grades one submission at a time, and these are ${count}`);
+    throw new UsageError(`--reporter gradescope needs exactly one submission, but got ${count}`);
 
   // Default rubrics and the budget depend on the whole class, so that all shards agree on them.
   const sources = rubric === undefined || options.budget !== undefined ? submissions : selected;
@@ -98,8 +96,8 @@ function chooseSandbox({ unsafeNoSandbox }: GradeOptions): { name: string; optio
   const why = whyNoSandbox();
   if (why === null) return { name: sandboxName, options: { network: 'netns', sandbox: true } };
   throw new UsageError(
-    `submitted programs cannot be run in a sandbox here: ${why}. ` +
-      'If you trust them with your own permissions, add --unsafe-no-sandbox',
+    `the sandbox is unavailable: ${why}. ` +
+      'If you trust the submissions, add --unsafe-no-sandbox to run them with your own permissions',
   );
 }
 

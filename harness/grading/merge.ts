@@ -18,7 +18,7 @@ export function mergeGrades(options: MergeOptions): Gradebook {
   const books = folders.map((folder) => {
     const book = readGradebook(folder);
     if (book === undefined)
-      throw new UsageError(`${folder} has no gradebook.json: it is not the folder of a grading`);
+      throw new UsageError(`${folder} has no gradebook.json. Pass the --out folder of each shard`);
     return book;
   });
   const book = mergeGradebooks(books);

@@ -1,4 +1,4 @@
-/** The index of a class, for who teaches: who has which points where, what a person has to decide, what went wrong most. Pure. */
+/** The instructor's overview of a class: scores per item, items that need review, and submissions that do not run. */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import {
@@ -19,11 +19,11 @@ interface Part {
   readonly language: string;
 }
 
-/** Each page of a submission is at `submissions/NAME/report.html` beside it. */
+/** Links to the report of each submission at `submissions/NAME/report.html`. */
 export function renderClass({ submissions, missing = [] }: Gradebook, language: string): string {
   const words = gradeWords(language);
   const part = { submissions, words, language };
-  // Submissions of several models each have items of their own.
+  // One table per rubric, since different models have different items.
   const rubrics = [...new Set(submissions.map(({ rubric }) => rubric.hash))];
   const body = renderToString(
     <main>
@@ -62,7 +62,7 @@ function Overview({ submissions, words }: Part): JSX.Element {
 const bins = 10;
 const barHeight = 70;
 
-/** How many reached which tenth of the points. */
+/** A histogram of scores, in steps of 10 %. */
 function Distribution({
   shares,
   label,
@@ -111,7 +111,7 @@ function Distribution({
   );
 }
 
-/** What is withheld, or was never shown to run: a list to work through. */
+/** The withheld items, as a checklist. */
 function NeedsPerson({ submissions, words, language }: Part): JSX.Element {
   const open = submissions.flatMap((grade) =>
     grade.items.filter(({ status }) => status === 'withheld').map((item) => ({ grade, item })),
@@ -120,7 +120,7 @@ function NeedsPerson({ submissions, words, language }: Part): JSX.Element {
     <section>
       <h2>{words.class.needsPerson}</h2>
       {open.length === 0 ? (
-        <p class="note">{words.class.nobody}</p>
+        <p class="note">{words.class.noneToReview}</p>
       ) : (
         <ul>
           {open.map(({ grade, item }) => (
@@ -136,7 +136,7 @@ function NeedsPerson({ submissions, words, language }: Part): JSX.Element {
   );
 }
 
-/** Whoever lost everything by one mistake, such as a missing package: often a word with its author is enough. */
+/** Submissions that lost everything to one error, such as a missing package. These are often quick to resolve. */
 function NotRunning({ submissions, words }: Part): JSX.Element | null {
   const broken = submissions.flatMap((grade) => {
     const why = grade.problem?.explanation ?? wholeProblem(grade);
@@ -163,7 +163,7 @@ function NotRunning({ submissions, words }: Part): JSX.Element | null {
   );
 }
 
-/** Where no item could be tried. */
+/** The reason, if no item could be run. */
 function wholeProblem({ items }: SubmissionGrade): string | undefined {
   if (!items.every(({ status }) => status === 'broken' || status === 'blocked')) return undefined;
   const why = items.find(({ status }) => status === 'broken')?.why;
@@ -257,9 +257,9 @@ function Points({
   const share = max === 0 ? 1 : points / max;
   const look = status === 'withheld' ? 'open' : share === 1 ? 'full' : share === 0 ? 'lost' : 'part';
   const sign = { open: '?', full: '✓', lost: '✗', part: '~' }[look];
-  const told = why === undefined ? words.statuses[status] : words.said(textIn(why, language));
+  const reason = why === undefined ? words.statuses[status] : words.said(textIn(why, language));
   return (
-    <td class={look} data-value={points} title={visible(told, 300)}>
+    <td class={look} data-value={points} title={visible(reason, 300)}>
       {sign} {points}
     </td>
   );

@@ -1,4 +1,4 @@
-/** What proves that an item lost its points: a picture of the few operations that are enough, and what would have been right. */
+/** The counterexample for a failed item: a diagram of the few operations involved, and the expected value. */
 import type { JSX } from 'preact';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
@@ -12,20 +12,20 @@ import { SwimLanes } from '../plots/swimLanes.tsx';
 import type { Tale } from '../story/tale.ts';
 import type { GradeWords } from './words.ts';
 
-/** The run of a trial that did not hold. */
+/** The stored run of a failed trial. */
 export interface Evidence {
   readonly config: RunConfig;
   readonly history: readonly Op[];
   readonly results: Results;
 }
 
-/** The plainest violation of a run. */
+/** The simplest violation of a run. */
 export interface Proof {
   readonly view: ReportView;
   readonly found: FoundAnomaly;
 }
 
-/** `number` tells the pictures of a page apart. Undefined where nothing was violated. */
+/** `number` keeps the diagrams of a page distinct. Returns undefined if there is no violation. */
 export function proofIn(evidence: Evidence, number: number): Proof | undefined {
   const view = viewOf({ ...evidence, environment: {} });
   const [found] = anomaliesOf(view);
@@ -53,8 +53,8 @@ export function Picture({
   );
 }
 
-/** What a correct system might have answered; undefined where there are many possibilities. */
-export function rightAnswer(tale: Tale): string | undefined {
+/** What a correct system could have returned; undefined if there are many possibilities. */
+export function expectedValue(tale: Tale): string | undefined {
   switch (tale.kind) {
     case 'older':
       return valueInWords(tale.newer.value);
@@ -65,7 +65,7 @@ export function rightAnswer(tale: Tale): string | undefined {
   }
 }
 
-/** The error that the program printed when it broke off, as the run tells it. */
+/** The error that the program printed, taken from the run's warnings. */
 export function printedError({ view: { results } }: Proof): string | undefined {
   return results.warnings.flatMap((warning) => /^\S+ printed: (.*)$/s.exec(warning)?.slice(1) ?? [])[0];
 }

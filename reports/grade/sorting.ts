@@ -1,4 +1,4 @@
-/** The only script of the class page: a click on the name of a column sorts by it, and a second one the other way round. */
+/** The class page's only script: clicking a column heading sorts by it, and clicking again reverses the order. */
 export const sorting = `
 for (const button of document.querySelectorAll('.matrix thead button'))
   button.addEventListener('click', () => {

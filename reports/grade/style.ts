@@ -1,4 +1,4 @@
-/** What pages about grades have beyond the style of a run's report. */
+/** The CSS that grade reports add to a run report's. */
 import { style as runStyle } from '../page/style.ts';
 
 export const style = `${runStyle}

@@ -1,6 +1,6 @@
 /**
- * The page of one submission, for who wrote it: what to mend first, each with its proof, then what works. One file that needs no
- * network. Pure.
+ * A student's report: first what to fix, each with its counterexample, then what passed. A single self-contained
+ * file.
  */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -17,7 +17,7 @@ import { paragraphs, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
 import { VerdictIcon } from '../panels/validity.tsx';
 import { Patterns } from '../plots/patterns.tsx';
-import { Picture, printedError, proofIn, rightAnswer, type Evidence, type Proof } from './evidence.tsx';
+import { Picture, printedError, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
 import { style } from './style.ts';
 import { gradeWords, type GradeWords } from './words.ts';
 
@@ -25,18 +25,18 @@ export interface SubmissionPage {
   readonly grade: SubmissionGrade;
   readonly book: Pick<Gradebook, 'release' | 'sandbox'>;
   readonly language: string;
-  /** The runs of trials that did not hold, by what `Trial.evidence` says. */
+  /** The stored runs of failed trials, keyed by `Trial.evidence`. */
   readonly evidence: ReadonlyMap<string, Evidence>;
 }
 
 interface Shown {
   readonly item: ItemGrade;
-  /** The trial that decided it. */
+  /** The trial that decided the item. */
   readonly trial: Trial | undefined;
   readonly proof: Proof | undefined;
 }
 
-/** The first of them with the same likely cause, if that is another one: one mistake may cost several items. */
+/** An earlier item with the same likely cause, since one bug may cost several items. */
 function firstLike({ proof }: Shown, all: readonly Shown[]): ItemGrade | undefined {
   const cause = proof?.found.story.cause;
   const first = all.find((each) => each.proof?.found.story.cause === cause);
@@ -61,7 +61,7 @@ export function renderSubmission({ grade, book, language, evidence }: Submission
         <Score grade={grade} {...part} />
         {grade.problem !== undefined && (
           <section>
-            <h2>{words.behindAll}</h2>
+            <h2>{words.notTested}</h2>
             <pre>{visibleLines(words.said(grade.problem.explanation))}</pre>
           </section>
         )}
@@ -156,7 +156,7 @@ function LostItem({
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
   const why = item.why === undefined ? '' : words.said(textIn(item.why, language));
-  const right = proof && rightAnswer(proof.found.story.tale);
+  const right = proof && expectedValue(proof.found.story.tale);
   const printed = proof && printedError(proof);
   const advice = trial?.advice?.[language] ?? trial?.advice?.['en'] ?? [];
   return (

@@ -1,4 +1,4 @@
-/** The words around grades, by language. What happened is told by reports/story. */
+/** The text of grade reports, by language. Explanations of violations come from reports/story. */
 import type { ItemStatus } from '../../harness/contract/grading.ts';
 import { translator } from '../story/catalog.ts';
 import { es } from '../story/es.ts';
@@ -13,13 +13,13 @@ export interface GradeWords {
   readonly printed: string;
   readonly hints: string;
   readonly proof: string;
-  /** Of an item whose likely cause is that of an earlier one. */
+  /** For an item with the same likely cause as an earlier one. */
   readonly sameCause: (title: string) => string;
-  /** What the harness says in English. */
+  /** Translates a message that the harness stored in English. */
   readonly said: (english: string) => string;
   readonly lost: string;
   readonly earned: string;
-  readonly behindAll: string;
+  readonly notTested: string;
   readonly method: string;
   readonly facts: Readonly<Record<'release' | 'sandbox' | 'seeds' | 'files' | 'rubric', string>>;
   readonly pure: string;
@@ -33,7 +33,7 @@ export interface ClassWords {
   readonly mean: string;
   readonly submissions: (count: number) => string;
   readonly needsPerson: string;
-  readonly nobody: string;
+  readonly noneToReview: string;
   readonly missing: string;
   readonly distribution: string;
   readonly passed: string;
@@ -47,23 +47,24 @@ const english: GradeWords = {
   statuses: {
     passed: 'passed',
     failed: 'failed',
-    vacuous: 'nothing was shown',
-    broken: 'it does not run',
-    blocked: 'not tried',
-    withheld: 'to be decided by a person',
+    vacuous: 'guarantee not exercised',
+    broken: 'does not run',
+    blocked: 'skipped',
+    withheld: 'needs manual review',
   },
-  hidden: 'hidden tests',
-  repeat: 'repeat it with',
-  notHandedIn: 'not handed in',
-  correct: 'correct answer',
-  printed: 'it printed',
-  hints: 'think of',
-  proof: 'These operations alone prove it. Bars that overlap ran at the same time; ✗ marks the wrong answer.',
-  sameCause: (title) => `The likely cause is that of “${title}”: mend it there, and try this again.`,
+  hidden: 'Hidden tests',
+  repeat: 'Reproduce',
+  notHandedIn: 'no submission',
+  correct: 'expected',
+  printed: 'program output',
+  hints: 'hint',
+  proof:
+    'These operations are enough to show the violation. Overlapping bars ran concurrently; ✗ marks the incorrect response.',
+  sameCause: (title) => `This probably has the same cause as “${title}”. Fix that first, then test again.`,
   said: translator([['process {1}', 'client {1}']]),
-  lost: 'What to mend',
-  earned: 'What works',
-  behindAll: 'One mistake is behind all of this',
+  lost: 'What to fix',
+  earned: 'Points earned',
+  notTested: 'The submission could not be tested',
   method: 'How this was graded',
   facts: {
     release: 'Ordeal',
@@ -72,47 +73,77 @@ const english: GradeWords = {
     files: 'files (SHA-256)',
     rubric: 'rubric',
   },
-  pure: 'The same files, rubric, seeds and results always make this score.',
+  pure: 'The score depends only on the rubric and the recorded test results.',
   class: {
     title: 'Grades',
     submission: 'submission',
     score: 'score',
     mean: 'mean',
     submissions: (count) => (count === 1 ? '1 submission' : `${count} submissions`),
-    needsPerson: 'A person has to decide',
-    nobody: 'Nothing: every item is decided.',
-    missing: 'Nothing handed in',
-    distribution: 'how many submissions have which share of the points',
+    needsPerson: 'Needs manual review',
+    noneToReview: 'None. Every item has a definite result.',
+    missing: 'No submission',
+    distribution: 'Number of submissions by score',
     passed: 'full points',
-    sort: 'sort by this column',
-    notRunning: 'Does not run',
-    signs: '✓ all points, ~ some, ✗ none, ? a person has to decide. A click on a column sorts by it.',
+    sort: 'Sort by this column',
+    notRunning: 'Submissions that do not run',
+    signs: '✓ full points, ~ partial, ✗ none, ? needs manual review. Click a column heading to sort.',
   },
 };
+
+/** The messages that harness/grading stores in English only. */
+const gradingErrors = translator([
+  ['the run timed out', 'la prueba superó el tiempo límite'],
+  [
+    'the run exited with code {1} and produced no results',
+    'la prueba terminó con el código {1} y no produjo resultados',
+  ],
+  ['no operation succeeded', 'ninguna operación tuvo éxito'],
+  ['cannot unpack the archive: {a}', 'no se puede descomprimir el archivo: {a}'],
+  [
+    'unsupported archive format. Submit a .zip, .tar or .tar.gz file',
+    'formato no admitido. Entrega un archivo .zip, .tar o .tar.gz',
+  ],
+  [
+    'the archive exceeds {1} files or 2 GiB. Submit only the folder of your program',
+    'el archivo comprimido supera los {1} archivos o los 2 GiB. Entrega solo la carpeta de tu programa',
+  ],
+  ['the submission has more than {1} files', 'la entrega tiene más de {1} archivos'],
+  ['{a} is not a valid symbolic link', '{a} no es un enlace simbólico válido'],
+  [
+    '{a} links to {b}, outside the submission. Submit the file itself',
+    '{a} es un enlace a {b}, fuera de la entrega. Incluye el archivo en lugar del enlace',
+  ],
+  [
+    'the {a} program is missing: expected a folder named {b}, or a submission.json with {c}',
+    'falta el programa {a}: se esperaba una carpeta llamada {b} o un submission.json con {c}',
+  ],
+]);
 
 const spanish: GradeWords = {
   of: (points, max) => `${points} de ${max}`.replaceAll('.', ','),
   statuses: {
     passed: 'superado',
     failed: 'no superado',
-    vacuous: 'no se demostró nada',
-    broken: 'no funciona',
-    blocked: 'no se probó',
-    withheld: 'lo decide una persona',
+    vacuous: 'garantía no puesta a prueba',
+    broken: 'no se ejecuta',
+    blocked: 'omitido',
+    withheld: 'requiere revisión manual',
   },
-  hidden: 'pruebas ocultas',
-  repeat: 'repítelo con',
-  notHandedIn: 'no entregado',
-  correct: 'respuesta correcta',
-  printed: 'escribió',
-  hints: 'piensa en',
+  hidden: 'Pruebas ocultas',
+  repeat: 'Para reproducirlo',
+  notHandedIn: 'sin entrega',
+  correct: 'valor esperado',
+  printed: 'salida del programa',
+  hints: 'pista',
   proof:
-    'Estas operaciones bastan para demostrarlo. Las barras que se solapan ocurrieron a la vez; ✗ marca la respuesta errónea.',
-  sameCause: (title) => `La causa probable es la de «${title}»: corrígela allí, y prueba esto de nuevo.`,
-  said: es.said,
-  lost: 'Qué hay que arreglar',
-  earned: 'Lo que funciona',
-  behindAll: 'Un solo error está detrás de todo',
+    'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
+  sameCause: (title) =>
+    `Probablemente tiene la misma causa que «${title}». Corrige eso primero y vuelve a probar.`,
+  said: (text) => es.said(gradingErrors(text)),
+  lost: 'Qué corregir',
+  earned: 'Puntos obtenidos',
+  notTested: 'No se pudo probar la entrega',
   method: 'Cómo se calificó',
   facts: {
     release: 'Ordeal',
@@ -121,22 +152,22 @@ const spanish: GradeWords = {
     files: 'archivos (SHA-256)',
     rubric: 'rúbrica',
   },
-  pure: 'Los mismos archivos, rúbrica, semillas y resultados dan siempre esta nota.',
+  pure: 'La nota depende solo de la rúbrica y de los resultados registrados.',
   class: {
     title: 'Notas',
     submission: 'entrega',
     score: 'nota',
     mean: 'media',
     submissions: (count) => (count === 1 ? '1 entrega' : `${count} entregas`),
-    needsPerson: 'Lo tiene que decidir una persona',
-    nobody: 'Nada: todo está decidido.',
-    missing: 'No han entregado',
-    distribution: 'cuántas entregas tienen qué parte de los puntos',
+    needsPerson: 'Requiere revisión manual',
+    noneToReview: 'Nada. Todos los criterios tienen un resultado definitivo.',
+    missing: 'Sin entrega',
+    distribution: 'Número de entregas por nota',
     passed: 'puntuación completa',
-    sort: 'ordenar por esta columna',
-    notRunning: 'No funciona',
+    sort: 'Ordenar por esta columna',
+    notRunning: 'Entregas que no se ejecutan',
     signs:
-      '✓ todos los puntos, ~ una parte, ✗ ninguno, ? lo decide una persona. Un clic en una columna ordena por ella.',
+      '✓ puntuación completa, ~ parcial, ✗ cero, ? requiere revisión manual. Haz clic en un encabezado para ordenar.',
   },
 };
 

@@ -33,7 +33,11 @@ describe('bad input', () => {
       ['jepsen', '--model', 'raft', '--schedule', 'no.json'],
       /there is no file no\.json/,
     ],
-    ['submissions that are not there', ['grade', 'no-such-folder'], /there is no \S+no-such-folder$/m],
+    [
+      'submissions that are not there',
+      ['grade', 'no-such-folder'],
+      /no such file or folder: \S+no-such-folder$/m,
+    ],
     ['a value that is no number', ['jepsen', '--model', 'raft', '--nodes', 'many'], /many.*whole number/s],
     ['a value out of range', ['jepsen', '--model', 'raft', '--time-limit', '-3'], /seconds/],
     [

@@ -67,22 +67,22 @@ describe('the page of a submission', () => {
     const items = ['reads', 'durable'].map((id) => itemGrade(id, 0, { title: id, why, trials: [trial] }));
     const lost = submissionGrade('ana', items);
     const page = renderSubmission({ grade: lost, book, language: 'en', evidence: new Map([['run-1', run]]) });
-    assert.equal(page.split('The likely cause is that of “reads”').length, 2);
-    assert(page.indexOf('The likely cause is that of') > page.indexOf('<article id="durable">'));
+    assert.equal(page.split('This probably has the same cause as “reads”').length, 2);
+    assert(page.indexOf('This probably has the same cause as') > page.indexOf('<article id="durable">'));
   });
 
   it('shows the error that the program printed', () => {
     const results = { ...run.results, warnings: ['no write ever succeeded', 'n1 printed: TypeError: <b>'] };
     const evidence = new Map([['run-1', { ...run, results }]]);
     const printed = renderSubmission({ grade, book, language: 'en', evidence });
-    assert(printed.includes('<dt>it printed</dt><dd>TypeError: &lt;b></dd>'), printed.slice(0, 9000));
-    assert(!page('en').includes('it printed'));
+    assert(printed.includes('<dt>program output</dt><dd>TypeError: &lt;b></dd>'), printed.slice(0, 9000));
+    assert(!page('en').includes('program output'));
   });
 
   it('keeps text of programs text, and hidden items hidden', () => {
     assert(page('en').includes('n3 answered &lt;b>39&lt;/b>'));
     assert(!page('en').includes('secret'));
-    assert(page('en').includes('hidden tests'));
+    assert(page('en').includes('Hidden tests'));
   });
 });
 
@@ -97,7 +97,7 @@ describe('the index of a class', () => {
     const why = 'node n1 exited with code 1\n  command: python3 node.py\n  hint: install its package';
     const broken = submissionGrade('eva', [itemGrade('starts', 0, { status: 'broken', why })]);
     const page = renderClass({ ...book, submissions: [broken] }, 'en');
-    assert.match(page, /Does not run.*eva.*exited with code 1.*hint: install its package/s);
+    assert.match(page, /that do not run.*eva.*exited with code 1.*hint: install its package/s);
     const unread = submissionGrade('bo', [
       itemGrade('starts', 0, { status: 'broken', why: 'submission.json:\n  line 3: a comma is missing' }),
     ]);

@@ -1,7 +1,12 @@
 /** Formats a calibration as JSON or as Markdown tables: one row per item, and one for the whole rubric. */
 import { wilson } from '../../bench/statistics/wilson.ts';
 import type { Calibration } from '../../grading/calibration/calibrate.ts';
-import type { ItemStats } from '../../grading/calibration/itemStats.ts';
+import type { Flaw, ItemStats } from '../../grading/calibration/itemStats.ts';
+
+const flawLabels: Readonly<Record<Flaw, string>> = {
+  'blames a right program': 'fails a correct program',
+  'catches nothing': 'catches no bugs',
+};
 
 export function calibrationJson({ items, missed }: Calibration): string {
   return `${JSON.stringify({
@@ -24,20 +29,20 @@ export function calibrationTables({ rubric, model, items, bugs, missed }: Calibr
   const failures = sum(items.map(({ falseFailures }) => falseFailures));
   const runs = sum(items.map((item) => item.runs - item.withheld));
   return [
-    '| item | right programs that lost points | bugs found | which |',
+    '| item | false failures | bugs caught | details |',
     '|---|---|---|---|',
     ...items.map(({ id, falseFailures, withheld, flaws, tried, catches, ...item }) => {
-      const blamed = shareOf(falseFailures, item.runs - withheld);
+      const failed = shareOf(falseFailures, item.runs - withheld);
       const found = `${catches.length} of ${tried}`;
-      return `| ${id} | ${blamed} | ${found} | ${[...flaws.map((flaw) => `**${flaw}**`), ...catches].join(', ')} |`;
+      return `| ${id} | ${failed} | ${found} | ${[...flaws.map((flaw) => `**${flawLabels[flaw]}**`), ...catches].join(', ')} |`;
     }),
     '',
-    '| rubric | directed tests find | random runs find | right programs lost points in |',
+    '| rubric | caught by directed tests | caught by random runs | false failures |',
     '|---|---|---|---|',
     `| \`${model}\` | ${directly} | ${randomly} | ${shareOf(failures, runs)} |`,
     ...missed.map(
       ({ name, revealedBy }, at) =>
-        `${at === 0 ? '\n' : ''}No item catches ${name}. What reveals it: ${revealedBy}`,
+        `${at === 0 ? '\n' : ''}No item catches ${name}. To expose it: ${revealedBy}`,
     ),
     '',
   ].join('\n');

@@ -23,39 +23,45 @@ import { printGrades, type OutputFlags } from './summary.ts';
 
 const examples = `
 Examples:
-  npm run grade -- submissions/*                              by the rubric of the model that each names
-  npm run grade -- submissions/* --rubric rubric.yaml --jobs 2 --budget 90m
-  npm run grade -- submissions/* --shard 1/3                  a third of them; npm run grade -- merge combines them
+  npm run grade -- submissions/*
+  npm run grade -- submissions/* --rubric rubric.yaml --roster class.csv
+  npm run grade -- submissions/* --shard 1/3 --out shards/1
 
-A submission is a folder or archive with a submission.json. Grading again into the same folder runs only what has changed.
-Exit codes: 0 all are graded, 2 a person has to decide something, 130 interrupted, 254 usage, 255 the harness failed.`;
+Grading into the same folder again runs only what has changed.
+
+Exit codes: 0 all graded, 2 some items need manual review, 130 interrupted,
+254 usage error, 255 harness error.
+Manual: harness/docs/grading.md`;
 
 export function gradeCommand(): Command {
   return new Command('grade')
-    .description('grades submitted programs by a rubric, and says what is wrong with them')
-    .argument('[submissions...]', 'folders or archives (.zip, .tar, .tar.gz), or a folder of them')
+    .description('Grade submissions against a rubric and explain every lost point.')
+    .argument(
+      '[submissions...]',
+      'folders or archives (.zip, .tar, .tar.gz) with a submission.json, or a folder of them',
+    )
+    .optionsGroup('What to grade:')
     .option(
       '--rubric <file>',
-      `what is asked: a file in YAML or JSON, or one of ${Object.keys(rubrics).join(', ')} (default: that of the model which a submission names)`,
+      `a YAML or JSON file, or a built-in rubric: ${Object.keys(rubrics).join(', ')} (default: the one for each submission's model)`,
     )
-    .addOption(jobsOption('submissions at a time'))
+    .option('--only <names>', 'grade only these comma-separated submissions and keep the other grades')
+    .option('--rerun-failed', 'rerun trials that failed without a counterexample')
+    .addOption(shardOption('grade part i of n; combine the parts with merge'))
+    .optionsGroup('Execution:')
+    .addOption(jobsOption('submissions to grade in parallel'))
     .option(
       '--budget <time>',
-      'skip random runs, the same for all, to finish within this time: 90m, 2h',
+      'drop random runs, equally for all submissions, to finish in this time (90m, 2h)',
       duration,
     )
-    .addOption(shardOption('grade the i-th of n parts of the submissions; merge combines them'))
-    .option('--only <names>', 'grade only these submissions anew, comma-separated; the others stay')
-    .option('--rerun-failed', 'run items again that lost points without a proof')
-    .option(
-      '--roster <file>',
-      'the class as a CSV: grades.csv keeps its columns and order, and lists who handed in nothing',
-    )
+    .option('--unsafe-no-sandbox', 'run submissions with your own permissions')
+    .optionsGroup('Output:')
+    .option('--out <dir>', 'output folder', 'grades')
+    .addOption(rosterOption())
     .addOption(languageOption())
     .addOption(reporterOption('gradescope'))
-    .option('--unsafe-no-sandbox', 'run programs without a sandbox, with your own permissions')
-    .option('--out <dir>', 'where results are written', 'grades')
-    .option('--json', 'print the scores as one JSON value on stdout')
+    .option('--json', 'print the scores as JSON')
     .addHelpText('after', examples)
     .enablePositionalOptions()
     .action(runGrade)
@@ -75,13 +81,13 @@ async function runGrade(submissions: readonly string[], flags: GradeOptions & Ou
 
 function mergeCommand(): Command {
   return new Command('merge')
-    .description('combines the results of several shards')
-    .argument('<folders...>', 'what --out was for each of them')
-    .option('--out <dir>', 'where results are written', 'grades')
-    .option('--roster <file>', 'the class as a CSV, as of grade')
+    .description('Combine the results of several shards.')
+    .argument('<folders...>', 'the --out folder of each shard')
+    .option('--out <dir>', 'output folder', 'grades')
+    .addOption(rosterOption())
     .addOption(languageOption())
     .addOption(reporterOption())
-    .option('--json', 'print the scores as one JSON value on stdout')
+    .option('--json', 'print the scores as JSON')
     .action((folders: readonly string[], flags: OutputFlags) =>
       printGrades(mergeGrades({ ...flags, folders, onProgress: printNotice }), flags),
     );
@@ -89,19 +95,14 @@ function mergeCommand(): Command {
 
 function calibrateCommand(): Command {
   return new Command('calibrate')
-    .description(
-      'tries a rubric with right programs and with planted bugs, and says which items can be trusted',
-    )
-    .option('--rubric <file>', 'the rubric, as of grade (default: that of the model)')
-    .option(
-      '--model <name>',
-      'whose reference nodes and planted bugs are taken (default: that of the rubric)',
-    )
-    .option('--reference <dir>', 'a right submission, instead of the reference nodes')
-    .option('--runs <n>', 'how often the right program is tried', wholeNumber(1, 1000), 10)
-    .addOption(jobsOption('runs at a time'))
-    .option('--out <dir>', 'where runs are kept, so that the same command goes on', 'grades/calibration')
-    .option('--json', 'print the items as one JSON value on stdout')
+    .description('Test a rubric against correct and buggy programs.')
+    .option('--rubric <file>', "rubric to test (default: the model's built-in rubric)")
+    .option('--model <name>', "model that supplies the correct program and the bugs (default: the rubric's)")
+    .option('--reference <dir>', 'use this submission as the correct program')
+    .option('--runs <n>', 'runs of the correct program', wholeNumber(1, 1000), 10)
+    .addOption(jobsOption('runs in parallel'))
+    .option('--out <dir>', 'output folder; an interrupted calibration resumes from it', 'grades/calibration')
+    .option('--json', 'print the results as JSON')
     .action((flags: CalibrateOptions & { readonly json?: boolean }) =>
       withProgress(
         (control) => calibrate({ ...flags, ...control }),
@@ -112,38 +113,43 @@ function calibrateCommand(): Command {
 
 function initCommand(): Command {
   return new Command('init')
-    .description('writes a hand-out: the contract, a node that starts, the public part of the rubric')
-    .option('--model <name>', `what is to be built: ${namesOf(models)}`, 'quorum')
+    .description('Write a hand-out: a starter node, its README and the public rubric.')
+    .option('--model <name>', `model that students implement: ${namesOf(models)}`, 'quorum')
     .addOption(
-      new Option('--template <name>', 'the language of the node').choices(templateNames).default('python'),
+      new Option('--template <name>', 'programming language of the starter node')
+        .choices(templateNames)
+        .default('python'),
     )
-    .option('--rubric <file>', 'your rubric (default: that of the model)')
+    .option('--rubric <file>', "rubric to hand out (default: the model's built-in rubric)")
     .addOption(languageOption())
-    .option('--out <dir>', 'a new folder', 'handout')
+    .option('--out <dir>', 'output folder; must be new or empty', 'handout')
     .action((flags: HandoutOptions) => {
       const folder = writeHandout(flags);
       const args = shellCommand([folder, '--rubric', join(folder, 'rubric.yaml')]);
-      process.stdout.write(spelled(`${folder}\ntry it: npm run grade -- ${args}\n`));
+      process.stdout.write(spelled(`Wrote ${folder}\nGrade it with: npm run grade -- ${args}\n`));
     });
 }
 
 function exportCommand(): Command {
   const gradescope = new Command('gradescope')
-    .description('a zip for the autograder of Gradescope, with the rubric and this release in it')
-    .option(
-      '--rubric <file>',
-      'the rubric, as of grade (default: that of the model which a submission names)',
-    )
+    .description('Build a Gradescope autograder that contains the rubric and this release.')
+    .option('--rubric <file>', "rubric to grade by (default: the one for each submission's model)")
     .addOption(languageOption())
-    .option('--out <file>', 'the zip', 'autograder.zip')
+    .option('--out <file>', 'output file', 'autograder.zip')
     .action(async (flags: AutograderOptions) => {
       process.stdout.write(`${await exportAutograder(flags)}\n`);
     });
-  return new Command('export').description('makes graders for other platforms').addCommand(gradescope);
+  return new Command('export')
+    .description('Build an autograder for another platform.')
+    .addCommand(gradescope);
+}
+
+function rosterOption(): Option {
+  return new Option('--roster <file>', 'class list as CSV; grades.csv keeps its rows and columns');
 }
 
 function languageOption(): Option {
-  return new Option('--language <code>', 'of pages and feedback')
+  return new Option('--language <code>', 'language of reports and feedback')
     .choices(Object.keys(languages))
     .default('en');
 }
@@ -151,7 +157,7 @@ function languageOption(): Option {
 function jobsOption(description: string): Option {
   return new Option('--jobs <n>', description)
     .argParser(wholeNumber(1, 256))
-    .default(defaultJobs(), 'one for two cores');
+    .default(defaultJobs(), 'one per two cores');
 }
 
 /** In seconds. */

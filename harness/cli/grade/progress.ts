@@ -19,7 +19,7 @@ export async function withProgress<Result>(
   };
   const stop = stopOnSignals(() =>
     process.stderr.write(
-      '\nstopping: what was graded is kept, and the same command goes on; once more to kill\n',
+      '\nStopping. Run the same command to resume. Press Ctrl-C again to quit immediately.\n',
     ),
   );
   const result = await run({ signal: stop.signal, onProgress }).finally(() => {
@@ -39,18 +39,20 @@ function noticeOf(event: GradingProgress): readonly string[] {
     names.length === 0 ? [] : [`${label}: ${names.join(', ')}`];
   switch (event.kind) {
     case 'skipped':
-      return list('passed over, since they are no submissions', event.paths);
+      return list('Skipped (not submissions)', event.paths);
     case 'roster':
       return [
-        ...list('nothing was handed in by', event.missing),
-        ...list('no student of the roster, or several, by the name of', event.unmatched),
+        ...list('No submission from', event.missing),
+        ...list('No unique match in the roster for', event.unmatched),
       ];
     case 'budget':
       return budgetNotice(event);
     case 'grading':
-      return [`${plural(event.total, 'submission')}, about ${lasting(event.seconds)}`];
+      return [`Grading ${plural(event.total, 'submission')}, about ${lasting(event.seconds)}`];
     case 'calibrating':
-      return [`${event.runs} right runs and ${event.bugs} bugs, at most ${lasting(event.seconds)}`];
+      return [
+        `Calibrating with ${plural(event.runs, 'correct run')} and ${plural(event.bugs, 'bug')}, at most ${lasting(event.seconds)}`,
+      ];
     case 'step':
     case 'advance':
       return [];
@@ -62,9 +64,9 @@ function budgetNotice({ budget, seconds, runsMax }: Extract<GradingProgress, { k
   // An estimate that rounds to the budget is not worth a warning.
   if (seconds > budget && lasting(seconds) !== lasting(budget))
     lines.push(
-      `--budget is too short: the runs that cannot be skipped take about ${lasting(seconds)}, and are all made. ` +
-        'To finish sooner, use more --jobs, or several machines with --shard',
+      `--budget is too short: the required runs alone take about ${lasting(seconds)}, and all of them will run. ` +
+        'To finish sooner, raise --jobs or use --shard on several machines.',
     );
-  if (runsMax !== null) lines.push(`to save time, no item has more than ${plural(runsMax, 'random run')}`);
+  if (runsMax !== null) lines.push(`To save time, each item is limited to ${plural(runsMax, 'random run')}.`);
   return lines;
 }

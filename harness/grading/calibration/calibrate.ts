@@ -57,7 +57,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   const journal = new Journal(join(out, 'journal.jsonl'));
   const graded: { readonly bug: BugSpec | null; readonly grade: ItemGrade }[] = [];
   await runJobs(tasks, options, async ({ item, bug, name, optionsFor }) => {
-    onProgress?.({ kind: 'step', label: `${item.id}: ${bug === null ? `right program, ${name}` : name}` });
+    onProgress?.({ kind: 'step', label: `${item.id}: ${bug === null ? `correct program, ${name}` : name}` });
     const program = optionsFor(item);
     // A bug that stays hidden in virtual time is not run on real processes. One that shows must show there too.
     const shortcut = async (planned: PlannedTrial): Promise<Trial | undefined> => {
@@ -87,13 +87,11 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
 /** Of a rubric with several programs, only the items for the chosen model are kept. */
 function chooseRubric(options: CalibrateOptions): { readonly rubric: Rubric; readonly model: NodeModel } {
   const source = options.rubric ?? options.model;
-  if (source === undefined) throw new UsageError('give --model, or --rubric with the rubric to try');
+  if (source === undefined) throw new UsageError('calibrate needs --model or --rubric');
   const rubric = loadRubric(source);
   const name = options.model ?? rubric.model;
   if (name === undefined)
-    throw new UsageError(
-      `${source} is for several models: --model chooses one of them, and its items are tried`,
-    );
+    throw new UsageError(`${source} does not name a single model. Choose one with --model`);
   const model = choose('model', models, name);
   const items = rubric.items.filter((item) => (rulesFor(rubric, item).model ?? model.name) === model.name);
   // Built-in rubrics are recognised by identity, so an unchanged one must not be copied.

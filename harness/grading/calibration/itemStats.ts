@@ -15,6 +15,7 @@ export interface ItemStats {
   readonly flaws: readonly Flaw[];
 }
 
+/** These values appear in the JSON output. */
 export type Flaw = 'blames a right program' | 'catches nothing';
 
 export function itemStats(

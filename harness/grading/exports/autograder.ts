@@ -21,7 +21,7 @@ export function autograder({
   ];
   return {
     'setup.sh': `#!/usr/bin/env bash
-# Once, when the image is built. Add what the programs of your course need.
+# Runs once, when the image is built. Add any packages that the submissions need.
 set -e
 apt-get update
 apt-get install -y nodejs npm python3 python3-flask python3-requests
@@ -31,12 +31,12 @@ hash -r
 npm install -g /autograder/source/ordeal.tgz
 `,
     run_autograder: `#!/usr/bin/env bash
-# For each submission.
+# Runs once per submission.
 cd /autograder
 ordeal grade submission ${flags.join(' \\\n  ')}
 code=$?
 if [ ! -s results/results.json ]; then
-  echo '{"score": 0, "output": "The grader itself failed ('$code'); please tell whoever teaches.", "stdout_visibility": "hidden"}' > results/results.json
+  echo '{"score": 0, "output": "The autograder failed with exit code '$code'. Please contact your instructor.", "stdout_visibility": "hidden"}' > results/results.json
 fi
 `,
     ...(rubric && { 'rubric.yaml': stringify(rubric, { lineWidth: 120 }) }),

@@ -47,7 +47,7 @@ function packRelease(folder: string): string {
   try {
     execFileSync('npm', flags, { cwd: projectFile(''), stdio: ['ignore', 'ignore', 'pipe'] });
   } catch (error) {
-    throw new HarnessError(`npm could not pack this release: ${messageOf(error)}`);
+    throw new HarnessError(`npm pack failed: ${messageOf(error)}`);
   }
   const [name = ''] = readdirSync(folder);
   return join(folder, name);

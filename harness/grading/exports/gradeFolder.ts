@@ -17,7 +17,7 @@ const gradebookName = 'gradebook.json';
 /** Returns the absolute path. */
 export function makeGradeFolder(path: string): string {
   const out = resolve(path);
-  makeFolder(out, (folder, why) => `--out: ${folder} cannot be made: ${why}. Choose another place`);
+  makeFolder(out, (folder, why) => `cannot create ${folder}: ${why}. Choose another folder with --out`);
   return out;
 }
 
@@ -42,10 +42,10 @@ export function readGradebook(folder: string): Gradebook | undefined {
   try {
     gradebook = JSON.parse(textOf(readFileSync(file)));
   } catch (error) {
-    throw new UsageError(`${file} cannot be read: ${messageOf(error)}`);
+    throw new UsageError(`cannot read ${file}: ${messageOf(error)}`);
   }
   const problems = schemaProblems('gradebook', gradebook);
-  if (problems.length > 0) throw new UsageError(`${file} is no gradebook: ${problems.join('; ')}`);
+  if (problems.length > 0) throw new UsageError(`${file} is not a valid gradebook: ${problems.join('; ')}`);
   return gradebook as Gradebook;
 }
 
@@ -59,7 +59,7 @@ export function loadRoster(
   try {
     text = textOf(readFileSync(file));
   } catch (error) {
-    throw new UsageError(`the roster ${file} cannot be read: ${messageOf(error)}`);
+    throw new UsageError(`cannot read the roster ${file}: ${messageOf(error)}`);
   }
   const roster = readRoster(text, file);
   const matched = matchRoster(roster, submissions);

@@ -35,7 +35,7 @@ export function readRoster(text: string, file: string): Roster {
   const columns = data[header];
   if (columns === undefined || data.length <= header + 1)
     throw new UsageError(
-      `the roster ${file} has no students: a line with the names of the columns is expected, and a line for each`,
+      `the roster ${file} has no students: expected a header row, then one row per student`,
     );
   return {
     above: data.slice(0, header),

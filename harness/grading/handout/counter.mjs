@@ -1,4 +1,4 @@
-/** A node that counts. It works alone: make it replicate. */
+/** A counter node without replication. Your task is to add it. */
 import { createServer } from 'node:http';
 import { parseArgs } from 'node:util';
 
@@ -9,34 +9,34 @@ export const peers = (flags.peers ?? '').split(',').filter(Boolean).map(Number);
 
 let total = 0;
 
-/** Sends JSON to another node, and returns its answer; null if there is none in time. */
-export async function ask(port, path, body) {
+/** Posts JSON to another node. Returns its response, or null on an error or timeout. */
+export async function send(port, path, body) {
   try {
-    const answer = await fetch(`http://127.0.0.1:${port}${path}`, {
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(body),
       signal: AbortSignal.timeout(1000),
     });
-    return await answer.json();
+    return await response.json();
   } catch {
     return null;
   }
 }
 
-async function answerTo(method, path, body) {
+async function handle(method, path, body) {
   if (method === 'GET' && path === '/value') return [200, { value: total }];
   if (method === 'POST' && path === '/increment') {
     total += body.amount ?? 1;
-    // Yours to do: tell the others, as in await ask(port, '/merge', …), and keep it on the disk.
+    // Your code here: save the update to disk and replicate it, e.g. await send(port, '/merge', body).
     return [200, { status: 'success' }];
   }
   return [404, { error: 'no such route' }];
 }
 
 createServer(async (request, response) => {
-  let sent = '';
-  for await (const chunk of request) sent += chunk;
-  const [status, body] = await answerTo(request.method, request.url, JSON.parse(sent || '{}'));
+  let json = '';
+  for await (const chunk of request) json += chunk;
+  const [status, body] = await handle(request.method, request.url, JSON.parse(json || '{}'));
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
 }).listen(Number(flags.port), '127.0.0.1');

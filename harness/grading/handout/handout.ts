@@ -44,7 +44,7 @@ export function handoutFiles({
   return {
     'submission.json': `${JSON.stringify(manifest, null, 2)}\n`,
     'rubric.yaml': stringify(publicPart(rubric), { lineWidth: 120 }),
-    'README.md': contract({ rubric, model, file, program, language }),
+    'README.md': readme({ rubric, model, file, program, language }),
   };
 }
 
@@ -54,7 +54,7 @@ export function publicPart({ seeds, items, ...rubric }: Rubric): Rubric {
   return { ...rubric, ...(seeds?.public && { seeds: { public: seeds.public } }), items: open };
 }
 
-interface Contract {
+interface ReadmeSpec {
   readonly rubric: Rubric;
   readonly model: string;
   readonly file: string;
@@ -62,7 +62,7 @@ interface Contract {
   readonly language: string;
 }
 
-function contract({ rubric, model, file, program, language }: Contract): string {
+function readme({ rubric, model, file, program, language }: ReadmeSpec): string {
   const routes =
     model === 'crdt'
       ? [
@@ -76,7 +76,7 @@ function contract({ rubric, model, file, program, language }: Contract): string 
             ? [['POST /cas {"key": "k", "from": 1, "to": 2}', '200, 409']]
             : []),
         ];
-  const table = routes.map(([request, answer]) => `| \`${request}\` | ${answer} |`).join('\n');
+  const table = routes.map(([request, response]) => `| \`${request}\` | ${response} |`).join('\n');
   const items = rubric.items.map((item) => `| ${textIn(item.title, language)} | ${item.points} |`).join('\n');
   const start = `${program} ${file} --id 1 --port 5001 --peers 5002,5003`;
   const title = textIn(rubric.title, language);
@@ -95,52 +95,60 @@ interface Parts {
 
 const english = ({ title, table, items, start, file }: Parts): string => `# ${title}
 
-\`${file}\` is a node of a cluster. It starts and answers, but each node is alone. Make them one system. Any language will do:
-\`submission.json\` says how a node is started.
+\`${file}\` is one node of a cluster. It serves requests, but does not replicate anything yet. Your task is to make the nodes work
+together as one system. You may use any language: \`submission.json\` tells Ordeal how to start a node.
 
-| a node is asked | it answers |
+| Request | Response |
 |---|---|
 ${table}
 
-What nodes say to each other is up to you. They reach each other only by the ports that they are given, and some of them will
-be cut off, paused or killed. A node that was killed is started again in the same folder.
+The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
+nodes. A killed node restarts in the same folder, so its files survive.
 
-## Try it
+## Test your node
 
 \`\`\`sh
-${start.padEnd(55)}# one node, by hand
-npm install /path/to/ordeal.tgz                        # once; your course has the file
-npx ordeal jepsen --submission .                       # a cluster under faults
-npx ordeal grade . --rubric rubric.yaml                # the points below; --unsafe-no-sandbox for your own program
+${start.padEnd(55)}# run a single node
+npm install /path/to/ordeal.tgz                        # once; your instructor provides this file
+npx ordeal jepsen --submission .                       # test a cluster under faults
+npx ordeal grade . --rubric rubric.yaml                # compute your score
 \`\`\`
 
-| what counts | points |
+If \`grade\` reports that the sandbox is unavailable, add \`--unsafe-no-sandbox\`. Your program then runs with your own permissions.
+
+## Rubric
+
+| Item | Points |
 |---|---|
 ${items}
 `;
 
 const spanish = ({ title, table, items, start, file }: Parts): string => `# ${title}
 
-\`${file}\` es un nodo de un clúster. Arranca y responde, pero cada nodo está solo. Haz de ellos un solo sistema. Sirve cualquier
-lenguaje: \`submission.json\` dice cómo se arranca un nodo.
+\`${file}\` es un nodo de un clúster. Atiende solicitudes, pero todavía no replica nada. Tu tarea es lograr que los nodos funcionen
+como un solo sistema. Puedes usar cualquier lenguaje: \`submission.json\` le indica a Ordeal cómo iniciar un nodo.
 
-| a un nodo se le pide | responde |
+| Solicitud | Respuesta |
 |---|---|
 ${table}
 
-Lo que se dicen los nodos entre sí es cosa tuya. Solo se alcanzan por los puertos que reciben, y algunos quedarán aislados, en
-pausa o caídos. Un nodo caído vuelve a arrancar en la misma carpeta.
+Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
+caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus archivos.
 
-## Pruébalo
+## Prueba tu nodo
 
 \`\`\`sh
-${start.padEnd(55)}# un nodo, a mano
-npm install /path/to/ordeal.tgz                        # una vez; el curso tiene el archivo
-npx ordeal jepsen --submission .                       # un clúster con fallos
-npx ordeal grade . --rubric rubric.yaml --language es  # los puntos de abajo; --unsafe-no-sandbox para tu propio programa
+${start.padEnd(55)}# ejecutar un solo nodo
+npm install /path/to/ordeal.tgz                        # una vez; tu docente proporciona este archivo
+npx ordeal jepsen --submission .                       # probar un clúster con fallos
+npx ordeal grade . --rubric rubric.yaml --language es  # calcular tu nota
 \`\`\`
 
-| qué cuenta | puntos |
+Si \`grade\` indica que el aislamiento (sandbox) no está disponible, añade \`--unsafe-no-sandbox\`. Tu programa se ejecutará con tus permisos.
+
+## Rúbrica
+
+| Criterio | Puntos |
 |---|---|
 ${items}
 `;

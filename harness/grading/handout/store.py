@@ -1,4 +1,4 @@
-"""A node that keeps keys and values. It works alone: make it replicate."""
+"""A key-value node without replication. Your task is to add it."""
 import argparse
 import json
 import threading
@@ -8,7 +8,7 @@ from urllib.request import Request, urlopen
 parser = argparse.ArgumentParser()
 parser.add_argument("--id", type=int, required=True)
 parser.add_argument("--port", type=int, required=True)
-parser.add_argument("--peers", default="", help="ports of the other nodes, as in 5002,5003")
+parser.add_argument("--peers", default="", help="ports of the other nodes, e.g. 5002,5003")
 args = parser.parse_args()
 peers = [int(port) for port in args.peers.split(",") if port]
 
@@ -16,13 +16,13 @@ lock = threading.Lock()
 values = {}
 
 
-def ask(port, path, body):
-    """Sends JSON to another node, and returns its answer; None if there is none in time."""
+def send(port, path, body):
+    """Posts JSON to another node. Returns its response, or None on an error or timeout."""
     headers = {"Content-Type": "application/json"}
     request = Request(f"http://127.0.0.1:{port}{path}", json.dumps(body).encode(), headers)
     try:
-        with urlopen(request, timeout=1) as answer:
-            return json.load(answer)
+        with urlopen(request, timeout=1) as response:
+            return json.load(response)
     except (OSError, ValueError):
         return None
 
@@ -32,29 +32,29 @@ class Node(BaseHTTPRequestHandler):
 
     def do_GET(self):
         if not self.path.startswith("/get/"):
-            return self.answer(404, {"error": "no such route"})
+            return self.respond(404, {"error": "no such route"})
         key = self.path[len("/get/"):]
         with lock:
             if key in values:
-                return self.answer(200, {"value": values[key]})
-        self.answer(404, {"error": "not found"})
+                return self.respond(200, {"value": values[key]})
+        self.respond(404, {"error": "not found"})
 
     def do_POST(self):
         body = json.loads(self.rfile.read(int(self.headers.get("Content-Length", 0))) or "{}")
         if self.path == "/put":
             with lock:
                 values[body["key"]] = body["value"]
-            # Yours to do: tell the others, as in ask(port, "/replicate", body), and keep it on the disk.
-            return self.answer(200, {"status": "success"})
+            # Your code here: save the update to disk and replicate it, e.g. send(port, "/replicate", body).
+            return self.respond(200, {"status": "success"})
         if self.path == "/cas":
             with lock:
                 if values.get(body["key"]) != body["from"]:
-                    return self.answer(409, {"error": "another value"})
+                    return self.respond(409, {"error": "value does not match"})
                 values[body["key"]] = body["to"]
-            return self.answer(200, {"status": "success"})
-        self.answer(404, {"error": "no such route"})
+            return self.respond(200, {"status": "success"})
+        self.respond(404, {"error": "no such route"})
 
-    def answer(self, status, body):
+    def respond(self, status, body):
         content = json.dumps(body).encode()
         self.send_response(status)
         self.send_header("Content-Type", "application/json")

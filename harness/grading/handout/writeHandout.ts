@@ -25,7 +25,7 @@ export function writeHandout(options: HandoutOptions): string {
   const { template, language, out } = options;
   const { name: model } = choose('model', models, options.model);
   if (existsSync(out) && readdirSync(out).length > 0)
-    throw new UsageError(`${resolve(out)} has files already: choose a new folder with --out DIR`);
+    throw new UsageError(`${resolve(out)} is not empty. Choose a new folder with --out DIR`);
   const fullRubric = loadRubric(options.rubric ?? model);
   const folder = makeGradeFolder(out);
   const skeleton = skeletonOf(model, template);

@@ -1,6 +1,7 @@
 /** Parses and validates a rubric in YAML or JSON. Reports all errors at once, with line numbers and suggestions. */
 import { isNode, LineCounter, parseDocument, type Document } from 'yaml';
 import { closest } from '../../../nodes/kernel/options.ts';
+import { plural } from '../../../reports/data/format.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
@@ -38,7 +39,7 @@ export function readRubric(text: string, name: string, known: KnownNames): Rubri
 
 function unreadable(name: string, problems: readonly string[]): UsageError {
   return new UsageError(
-    [`${name} is not a rubric that can be used:`, ...problems.map((problem) => `  ${problem}`)].join('\n'),
+    [`${name} is not a valid rubric:`, ...problems.map((problem) => `  ${problem}`)].join('\n'),
   );
 }
 
@@ -59,20 +60,20 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
   const ids = items.map(({ id }) => id);
   const seedCount = new Set([...(seeds.public ?? []), ...(seeds.hidden ?? [])]).size;
   return [
-    ...unknown('model', 'model', [rubric.model], known.models),
+    ...unknown('model', 'a known model', [rubric.model], known.models),
     ...Object.entries(programs).flatMap(([name, { model }]) =>
-      unknown(`programs.${name}.model`, 'model', [model], known.models),
+      unknown(`programs.${name}.model`, 'a known model', [model], known.models),
     ),
     ...items.flatMap((item, at) => {
       const place = `items.${at}`;
       return [
-        ...(ids.indexOf(item.id) < at ? [`${place}.id ${item.id} is there twice`] : []),
-        ...unknown(`${place}.tests`, 'directed test', item.tests, known.tests),
-        ...unknown(`${place}.random.workload`, 'workload', [item.random?.workload], known.workloads),
-        ...unknown(`${place}.random.faults`, 'fault', item.random?.faults, known.faults),
-        ...unknown(`${place}.guarantee`, 'guarantee', [item.guarantee], known.guarantees),
-        ...unknown(`${place}.program`, 'program', [item.program], Object.keys(programs)),
-        ...unknown(`${place}.requires`, 'item above it', item.requires, ids.slice(0, at)),
+        ...(ids.indexOf(item.id) < at ? [`${place}.id is a duplicate: '${item.id}'`] : []),
+        ...unknown(`${place}.tests`, 'a directed test', item.tests, known.tests),
+        ...unknown(`${place}.random.workload`, 'a known workload', [item.random?.workload], known.workloads),
+        ...unknown(`${place}.random.faults`, 'a known fault', item.random?.faults, known.faults),
+        ...unknown(`${place}.guarantee`, 'a known guarantee', [item.guarantee], known.guarantees),
+        ...unknown(`${place}.program`, 'listed under programs', [item.program], Object.keys(programs)),
+        ...unknown(`${place}.requires`, 'an earlier item', item.requires, ids.slice(0, at)),
         ...trialProblems(place, item, seedCount),
       ];
     }),
@@ -89,9 +90,9 @@ function unknown(
     .filter((name) => name !== undefined && !known.includes(name))
     .map((name = '') => {
       const nearest = closest(name, known);
-      const there = known.length === 0 ? 'there is none' : `there are ${known.join(', ')}`;
-      const hint = nearest === null ? there : `did you mean '${nearest}'?`;
-      return `${place} names no ${kind}: '${name}'; ${hint}`;
+      const expected = known.length === 0 ? 'none is defined' : `expected one of ${known.join(', ')}`;
+      const hint = nearest === null ? expected : `did you mean '${nearest}'?`;
+      return `${place} refers to '${name}', which is not ${kind}; ${hint}`;
     });
 }
 
@@ -100,10 +101,12 @@ function trialProblems(place: string, { tests = [], random, policy }: RubricItem
   const trials = tests.length + runs;
   const needed = typeof policy === 'object' ? policy.atLeast : 0;
   return [
-    ...(trials === 0 ? [`${place} tries nothing: it needs tests, random, or both`] : []),
+    ...(trials === 0 ? [`${place} has no trials: add tests, random or both`] : []),
     ...(seeds > 0 && runs > seeds
-      ? [`${place}.random.runs asks for ${runs} seeds, and the rubric has ${seeds}`]
+      ? [`${place}.random.runs is ${runs}, but the rubric has only ${plural(seeds, 'seed')}`]
       : []),
-    ...(needed > trials ? [`${place}.policy asks that ${needed} hold of ${trials}`] : []),
+    ...(needed > trials
+      ? [`${place}.policy.atLeast is ${needed}, but the item has only ${plural(trials, 'trial')}`]
+      : []),
   ];
 }

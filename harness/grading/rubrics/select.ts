@@ -30,9 +30,7 @@ export function loadRubric(given: string): Rubric {
     text = textOf(readFileSync(given));
   } catch (error) {
     const names = Object.keys(rubrics).join(', ');
-    throw new UsageError(
-      `the rubric ${given} cannot be read: ${messageOf(error)}. Without a file there are: ${names}`,
-    );
+    throw new UsageError(`cannot read the rubric ${given}: ${messageOf(error)}. Built-in rubrics: ${names}`);
   }
   return readRubric(text, given, {
     models: namesOf(models),
@@ -60,9 +58,8 @@ function defaultRubric(folder: string): Rubric {
   const { manifest } = submission;
   const rubric = rubrics[manifest.model];
   if (rubric === undefined)
-    throw new UsageError(`there is no rubric for ${manifest.model}; give one with --rubric FILE`);
-  const base = baseModelOf(submission.manifest);
-  const model = modelOf(manifest, base);
+    throw new UsageError(`there is no built-in rubric for ${manifest.model}. Pass one with --rubric FILE`);
+  const model = modelOf(manifest, baseModelOf(manifest));
   const { nodesDefault: nodes } = model;
   const options = sizedFor(model, defaultOptions(model), nodes);
   const profile = submissionTarget(submission).profile(options);

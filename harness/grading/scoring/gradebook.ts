@@ -19,13 +19,13 @@ export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
   const differing = others.find(({ release }) => release !== first.release);
   if (differing !== undefined)
     throw new UsageError(
-      `these gradebooks were made by different releases (${first.release}, ${differing.release}), whose verdicts may differ`,
+      `these gradebooks come from different releases (${first.release}, ${differing.release}), whose verdicts may differ. Grade all shards with one release`,
     );
   const submissions = new Map<string, SubmissionGrade>();
   for (const grade of books.flatMap((book) => book.submissions)) {
     const known = submissions.get(grade.name);
     if (known !== undefined && (known.hash !== grade.hash || known.rubric.hash !== grade.rubric.hash))
-      throw new UsageError(`${grade.name} was graded twice, and not with the same files and rubric`);
+      throw new UsageError(`${grade.name} was graded twice, with different files or rubrics`);
     submissions.set(grade.name, known ?? grade);
   }
   const sandboxes = [...new Set(books.map(({ sandbox }) => sandbox))];

@@ -55,8 +55,8 @@ export function blockedItem(item: RubricItem, { title }: ItemGrade): ItemGrade {
     status: 'blocked',
     points: 0,
     why: {
-      en: `needs points in “${textIn(title, 'en')}”`,
-      es: `requiere puntos en «${textIn(title, 'es')}»`,
+      en: `requires “${textIn(title, 'en')}”, which earned no points`,
+      es: `requiere «${textIn(title, 'es')}», que no obtuvo puntos`,
     },
     trials: [],
   };

@@ -11,7 +11,7 @@ export interface GradableSubmission extends PreparedSubmission {
 
 /** Used when no submission in the class names a model. */
 const fallback: Rubric = {
-  title: { en: 'No rubric: what it should be is not known', es: 'Sin rúbrica: no se sabe qué debería ser' },
+  title: { en: 'No rubric: the model is unknown', es: 'Sin rúbrica: se desconoce el modelo' },
   items: [{ ...starts('write-and-read'), points: 100 }],
 };
 

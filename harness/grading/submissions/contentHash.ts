@@ -26,7 +26,7 @@ export function hashFolder(folder: string): string {
         continue;
       }
       files += 1;
-      if (files > filesMax) throw new UsageError(`it has more than ${filesMax} files`);
+      if (files > filesMax) throw new UsageError(`the submission has more than ${filesMax} files`);
       const content = found.isSymbolicLink()
         ? linkContent(file, root)
         : found.isFile()
@@ -49,9 +49,7 @@ function linkContent(link: string, root: string): Buffer | string {
     return readlinkSync(link);
   }
   if (!holds(root, target) && !isInSibling(target, root) && !isPublic(target))
-    throw new UsageError(
-      `${link} is a link that leads out of the submission, to ${target}: the file itself has to be handed in`,
-    );
+    throw new UsageError(`${link} links to ${target}, outside the submission. Submit the file itself`);
   return lstatSync(target).isFile() ? readFileSync(target) : target;
 }
 

@@ -30,7 +30,7 @@ export function discoverSubmissions(
   const found = paths.flatMap((given) => {
     const path = resolve(given);
     const state = statSync(path, { throwIfNoEntry: false });
-    if (state === undefined) throw new UsageError(`there is no ${path}`);
+    if (state === undefined) throw new UsageError(`no such file or folder: ${path}`);
     const own = submissionAt(path, state);
     if (own === null) {
       skipped.push(path);
@@ -157,7 +157,7 @@ export function selectByName(
     }
     if (found === undefined)
       throw new UsageError(
-        `--only ${parts[from]?.trim()}: there is no such submission; there are ${submissions.map(({ name }) => name).join('; ')}`,
+        `--only ${parts[from]?.trim()}: no such submission. Available: ${submissions.map(({ name }) => name).join('; ')}`,
       );
     chosen.push(found);
     from = to;

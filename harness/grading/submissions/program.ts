@@ -30,7 +30,7 @@ function programOf(folder: string, { programs = {} }: Rubric, { program }: Rubri
   const found = candidates.find(({ manifest }) => manifest.model === wanted);
   if (found !== undefined) return found;
   throw new UsageError(
-    `there is no program for ${program}: neither a folder ${program}, nor a submission.json with "model": "${wanted}"`,
+    `the ${program} program is missing: expected a folder named ${program}, or a submission.json with "model": "${wanted}"`,
   );
 }
 

@@ -25,7 +25,7 @@ class Limits {
     this.bytes += size;
     if (this.files > filesMax || this.bytes > bytesMax)
       throw new BadArchive(
-        `it holds more than ${filesMax} files, or 2 GiB; a submission is the folder of one program`,
+        `the archive exceeds ${filesMax} files or 2 GiB. Submit only the folder of your program`,
       );
   }
 }
@@ -38,12 +38,14 @@ interface Link {
 /** Throws BadArchive. */
 export async function unpack(archive: string, into: string): Promise<void> {
   if (!/\.(zip|tar|tar\.gz|tgz)$/i.test(archive))
-    throw new BadArchive('it cannot be unpacked: hand it in as .zip, .tar or .tar.gz');
+    throw new BadArchive('unsupported archive format. Submit a .zip, .tar or .tar.gz file');
   mkdirSync(into, { recursive: true });
   try {
     makeLinks(into, await (/\.zip$/i.test(archive) ? unpackZip : unpackTar)(archive, into));
   } catch (error) {
-    throw error instanceof BadArchive ? error : new BadArchive(`it cannot be unpacked: ${messageOf(error)}`);
+    throw error instanceof BadArchive
+      ? error
+      : new BadArchive(`cannot unpack the archive: ${messageOf(error)}`);
   }
 }
 
@@ -97,7 +99,8 @@ function kindOf(entry: Entry): number {
 
 /** A zip stores the target of a link as its content. */
 async function linkIn(zip: ZipFile, entry: Entry): Promise<Link> {
-  if (entry.uncompressedSize > linkBytesMax) throw new BadArchive(`${entry.fileName} is no link`);
+  if (entry.uncompressedSize > linkBytesMax)
+    throw new BadArchive(`${entry.fileName} is not a valid symbolic link`);
   return { path: entry.fileName, target: await text(await zip.openReadStreamPromise(entry)) };
 }
 

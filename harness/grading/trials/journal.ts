@@ -55,9 +55,7 @@ export class Journal {
     try {
       return write();
     } catch (error) {
-      throw new HarnessError(
-        `${this.file} cannot be written: ${messageOf(error)}. What was graded until then is kept`,
-      );
+      throw new HarnessError(`cannot write ${this.file}: ${messageOf(error)}. Earlier results are saved`);
     }
   }
 }

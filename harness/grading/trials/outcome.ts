@@ -18,8 +18,8 @@ const successesMin = 20;
 const timingAnomalies: readonly string[] = ['diverged', 'unanswered'];
 
 const tooBusy: Text = {
-  en: 'the machine was too busy to tell',
-  es: 'la máquina estaba demasiado ocupada para saberlo',
+  en: 'the grading machine was overloaded, so the result is unreliable',
+  es: 'la máquina de evaluación estaba sobrecargada y el resultado no es fiable',
 };
 
 /** What the grader observes about a run besides its results. */
@@ -59,20 +59,23 @@ function vacuityOf(
   { sawWritten }: Observations,
 ): Text | null {
   const isDirected = options.test !== undefined;
-  if (checkers['stats']?.valid === 'unknown') return checkers['stats'].reason ?? 'nothing succeeded';
+  if (checkers['stats']?.valid === 'unknown') return checkers['stats'].reason ?? 'no operation succeeded';
   if (operations.ok < (isDirected ? 1 : successesMin))
     return {
-      en: `only ${operations.ok} operations succeeded`,
-      es: `solo ${operations.ok} operaciones tuvieron éxito`,
+      en: `too few operations succeeded (${operations.ok})`,
+      es: `muy pocas operaciones tuvieron éxito (${operations.ok})`,
     };
   if (sawWritten === false)
     return {
-      en: 'no read showed a value that had been written',
-      es: 'ninguna lectura mostró un valor que se hubiera escrito',
+      en: 'no read returned a written value',
+      es: 'ninguna lectura devolvió un valor escrito',
     };
   const injected = Object.values(faults);
   if (hasFaults && injected.length > 0 && injected.every(({ effective }) => !effective))
-    return { en: 'no fault had an effect', es: 'ningún fallo tuvo efecto' };
+    return {
+      en: 'none of the injected faults took effect',
+      es: 'ninguno de los fallos inyectados tuvo efecto',
+    };
   return null;
 }
 

@@ -156,9 +156,9 @@ function explanations(history: readonly Op[], results: Results): Partial<Pick<Tr
 
 /** A run without results failed in the harness, which is not the student's fault. */
 function failedRun(code: number, stderr: string, timedOut: boolean): Pick<Trial, 'outcome' | 'why'> {
-  if (timedOut) return { outcome: 'disturbed', why: 'the run had no end, and was stopped' };
+  if (timedOut) return { outcome: 'disturbed', why: 'the run timed out' };
   const why =
-    /^error: (.*)/ms.exec(stderr)?.[1]?.trim() ?? `the run ended with ${code}, and translations nothing`;
+    /^error: (.*)/ms.exec(stderr)?.[1]?.trim() ?? `the run exited with code ${code} and produced no results`;
   return { outcome: code === exitCodes.usage ? 'undecided' : 'disturbed', why };
 }
 

@@ -11,7 +11,10 @@ export const causal: Rubric = {
     starts('write-and-read'),
     {
       id: 'causes',
-      title: { en: 'Nobody sees an effect without its cause', es: 'Nadie ve un efecto sin su causa' },
+      title: {
+        en: 'No client sees an effect before its cause',
+        es: 'Ningún cliente ve un efecto antes que su causa',
+      },
       points: 10,
       tests: ['effect-before-cause', 'seen-elsewhere', 'state-replaced'],
       requires: ['starts'],

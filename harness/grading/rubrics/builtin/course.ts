@@ -3,7 +3,7 @@ import type { Rubric } from '../../../contract/grading.ts';
 
 export const course: Rubric = {
   version: 1,
-  title: { en: 'Models of consistency', es: 'Modelos de consistencia' },
+  title: { en: 'Consistency models', es: 'Modelos de consistencia' },
   programs: {
     eventual: { model: 'eventual' },
     quorum: { model: 'quorum' },
@@ -13,7 +13,10 @@ export const course: Rubric = {
   items: [
     {
       id: 'eventual-starts',
-      title: { en: 'Eventual: starts; a write and a read work', es: 'Eventual: arranca; escribe y lee' },
+      title: {
+        en: 'Eventual: starts and serves a write and a read',
+        es: 'Eventual: arranca y atiende una escritura y una lectura',
+      },
       points: 10,
       program: 'eventual',
       tests: ['write-and-read'],
@@ -21,8 +24,8 @@ export const course: Rubric = {
     {
       id: 'eventual-agrees',
       title: {
-        en: 'Eventual: nodes agree after writes at one node, then at another',
-        es: 'Eventual: los nodos se ponen de acuerdo tras escribir en un nodo y luego en otro',
+        en: 'Eventual: replicas converge after successive writes on different nodes',
+        es: 'Eventual: las réplicas convergen tras escrituras sucesivas en distintos nodos',
       },
       points: 10,
       program: 'eventual',
@@ -32,8 +35,8 @@ export const course: Rubric = {
     {
       id: 'eventual-conflicts',
       title: {
-        en: 'Eventual: nodes agree after concurrent writes and a partition',
-        es: 'Eventual: los nodos se ponen de acuerdo tras escrituras concurrentes y una partición',
+        en: 'Eventual: replicas converge after concurrent writes and a partition',
+        es: 'Eventual: las réplicas convergen tras escrituras concurrentes y una partición',
       },
       points: 15,
       program: 'eventual',
@@ -44,8 +47,8 @@ export const course: Rubric = {
     {
       id: 'eventual-keeps',
       title: {
-        en: 'Eventual: no acknowledged write is lost to an older one',
-        es: 'Eventual: ninguna escritura confirmada pierde contra otra más vieja',
+        en: 'Eventual: an older write never replaces a newer one',
+        es: 'Eventual: una escritura antigua nunca reemplaza a otra más reciente',
       },
       points: 10,
       program: 'eventual',
@@ -55,8 +58,8 @@ export const course: Rubric = {
     {
       id: 'quorum-reads',
       title: {
-        en: 'Quorum: a read sees the last acknowledged write',
-        es: 'Quórum: una lectura ve la última escritura confirmada',
+        en: 'Quorum: reads return the latest acknowledged write',
+        es: 'Quórum: las lecturas devuelven la última escritura confirmada',
       },
       points: 10,
       program: 'quorum',
@@ -65,8 +68,8 @@ export const course: Rubric = {
     {
       id: 'quorum-majority',
       title: {
-        en: 'Quorum: refuses without a majority, answers with one',
-        es: 'Quórum: rechaza sin mayoría, responde con ella',
+        en: 'Quorum: serves requests with a majority and rejects them without one',
+        es: 'Quórum: atiende solicitudes con mayoría y las rechaza sin ella',
       },
       points: 10,
       program: 'quorum',
@@ -74,7 +77,7 @@ export const course: Rubric = {
     },
     {
       id: 'quorum-repair',
-      title: { en: 'Extra: read repair', es: 'Extra: reparación en la lectura' },
+      title: { en: 'Extra: read repair', es: 'Extra: reparación de lectura (read repair)' },
       points: 10,
       program: 'quorum',
       tests: ['read-goes-back'],
@@ -82,7 +85,10 @@ export const course: Rubric = {
     },
     {
       id: 'quorum-levels',
-      title: { en: 'Extra: ONE and ALL; hinted handoff', es: 'Extra: ONE y ALL; hinted handoff' },
+      title: {
+        en: 'Extra: consistency levels ONE and ALL, and hinted handoff',
+        es: 'Extra: niveles de consistencia ONE y ALL, y hinted handoff',
+      },
       points: 5,
       program: 'quorum',
       tests: ['level-one', 'level-all', 'missed-write'],
@@ -92,8 +98,8 @@ export const course: Rubric = {
     {
       id: 'counter',
       title: {
-        en: 'Counter: the sum is right after partitions and restarts',
-        es: 'Contador: la suma es correcta tras particiones y reinicios',
+        en: 'Counter: the total is correct after partitions and restarts',
+        es: 'Contador: el total es correcto tras particiones y reinicios',
       },
       points: 10,
       program: 'counter',
@@ -103,8 +109,8 @@ export const course: Rubric = {
     {
       id: 'leader',
       title: {
-        en: 'Leader and followers: what was acknowledged survives a kill',
-        es: 'Líder y seguidores: lo confirmado sobrevive a una caída',
+        en: 'Leader-follower: acknowledged writes survive a crash',
+        es: 'Líder y seguidores: las escrituras confirmadas sobreviven a una caída',
       },
       points: 10,
       program: 'leader',

@@ -11,8 +11,8 @@ export const crdt: Rubric = {
     {
       id: 'sum',
       title: {
-        en: 'What nodes change without hearing each other is all there afterwards',
-        es: 'Lo que los nodos cambian sin oírse está todo ahí después',
+        en: 'Concurrent updates merge without loss',
+        es: 'Las actualizaciones concurrentes se fusionan sin pérdidas',
       },
       points: 25,
       tests: [
@@ -29,8 +29,8 @@ export const crdt: Rubric = {
     {
       id: 'once',
       title: {
-        en: 'What nodes tell each other twice counts once',
-        es: 'Lo que los nodos se dicen dos veces cuenta una sola',
+        en: 'An update that is delivered twice counts once',
+        es: 'Una actualización recibida dos veces cuenta una sola vez',
       },
       points: 5,
       tests: ['counted-twice'],

@@ -5,7 +5,10 @@ import { catchesUp, durable, starts, underFaults } from './sharedItems.ts';
 export const replicas: readonly RubricItem[] = [
   {
     id: 'alone',
-    title: { en: 'Every node answers alone', es: 'Cada nodo responde por sí solo' },
+    title: {
+      en: 'An isolated node still serves requests',
+      es: 'Un nodo aislado sigue atendiendo solicitudes',
+    },
     points: 10,
     tests: ['answers-alone'],
     requires: ['starts'],
@@ -14,8 +17,8 @@ export const replicas: readonly RubricItem[] = [
   {
     id: 'conflicts',
     title: {
-      en: 'After concurrent writes all nodes come to answer the same',
-      es: 'Después de escrituras concurrentes todos los nodos acaban respondiendo lo mismo',
+      en: 'Replicas converge after concurrent writes',
+      es: 'Las réplicas convergen tras escrituras concurrentes',
     },
     points: 15,
     tests: ['conflict', 'conflict-of-three'],
@@ -24,8 +27,8 @@ export const replicas: readonly RubricItem[] = [
   {
     id: 'newer-wins',
     title: {
-      en: 'No value is replaced by one that it had replaced',
-      es: 'Ningún valor pierde contra otro al que había sustituido',
+      en: 'An overwritten or deleted value never comes back',
+      es: 'Un valor sobrescrito o borrado nunca reaparece',
     },
     points: 15,
     tests: ['older-wins', 'older-arrives', 'copy-wins', 'deleted-comes-back'],
@@ -34,8 +37,8 @@ export const replicas: readonly RubricItem[] = [
   {
     id: 'clocks',
     title: {
-      en: 'The last write wins, even if the clocks of the nodes differ',
-      es: 'Gana la última escritura, aunque los relojes de los nodos no coincidan',
+      en: 'The latest write wins despite clock skew',
+      es: 'Gana la última escritura aunque los relojes estén desfasados',
     },
     points: 10,
     tests: ['clock-decides'],

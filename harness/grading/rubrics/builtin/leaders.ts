@@ -6,8 +6,8 @@ const ofLeaders: readonly RubricItem[] = [
   {
     id: 'leader-lost',
     title: {
-      en: 'What a leader has acknowledged survives that leader',
-      es: 'Lo que confirmó un líder sobrevive a ese líder',
+      en: 'Acknowledged writes survive the loss of the leader',
+      es: 'Las escrituras confirmadas sobreviven a la pérdida del líder',
     },
     points: 5,
     tests: ['leader-lost', 'late-node-leads', 'longer-log-leads', 'missed-then-leads', 'confirmed-unsent'],
@@ -16,8 +16,8 @@ const ofLeaders: readonly RubricItem[] = [
   {
     id: 'replaced',
     title: {
-      en: 'A leader that was replaced leads no more, and drops what nobody has acknowledged',
-      es: 'Un líder sustituido deja de liderar, y descarta lo que nadie confirmó',
+      en: 'A deposed leader steps down and discards uncommitted entries',
+      es: 'Un líder reemplazado deja de serlo y descarta las entradas sin confirmar',
     },
     points: 5,
     tests: [
@@ -33,8 +33,8 @@ const ofLeaders: readonly RubricItem[] = [
   {
     id: 'refusals',
     title: {
-      en: 'What was reported as failed does not take effect later, and nothing takes effect twice',
-      es: 'Lo que se dio por fallido no surte efecto más tarde, y nada surte efecto dos veces',
+      en: 'Failed requests have no effect, and retries apply only once',
+      es: 'Las solicitudes fallidas no tienen efecto y los reintentos se aplican una sola vez',
     },
     points: 5,
     tests: ['failed-but-stored', 'sent-twice', 'sent-again-after-restart'],
@@ -43,8 +43,8 @@ const ofLeaders: readonly RubricItem[] = [
   {
     id: 'whole',
     title: {
-      en: 'A compare-and-set or a transaction is done as a whole, or not at all',
-      es: 'Un compare-and-set o una transacción se hace entera, o no se hace',
+      en: 'Compare-and-set and transactions are atomic',
+      es: 'Compare-and-set y las transacciones son atómicos',
     },
     points: 5,
     tests: ['cas-without-comparison', 'half-a-transfer'],
@@ -74,6 +74,6 @@ const rubricOf = (model: string, title: Text): Rubric => ({
 
 export const raft = rubricOf('raft', 'Raft');
 export const leaderFollower = rubricOf('leader-follower', {
-  en: 'Leader and followers',
+  en: 'Leader-follower replication',
   es: 'Líder y seguidores',
 });

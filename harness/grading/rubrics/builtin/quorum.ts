@@ -4,7 +4,7 @@ import { catchesUp, durable, oneCopy, starts, underFaults } from './sharedItems.
 
 export const quorum: Rubric = {
   version: 1,
-  title: { en: 'Quorums', es: 'Quórums' },
+  title: { en: 'Quorum replication', es: 'Replicación con quórums' },
   model: 'quorum',
   items: [
     starts('write-and-read'),
@@ -12,8 +12,8 @@ export const quorum: Rubric = {
     {
       id: 'versions',
       title: {
-        en: 'A node that was away does not replace a newer value by an older one',
-        es: 'Un nodo que estuvo aislado no sustituye un valor por otro más viejo',
+        en: 'An outdated node does not overwrite newer values',
+        es: 'Un nodo desactualizado no sobrescribe valores más recientes',
       },
       points: 10,
       tests: ['late-writer', 'old-hint-wins'],
@@ -22,8 +22,8 @@ export const quorum: Rubric = {
     {
       id: 'read-repair',
       title: {
-        en: 'A value that was read once is not missed by the next read',
-        es: 'Un valor que se leyó una vez no le falta a la siguiente lectura',
+        en: 'Once a value is read, later reads never return an older one',
+        es: 'Una vez leído un valor, ninguna lectura posterior devuelve otro más antiguo',
       },
       points: 5,
       tests: ['read-goes-back', 'read-one-write-all'],

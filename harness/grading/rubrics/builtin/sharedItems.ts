@@ -4,10 +4,7 @@ import type { RubricItem } from '../../../contract/grading.ts';
 /** The prerequisite of all other items. */
 export const starts = (test: string): RubricItem => ({
   id: 'starts',
-  title: {
-    en: 'It starts, and answers a write and a read',
-    es: 'Arranca, y responde a una escritura y a una lectura',
-  },
+  title: { en: 'Starts and serves a write and a read', es: 'Arranca y atiende una escritura y una lectura' },
   points: 10,
   tests: [test],
 });
@@ -15,8 +12,8 @@ export const starts = (test: string): RubricItem => ({
 export const durable = (points: number, ...tests: readonly string[]): RubricItem => ({
   id: 'durable',
   title: {
-    en: 'What was acknowledged survives the end of the process',
-    es: 'Lo confirmado sobrevive al final del proceso',
+    en: 'Acknowledged writes survive a crash',
+    es: 'Las escrituras confirmadas sobreviven a una caída',
   },
   points,
   tests,
@@ -26,8 +23,8 @@ export const durable = (points: number, ...tests: readonly string[]): RubricItem
 export const catchesUp = (points: number, ...tests: readonly string[]): RubricItem => ({
   id: 'catches-up',
   title: {
-    en: 'A node that was cut off gets what it has missed',
-    es: 'Un nodo que estuvo aislado recibe lo que se perdió',
+    en: 'An isolated node catches up when it reconnects',
+    es: 'Un nodo aislado se sincroniza al reconectarse',
   },
   points,
   tests,
@@ -38,8 +35,8 @@ export const catchesUp = (points: number, ...tests: readonly string[]): RubricIt
 export const underFaults = (points: number): RubricItem => ({
   id: 'faults',
   title: {
-    en: 'It keeps its promise while nodes are killed, paused and cut off',
-    es: 'Cumple su promesa mientras hay nodos caídos, en pausa y aislados',
+    en: 'The guarantee holds under random crashes, pauses and partitions',
+    es: 'La garantía se cumple con caídas, pausas y particiones aleatorias',
   },
   points,
   random: { seconds: 10 },
@@ -51,8 +48,8 @@ export const oneCopy: readonly RubricItem[] = [
   {
     id: 'fresh-reads',
     title: {
-      en: 'A read shows the last acknowledged write, whichever node is asked',
-      es: 'Una lectura muestra la última escritura confirmada, se pregunte al nodo que se pregunte',
+      en: 'Reads on any node return the latest acknowledged write',
+      es: 'Las lecturas en cualquier nodo devuelven la última escritura confirmada',
     },
     points: 20,
     tests: ['stale-read', 'old-leader-reads'],
@@ -61,8 +58,8 @@ export const oneCopy: readonly RubricItem[] = [
   {
     id: 'majority',
     title: {
-      en: 'Without a majority nothing is acknowledged',
-      es: 'Sin una mayoría no se confirma nada',
+      en: 'No write is acknowledged without a majority',
+      es: 'Ninguna escritura se confirma sin una mayoría',
     },
     points: 15,
     tests: ['no-majority', 'confirmed-too-early', 'minority-of-two'],
@@ -71,8 +68,8 @@ export const oneCopy: readonly RubricItem[] = [
   {
     id: 'available',
     title: {
-      en: 'It goes on while one node of three is away',
-      es: 'Sigue funcionando mientras falta un nodo de tres',
+      en: 'Stays available with one of three nodes down',
+      es: 'Sigue disponible con uno de los tres nodos caído',
     },
     points: 10,
     tests: ['one-node-away', 'one-node-silent'],

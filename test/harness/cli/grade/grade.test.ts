@@ -31,7 +31,10 @@ describe('npm run grade', () => {
   }
 
   it('refuses what it could not do with the results before it grades for hours', async () => {
-    assert.match(await refusal('--roster', 'nowhere.csv'), /^error: the roster nowhere\.csv cannot be read/);
-    assert.match(await refusal('--reporter', 'gradescope=results.json'), /^error: Gradescope grades one/);
+    assert.match(await refusal('--roster', 'nowhere.csv'), /^error: cannot read the roster nowhere\.csv/);
+    assert.match(
+      await refusal('--reporter', 'gradescope=results.json'),
+      /^error: --reporter gradescope needs exactly one/,
+    );
   });
 });

@@ -60,6 +60,6 @@ describe('a hand-out', () => {
   it('is never written over files of somebody', async () => {
     const { code, stderr } = await runCommand(['grade', 'init', '--out', join(folder, 'quorum')]);
     assert.equal(code, 254);
-    assert.match(stderr, /has files already/);
+    assert.match(stderr, /is not empty/);
   });
 });

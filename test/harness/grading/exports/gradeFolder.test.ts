@@ -28,6 +28,6 @@ describe('the folder of a grading', () => {
       join(folder(), 'gradebook.json'),
       JSON.stringify({ ...book, submissions: [{ name: 'ana' }] }),
     );
-    assert.throws(() => readGradebook(folder()), /is no gradebook: submissions\.0 lacks 'hash'/);
+    assert.throws(() => readGradebook(folder()), /is not a valid gradebook: submissions\.0 lacks 'hash'/);
   });
 });

@@ -39,7 +39,7 @@ describe('grades for a spreadsheet', () => {
       '\ufeffPráctica 3;;\r\nApellidos;Nombre;Teléfono;score;max;reads;writes;feedback\r\n' +
         'Lee;Bo;+34 600;20;20;10;10;\r\n' +
         'García;Ana;\'=1+1;15;20;5;10;"reads: 5 of 10. =n3 answered 39; n1 had confirmed 40"\r\n' +
-        'Ruiz;Eva;;;;;;not handed in\r\n',
+        'Ruiz;Eva;;;;;;no submission\r\n',
     );
   });
 
@@ -57,7 +57,7 @@ describe('grades for a spreadsheet', () => {
   it('say that nothing was handed in only of those who did not', () => {
     const roster = readRoster('name,grade\nAna García,\nBo Lee,\nEva Ruiz,\n', 'r');
     const csv = gradesCsv([ana], 'en', { roster, matched: matchRoster(roster, [ana.name, 'Bo Lee']) });
-    assert.match(csv, /\r\nBo Lee,,,,,\r\nEva Ruiz,,,,,not handed in\r\n$/);
+    assert.match(csv, /\r\nBo Lee,,,,,\r\nEva Ruiz,,,,,no submission\r\n$/);
   });
 
   it('are filled into the columns of a course system, on its scale', () => {

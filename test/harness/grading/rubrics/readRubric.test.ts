@@ -67,14 +67,17 @@ items:
     points: 5
     requires: [writes]
 `);
-    assert.match(message, /line 2: model names no model: 'quorom'; did you mean 'quorum'\?/);
     assert.match(
       message,
-      /line 7: items\.0\.tests names no directed test: 'stale-reed'; did you mean 'stale-read'\?/,
+      /line 2: model refers to 'quorom', which is not a known model; did you mean 'quorum'\?/,
     );
-    assert.match(message, /line 8: items\.1\.id reads is there twice/);
-    assert.match(message, /line 11: items\.1\.requires names no item above it: 'writes'/);
-    assert.match(message, /line 8: items\.1 tries nothing/);
+    assert.match(
+      message,
+      /line 7: items\.0\.tests refers to 'stale-reed', which is not a directed test; did you mean 'stale-read'\?/,
+    );
+    assert.match(message, /line 8: items\.1\.id is a duplicate: 'reads'/);
+    assert.match(message, /line 11: items\.1\.requires refers to 'writes', which is not an earlier item/);
+    assert.match(message, /line 8: items\.1 has no trials/);
   });
 
   it('is told where its form is wrong', () => {

@@ -36,6 +36,6 @@ describe('what a submission consists of', () => {
 
   for (const target of ['../rubric.yaml', '../..', '/etc/hostname'])
     it(`has no link to ${target}, which is of who grades`, () => {
-      assert.throws(() => hashWith(target), /leads out of the submission/);
+      assert.throws(() => hashWith(target), /outside the submission/);
     });
 });

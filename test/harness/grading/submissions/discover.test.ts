@@ -117,7 +117,7 @@ describe('the submissions of a command line', () => {
       selectByName(list, submissions).map(({ name }) => name);
     assert.deepEqual(chosen('García, Ana'), ['García, Ana']);
     assert.deepEqual(chosen('bo, García, Ana'), ['bo', 'García, Ana']);
-    assert.throws(() => chosen('bo,García'), /--only García: there is no such submission/);
+    assert.throws(() => chosen('bo,García'), /--only García: no such submission/);
   });
 
   it('keep apart what has the same name', () => {
@@ -132,7 +132,7 @@ describe('the submissions of a command line', () => {
   });
 
   it('are refused where they are not there', () => {
-    assert.throws(() => namesIn([path('nobody')]), /there is no /);
+    assert.throws(() => namesIn([path('nobody')]), /no such file or folder: /);
   });
 });
 
@@ -188,12 +188,12 @@ t.close()`;
 
   it('of another kind is refused with those that can be unpacked', async () => {
     writeFileSync(path('a.rar'), '');
-    await assert.rejects(unpack(path('a.rar'), path('into')), /hand it in as \.zip/);
+    await assert.rejects(unpack(path('a.rar'), path('into')), /Submit a \.zip/);
   });
 
   it('that is none is refused with a reason', async () => {
     writeFileSync(path('page.zip'), '<html>log in first</html>');
-    await assert.rejects(unpack(path('page.zip'), path('into')), /cannot be unpacked: /);
+    await assert.rejects(unpack(path('page.zip'), path('into')), /cannot unpack the archive: /);
   });
 });
 

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { feedbackOf } from '../../../../harness/grading/exports/feedback.ts';
+import { grade } from '../../../../harness/grading/grade.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+describe('Spanish feedback', () => {
+  const folder = temporaryFolder();
+
+  it('explains why a submission could not be read', async () => {
+    const at = (...names: string[]): string => join(folder(), ...names);
+    for (const file of ['a.rar', 'b.zip', 'roster.csv']) writeFileSync(at(file), 'text');
+    for (const name of ['c', 'd']) mkdirSync(at(name));
+    symlinkSync('../roster.csv', at('c', 'link'));
+    const submissions = ['a.rar', 'b.zip', 'c', 'd'].map((name) => at(name));
+    const book = await grade({ submissions, rubric: 'course', unsafeNoSandbox: true, out: at('out') });
+    const expected = [
+      /^formato no admitido/,
+      /^no se puede descomprimir/,
+      /^link es un enlace a /,
+      /falta el programa quorum/,
+    ];
+    assert.equal(book.submissions.length, expected.length);
+    for (const [index, pattern] of expected.entries()) {
+      const submission = book.submissions[index];
+      assert(submission !== undefined);
+      assert.match(feedbackOf(submission, 'es'), pattern);
+    }
+  });
+});
