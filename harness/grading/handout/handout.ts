@@ -35,6 +35,7 @@ export function handoutFiles({
 }: HandoutSpec): Readonly<Record<string, string>> {
   const { program } = templates[template];
   const { name: file } = skeletonOf(model, template);
+  const published = publicPart(rubric);
   const manifest = {
     name: 'my-node',
     model,
@@ -43,13 +44,13 @@ export function handoutFiles({
   };
   return {
     'submission.json': `${JSON.stringify(manifest, null, 2)}\n`,
-    'rubric.yaml': stringify(publicPart(rubric), { lineWidth: 120 }),
-    'README.md': readme({ rubric, model, file, program, language }),
+    'rubric.yaml': stringify(published, { lineWidth: 120 }),
+    'README.md': readme({ rubric: published, model, file, program, language }),
   };
 }
 
 /** Drops hidden seeds and items. */
-export function publicPart({ seeds, items, ...rubric }: Rubric): Rubric {
+function publicPart({ seeds, items, ...rubric }: Rubric): Rubric {
   const open = items.filter(({ visibility = 'visible' }) => visibility === 'visible');
   return { ...rubric, ...(seeds?.public && { seeds: { public: seeds.public } }), items: open };
 }
