@@ -16,7 +16,7 @@ import { makeBrokenPrograms } from '../harness/cli/grade/brokenPrograms.ts';
 import { lackingProgram } from '../programs.ts';
 import type { Unit } from './unit.ts';
 
-const page = 'harness/cli/grade/machines.md';
+const page = 'harness/docs/grading.md';
 const limitMs = 5 * 60_000;
 
 /** Without authentication, since only those in the same world can ask. */
@@ -45,9 +45,10 @@ ip address add 10.78.0.1/32 dev lo
 slurmctld -D 2>controller.log & slurmd -D 2>node.log &
 until sinfo --noheader --format=%T 2>&1 | grep -q idle; do sleep 0.2; done`;
 
-/** The first block of a page in this language. */
+/** The first code block in this language in the page's Slurm section. */
 function blockOf(language: string): string {
-  const [, block] = new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readFileSync(page, 'utf8')) ?? [];
+  const [, section = ''] = readFileSync(page, 'utf8').split('### Slurm');
+  const [, block] = new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(section) ?? [];
   if (block === undefined) throw new Error(`${page} shows nothing in ${language}`);
   return block;
 }

@@ -44,7 +44,7 @@ items:
   });
 
   it('can be what the manual shows', () => {
-    const manual = readFileSync('harness/grading/README.md', 'utf8');
+    const manual = readFileSync('harness/docs/grading.md', 'utf8');
     const [, example = ''] = /```yaml\n(.*?)```/s.exec(manual) ?? [];
     const file = join(folder(), 'rubric.yaml');
     writeFileSync(file, example);
