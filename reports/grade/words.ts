@@ -94,10 +94,6 @@ const english: GradeWords = {
 /** The messages that harness/grading stores in English only. */
 const gradingErrors = translator([
   ['the run timed out', 'la prueba superó el tiempo límite'],
-  [
-    'the run exited with code {1} and produced no results',
-    'la prueba terminó con el código {1} y no produjo resultados',
-  ],
   ['no operation succeeded', 'ninguna operación tuvo éxito'],
   ['cannot unpack the archive: {a}', 'no se puede descomprimir el archivo: {a}'],
   [

@@ -1,22 +1,23 @@
-/** Runs one trial in a separate process, so that grading continues whatever the program does. */
-import { spawn } from 'node:child_process';
+/** Runs one trial in a worker process, so that grading continues whatever the program does. */
 import { rmSync } from 'node:fs';
 import { basename, relative } from 'node:path';
-import { MachineWatch } from '../../runtime/process/machineWatch.ts';
+import { explainRun } from '../../../reports/story/explanation.ts';
+import { languages } from '../../../reports/story/languages.ts';
 import type { Op } from '../../contract/event.ts';
-import { exitCodes } from '../../contract/exit.ts';
+import { Interrupted, messageOf, UsageError } from '../../contract/exit.ts';
 import type { Trial } from '../../contract/grading.ts';
 import type { Results } from '../../contract/results.ts';
-import { outcomeOf, sawWritten } from './outcome.ts';
-import type { PlannedTrial } from './plan.ts';
+import type { Checked, RunResult } from '../../contract/runOptions.ts';
+import { shellCommand, shellQuote } from '../../contract/shellQuote.ts';
+import { settingsOf } from '../../engine/options.ts';
+import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
 import { readHistory } from '../../history/readHistory.ts';
 import { runPaths } from '../../run/runFolder.ts';
-import { explainRun } from '../../../reports/story/explanation.ts';
-import { languages } from '../../../reports/story/languages.ts';
+import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { keptBuild } from '../../targets/submission/build.ts';
-import { ownCommand } from '../../cli/ownCommand.ts';
-import { shellCommand, shellQuote } from '../../contract/shellQuote.ts';
+import { outcomeOf, sawWritten } from './outcome.ts';
+import type { PlannedTrial } from './plan.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 
 export interface TrialContext {
@@ -34,32 +35,26 @@ export interface TrialContext {
 
 /** A build may take ten minutes; every other phase has a shorter timeout of its own. */
 const defaultTimeoutMs = 15 * 60_000;
-/** A run that was translations to stop heals and judges first. */
-const secondSignalMs = 5_000;
+/** How long an aborted run may take to heal its faults and stop. */
+const killAfterMs = 5_000;
 /** The grader only waits for a child process, so its event loop lags only if the machine is overloaded. */
 const loopDelayMaxMs = 250;
 const stealMax = 0.3;
 
 /** Returns undefined if interrupted. */
 export async function runTrial(trial: PlannedTrial, context: TrialContext): Promise<Trial | undefined> {
-  const flags = flagsOf(combineOptions(context.program, trial.options));
-  const words = ['jepsen', ...flags, '--out', context.runs, '--json'];
+  const options = combineOptions(context.program, trial.options);
   const watch = new MachineWatch();
   const startedMs = performance.now();
   watch.begin();
-  const { code, stdout, stderr, timedOut } = await runToEnd(ownCommand(...words), context);
+  const result = await execute(options, context);
   const machine = watch.end();
-  if (context.signal?.aborted === true || (code === exitCodes.interrupted && !timedOut)) return undefined;
-  const seconds = secondsSince(startedMs);
-  // The results of a run that was cut short are not reliable.
-  const result = timedOut ? undefined : resultsIn(stdout);
-  const head = { name: trial.name, seconds };
-  if (result === undefined)
-    return {
-      ...head,
-      ...failedRun(code, stderr, timedOut),
-      repeat: studentCommand(`npm run jepsen -- ${shellCommand(flags)}`, context.program),
-    };
+  if (result === undefined || context.signal?.aborted === true) return undefined;
+  const head = { name: trial.name, seconds: secondsSince(startedMs) };
+  if ('outcome' in result) {
+    const command = `npm run jepsen -- ${shellCommand(flagsOf(options))}`;
+    return { ...head, ...result, repeat: studentCommand(command, options) };
+  }
   const { folder, ...results } = result;
   const history = historyIn(folder);
   // The grader's paths mean nothing to a student.
@@ -79,56 +74,42 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
     ...(results.problem && {
       problem: { ...results.problem, explanation: relativePaths(results.problem.explanation) },
     }),
-    repeat: studentCommand(results.repro, context.program),
+    repeat: studentCommand(results.repro, options),
     ...(outcome !== 'held' && { evidence: relative(context.out, folder) }),
   };
 }
 
-interface Ended {
-  readonly code: number;
-  readonly stdout: string;
-  readonly stderr: string;
-  /** It was stopped, since it had no end. */
-  readonly timedOut: boolean;
-}
+/** A run without a result failed in the harness, which is not the student's fault. */
+type Failure = Pick<Trial, 'outcome' | 'why'>;
 
-function runToEnd(
-  [program, ...args]: readonly [string, ...string[]],
-  { signal, buildCache: built, timeoutMs = defaultTimeoutMs }: TrialContext,
-): Promise<Ended> {
-  return new Promise((resolve, reject) => {
-    const env = { ...process.env, ...(built !== undefined && { [keptBuild]: built }) };
-    const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
-    const texts = { stdout: '', stderr: '' };
-    for (const name of ['stdout', 'stderr'] as const)
-      child[name].setEncoding('utf8').on('data', (text: string) => (texts[name] += text));
-    let force: NodeJS.Timeout | undefined;
-    const stop = (): void => {
-      child.kill('SIGTERM');
-      force ??= setTimeout(() => child.kill('SIGTERM'), secondSignalMs);
-    };
-    let timedOut = false;
-    const deadline = setTimeout(() => {
-      timedOut = true;
-      stop();
-    }, timeoutMs);
-    signal?.addEventListener('abort', stop);
-    child.on('error', reject);
-    child.on('close', (code) => {
-      clearTimeout(deadline);
-      clearTimeout(force);
-      signal?.removeEventListener('abort', stop);
-      resolve({ code: code ?? exitCodes.harness, ...texts, timedOut });
-    });
-  });
-}
-
-function resultsIn(stdout: string): (Results & { readonly folder: string }) | undefined {
+/** Returns undefined if the run was interrupted, since a partial run says nothing reliable. */
+async function execute(
+  options: TrialOptions,
+  { runs, signal, buildCache, timeoutMs = defaultTimeoutMs }: TrialContext,
+): Promise<RunResult | Failure | undefined> {
+  const timeout = AbortSignal.timeout(timeoutMs);
+  let checked: Checked | undefined;
+  let error: unknown;
   try {
-    return JSON.parse(stdout) as Results & { readonly folder: string };
-  } catch {
-    return undefined;
+    await runInWorker(settingsOf({ ...options, out: runs }), {
+      signal: AbortSignal.any(signal === undefined ? [timeout] : [timeout, signal]),
+      killAfterMs,
+      // The student runs the repeat command, so it must not depend on how the grader started Ordeal.
+      launcher: '',
+      ...(buildCache !== undefined && { env: { [keptBuild]: buildCache } }),
+      onProgress: (progress) => {
+        if (progress.kind === 'checked') checked = progress;
+      },
+    });
+  } catch (thrown) {
+    error = thrown;
   }
+  if (timeout.aborted) return { outcome: 'disturbed', why: 'the run timed out' };
+  // A batch scheduler signals the worker directly, possibly before it signals this process.
+  if (checked?.interrupted === true || error instanceof Interrupted) return undefined;
+  // A violation counts even if the run could not be stored. A pass does not: a full disk ends the run early.
+  if (checked !== undefined && (error === undefined || checked.result.valid === false)) return checked.result;
+  return { outcome: error instanceof UsageError ? 'undecided' : 'disturbed', why: messageOf(error) };
 }
 
 function historyIn(folder: string): readonly Op[] {
@@ -152,14 +133,6 @@ function explanations(history: readonly Op[], results: Results): Partial<Pick<Tr
     why: Object.fromEntries(translations.map(([language, { what }]) => [language, what])),
     advice: Object.fromEntries(translations.map(([language, { rows }]) => [language, rows])),
   };
-}
-
-/** A run without results failed in the harness, which is not the student's fault. */
-function failedRun(code: number, stderr: string, timedOut: boolean): Pick<Trial, 'outcome' | 'why'> {
-  if (timedOut) return { outcome: 'disturbed', why: 'the run timed out' };
-  const why =
-    /^error: (.*)/ms.exec(stderr)?.[1]?.trim() ?? `the run exited with code ${code} and produced no results`;
-  return { outcome: code === exitCodes.usage ? 'undecided' : 'disturbed', why };
 }
 
 /** Students have the submission in a folder of the same name, and need no sandbox for their own code. */

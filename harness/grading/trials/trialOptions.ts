@@ -1,27 +1,10 @@
 /** The test options that grading sets, and their spelling as `jepsen` flags. */
+import type { RunSettings } from '../../contract/runOptions.ts';
 
-export interface TrialOptions {
-  readonly submission?: string;
-  /** JSON that overrides fields of submission.json. */
-  readonly rules?: string;
-  readonly model?: string;
-  readonly bug?: string;
-  readonly network?: 'netns';
-  readonly sandbox?: true;
-  readonly test?: string;
-  readonly seed?: number;
-  readonly timeLimit?: number;
-  readonly workload?: string;
-  readonly faults?: string;
-  readonly faultInterval?: number;
-  readonly nodes?: number;
-  /** `option=value` pairs; later ones win. */
-  readonly set?: readonly string[];
-  readonly guarantee?: string;
-}
+export type TrialOptions = Pick<RunSettings, keyof typeof flags>;
 
 /** Journal keys hash these flags. Changing their spelling or order invalidates every stored journal. */
-const flags: Readonly<Record<keyof TrialOptions, string>> = {
+const flags = {
   submission: '--submission',
   rules: '--rules',
   model: '--model',
@@ -37,13 +20,13 @@ const flags: Readonly<Record<keyof TrialOptions, string>> = {
   nodes: '--nodes',
   set: '--set',
   guarantee: '--guarantee',
-};
+} as const;
 
 export function flagsOf(options: TrialOptions): readonly string[] {
   return (Object.keys(flags) as (keyof TrialOptions)[]).flatMap((name) =>
     [options[name] ?? []]
       .flat()
-      .flatMap((value) => (value === true ? [flags[name]] : [flags[name], String(value)])),
+      .flatMap((value) => (typeof value === 'boolean' ? (value ? [flags[name]] : []) : [flags[name], String(value)])),
   );
 }
 
