@@ -46,8 +46,10 @@ export function loadRubric(given: string): Rubric {
  * UsageError.
  */
 export function rubricFor(folder: string, given: Rubric | undefined): Rubric {
-  const isDefault = (): boolean => given === rubrics[readSubmission(folder, models).manifest.model];
-  return given === undefined || (Object.values(rubrics).includes(given) && isDefault())
+  if (given === undefined) return defaultRubric(folder);
+  // Only a single model's rubric may read submission.json here: a submission for `course` has one per program.
+  const isOfModel = given.model !== undefined && given === rubrics[given.model];
+  return isOfModel && readSubmission(folder, models).manifest.model === given.model
     ? defaultRubric(folder)
     : given;
 }

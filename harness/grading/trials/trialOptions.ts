@@ -26,7 +26,9 @@ export function flagsOf(options: TrialOptions): readonly string[] {
   return (Object.keys(flags) as (keyof TrialOptions)[]).flatMap((name) =>
     [options[name] ?? []]
       .flat()
-      .flatMap((value) => (typeof value === 'boolean' ? (value ? [flags[name]] : []) : [flags[name], String(value)])),
+      .flatMap((value) =>
+        typeof value === 'boolean' ? (value ? [flags[name]] : []) : [flags[name], String(value)],
+      ),
   );
 }
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { create } from 'tar';
+import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -15,6 +16,19 @@ describe('a submission, before it runs', () => {
     await create({ file: path, cwd: place }, ['node.py']);
     const found = { name: 'ana', path, isArchive: true };
     assert.equal(basename((await prepareSubmission(found, undefined, join(place, 'out'))).folder), 'ana');
+  });
+
+  it('may hold several programs if the rubric is `course`', async () => {
+    for (const model of ['eventual', 'quorum']) {
+      mkdirSync(join(folder(), model));
+      writeFileSync(
+        join(folder(), model, 'submission.json'),
+        JSON.stringify({ name: model, model, run: ['node', 'node.mjs', '{port}'] }),
+      );
+    }
+    const source = { name: 'ana', path: folder(), isArchive: false };
+    const { problem, rubric } = await prepareSubmission(source, rubrics['course'], join(folder(), 'out'));
+    assert.deepEqual([problem, rubric], [undefined, rubrics['course']]);
   });
 
   it('is refused in words for its author, who has no use for paths of who grades', async () => {
