@@ -1,5 +1,4 @@
 /** The two phases of a benchmark: all subjects in virtual time, in parallel; then a shortlist on real processes, one at a time. */
-import { mkdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Measured } from '../contract/bench.ts';
 import { HarnessError } from '../contract/exit.ts';
@@ -86,13 +85,7 @@ async function runShortlist(
 ): Promise<PhaseResults> {
   const results = subjectResults(plan, { sim, real: new Map() });
   const subjects = plan.modes.sim ? shortlistOf(results, recommend(results)) : plan.subjects;
-  // Node data goes next to the results, because the temporary directory may be a RAM disk. A submission is copied for each node
-  // without the parent of the cluster's folder; that parent must be the output folder, which may lie inside the submission.
-  const clusters = plan.submission === null ? folder.file('clusters') : dirname(folder.path);
-  mkdirSync(clusters, { recursive: true });
-  try {
-    return await measureOnProcesses(plan, subjects, steps, { folder: clusters, signal });
-  } finally {
-    if (plan.submission === null) rmSync(clusters, { recursive: true, force: true });
-  }
+  // Node data goes into the output folder, because the temporary directory may be a RAM disk. It goes directly there, like a run
+  // folder, because copies of a program omit the parent of the cluster's folder, and the output may lie inside the program's.
+  return measureOnProcesses(plan, subjects, steps, { folder: dirname(folder.path), signal });
 }

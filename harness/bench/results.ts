@@ -5,6 +5,7 @@ import { projectFile } from '../build/projectFile.ts';
 import type { BenchResults, Measured, SubjectResults } from '../contract/bench.ts';
 import { ProgramError } from '../contract/exit.ts';
 import { environment } from '../engine/environment.ts';
+import { spellFor } from '../engine/spelling.ts';
 import { reproCommand } from './config.ts';
 import { benchCsv } from './csv.ts';
 import type { BenchFolder } from './folder.ts';
@@ -30,20 +31,16 @@ export interface Measurements {
 }
 
 /** Independent of the machine and the time of day, unless real processes were measured. */
-export function resultsOf(
-  plan: BenchPlan,
-  measurements: Measurements,
-  formatCommand: (command: string) => string,
-): BenchResults {
+export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher: string): BenchResults {
   const { real, isPartial, error } = measurements;
-  const subjects = subjectResults(plan, measurements, formatCommand);
+  const subjects = subjectResults(plan, measurements, launcher);
   const comparisons = comparisonsOf(
     [...real].flatMap(([name, { loads }]) => loads.slice(0, 1).map(({ runs }) => ({ name, runs }))),
   );
   return {
     version: 1,
     seed: plan.config.seed,
-    repro: formatCommand(reproCommand(plan.config)),
+    repro: spellFor(launcher, reproCommand(plan.config)),
     network: plan.network,
     subjects,
     comparisons,
@@ -56,7 +53,7 @@ export function resultsOf(
 export function subjectResults(
   plan: BenchPlan,
   measurements: Pick<Measurements, 'sim' | 'real'>,
-  formatCommand = (command: string): string => command,
+  launcher = '',
 ): readonly SubjectResults[] {
   return plan.subjects.map((subject) => {
     const { model, config } = systemOf(plan, subject);
@@ -67,7 +64,7 @@ export function subjectResults(
       const { repro, ...verdict } = checkProbes(measured, guarantees).verdict;
       return {
         ...measured,
-        verdict: { ...verdict, ...(repro !== undefined && { repro: formatCommand(repro) }) },
+        verdict: { ...verdict, ...(repro !== undefined && { repro: spellFor(launcher, repro) }) },
       };
     });
     return { subject, claim: { guarantees, because }, ...(sim && { sim }), ...(real && { real }) };

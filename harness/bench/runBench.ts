@@ -3,6 +3,7 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import type { BenchResults } from '../contract/bench.ts';
 import { UsageError } from '../contract/exit.ts';
+import { spellFor } from '../engine/spelling.ts';
 import { assess, type Assessment } from './assessment.ts';
 import { reproCommand, resumedConfig, type BenchConfig } from './config.ts';
 import { BenchFolder } from './folder.ts';
@@ -27,8 +28,8 @@ export interface BenchOptions extends Partial<BenchConfig> {
   /** Stops early. The outcome then has partial results. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: BenchProgress) => void;
-  /** Rewrites the `npm run …` commands in the results for the way Ordeal was installed. */
-  readonly formatCommand?: (command: string) => string;
+  /** The script with which the user started Ordeal, which decides how commands in the results are spelled. */
+  readonly launcher?: string;
 }
 
 export type BenchProgress =
@@ -64,7 +65,7 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
     out,
     signal = new AbortController().signal,
     onProgress = () => undefined,
-    formatCommand = (command) => command,
+    launcher = '',
     ...given
   } = options;
   const thresholds = failIf.flatMap(parseThresholds);
@@ -80,12 +81,12 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const measuring = { folder, jobs, signal, steps: new BenchSteps(folder, onProgress) };
   onProgress({
     type: 'planned',
-    repro: formatCommand(reproCommand(config)),
+    repro: spellFor(launcher, reproCommand(config)),
     skipped: plan.skipped,
     estimatedSeconds: secondsToMeasure(plan, measuring),
   });
   const measured = await measure(plan, measuring);
-  const results = resultsOf(plan, measured, formatCommand);
+  const results = resultsOf(plan, measured, launcher);
   await writeResults(folder, results);
   const assessment = assess(results, thresholds, baseline);
   return { results, folder: folder.path, assessment, error: measured.error };

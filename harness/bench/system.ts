@@ -1,22 +1,11 @@
-/** A system as it is measured, in virtual time and on real processes alike. */
+/** A subject of a benchmark, planned and ready to start, in virtual time or on real processes. */
 import type { NodeModel } from '../../nodes/kernel/model.ts';
-import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Subject } from '../contract/bench.ts';
-import type { RunConfig } from '../contract/config.ts';
 import type { NetworkLatency } from '../contract/latency.ts';
-import type { Workload } from '../generator/workload.ts';
-import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
+import type { Plan } from '../engine/plan.ts';
 
-/** A subject with all it takes to start it, to ask it and to judge it. */
-export interface System {
+/** The plan is that of a short run with faults, which checks the claimed guarantee. Other measurements use its cluster only. */
+export interface System extends Plan<NodeModel> {
   readonly subject: Subject;
-  readonly target: SystemUnderTest<NodeModel>;
-  readonly model: NodeModel;
-  /** How clients speak to it. */
-  readonly profile: ApiProfile;
-  /** Its nodes and options; and a short ordinary run with faults, which decides whether it keeps its claim. */
-  readonly config: RunConfig;
-  /** Of that run. */
-  readonly workload: Workload;
   readonly network: NetworkLatency;
 }

@@ -1,32 +1,36 @@
-/** From the config of a benchmark to what is measured, and how each subject is run. Throws UsageError. */
+/** Turns the configuration of a benchmark into its subjects and loads. Throws UsageError. */
 import { models } from '../../../nodes/index.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { BenchResults, LoadResults, Subject } from '../../contract/bench.ts';
+import type { BenchResults, LoadResults, Mode, Subject } from '../../contract/bench.ts';
+import { choose } from '../../contract/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { Submission } from '../../contract/submission.ts';
+import type { RunSettings } from '../../contract/runOptions.ts';
+import { planRun } from '../../engine/plan.ts';
+import { networkNamed } from '../../latency/networks.ts';
+import { referenceTarget } from '../../targets/reference/target.ts';
+import { readSubmission } from '../../targets/submission/manifest.ts';
+import { submissionTarget } from '../../targets/submission/target.ts';
+import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
+import type { BenchConfig } from '../config.ts';
+import type { System } from '../system.ts';
 import { subjectsOf, type SubjectSelection } from './subjects.ts';
 import { parseSweeps, type Sweep } from './sweep.ts';
-import type { System } from '../system.ts';
-import { networkNamed } from '../../latency/networks.ts';
-import { readSubmission } from '../../targets/submission/manifest.ts';
-import type { BenchConfig } from '../config.ts';
-import { choose } from '../../contract/choice.ts';
-import { planRun, type Plan } from '../../engine/plan.ts';
-import { submissionTarget } from '../../targets/submission/target.ts';
-import { referenceTarget } from '../../targets/reference/target.ts';
 
-export interface BenchPlan {
+export interface BenchPlan extends SubjectSelection {
   readonly config: BenchConfig;
-  readonly subjects: readonly Subject[];
-  readonly skipped: SubjectSelection['skipped'];
+  readonly targets: readonly NamedTarget[];
   readonly network: BenchResults['network'];
-  /** The first one is the headline. */
+  /** The first is the primary load, on which recommendations and thresholds are based. */
   readonly loads: readonly Pick<LoadResults, 'readShare' | 'keys'>[];
-  /** On real processes each load is run so often by each subject. */
+  /** How many times each subject runs each load on real processes. */
   readonly pairs: number;
-  readonly modes: { readonly sim: boolean; readonly real: boolean };
-  /** One of the subjects, or several with different options; their model has its name. */
-  readonly submission: Submission | null;
+  readonly modes: Readonly<Record<Mode, boolean>>;
+}
+
+/** One system under test. A sweep makes several subjects of it, whose `model` is this name. */
+interface NamedTarget {
+  readonly name: string;
+  readonly open: (settings: RunSettings) => SystemUnderTest<NodeModel>;
 }
 
 export const mixes = [
@@ -34,86 +38,88 @@ export const mixes = [
   { name: 'mostly-reads', readShare: 0.95 },
 ] as const;
 export const keyChoices = [{ name: 'uniform' }, { name: 'zipfian' }] as const;
-/** Quorum sizes weigh more on it than the noise of a processor, and writes spread slowly enough for stale reads. */
+/** On this network, quorum sizes matter more than CPU noise, and writes replicate slowly enough to cause stale reads. */
 export const defaultNetwork = 'lnkd-disk';
 const defaultModel = 'quorum';
 
-/** With eight pairs six comparisons can all be significant. */
+/** Eight pairs are the fewest with which six comparisons can all be significant. */
 const defaultPairs = 8;
 const fullPairs = 12;
 
-/** A run with faults that decides whether a subject keeps its claim. */
-const faultRunSeconds = 8;
+/** The run with faults that checks a subject's claimed guarantee. */
+const faultRun = { workload: 'register', concurrency: 10, timeLimit: 8, faultInterval: 2 } as const;
 
 export function planBench(config: BenchConfig): BenchPlan {
   if (config.sim && config.real)
-    throw new UsageError('--sim and --real each mean this one alone: leave out both to have both');
-  const submission = config.submission === undefined ? null : readSubmission(config.submission, models);
-  if (submission !== null && config.sim)
-    throw new UsageError(
-      '--submission and --sim exclude each other: virtual time knows reference models alone',
-    );
+    throw new UsageError('--sim and --real cannot be used together. To measure both ways, omit both');
+  const targets = targetsOf(config);
+  const realOnly = targets.find(({ open }) => open({}).isSimulatable !== true);
+  if (realOnly !== undefined && config.sim)
+    throw new UsageError(`${realOnly.name} cannot run in virtual time: omit --sim`);
   const network = networkNamed(config.latency ?? defaultNetwork);
-  const mix = choose('mix', mixes, config.mix ?? 'half');
-  const keys = choose('choice of keys', keyChoices, config.keys ?? 'uniform');
-  const first = { readShare: mix.readShare, keys: keys.name };
-  const others = mixes.flatMap(({ readShare }) => keyChoices.map(({ name }) => ({ readShare, keys: name })));
-  const chosen = chosenModels(config);
-  if (chosen.some(({ name }) => name === submission?.manifest.name))
-    throw new UsageError(
-      `the submission has the name of the model ${submission?.manifest.name}, beside which it is to be measured: give it another one`,
-    );
+  const { readShare } = choose('mix', mixes, config.mix ?? 'half');
+  const { name: keys } = choose('key distribution', keyChoices, config.keys ?? 'uniform');
+  const otherLoads = mixes
+    .flatMap((mix) => keyChoices.map(({ name }) => ({ readShare: mix.readShare, keys: name })))
+    .filter((load) => load.readShare !== readShare || load.keys !== keys);
+  const sweeps = sweepsOf(config);
   const { subjects, skipped } = subjectsOf({
-    models: [...(submission === null ? [] : [modelNamed(submission)]), ...chosen],
+    models: targets.map(({ name, open }) => ({ ...open({}).model, name })),
     others: models,
     set: config.set,
-    sweeps: sweepsOf(config),
+    sweeps,
     nodes: config.nodes ?? null,
-    whyNot: (subject) => whyNot(subject, { submission, network }),
+    whyNot: (subject) => whyNot({ config, targets, network }, subject),
   });
-  const isDefaultSweep = sweepsOf(config).length > config.sweep.length;
+  const isDefaultSweep = sweeps.length > config.sweep.length;
   return {
     config,
-    // The whole plane would take half an hour on real processes.
+    targets,
+    // All combinations of r and w would take half an hour on real processes.
     subjects: config.real && isDefaultSweep ? subjects.filter(isRepresentative) : subjects,
     skipped,
     network,
-    loads: config.full
-      ? [first, ...others.filter((load) => load.readShare !== first.readShare || load.keys !== first.keys)]
-      : [first],
+    loads: [{ readShare, keys }, ...(config.full ? otherLoads : [])],
     pairs: config.full ? fullPairs : defaultPairs,
-    modes: { sim: config.real !== true && submission === null, real: config.sim !== true },
-    submission,
+    modes: { sim: config.real !== true && realOnly === undefined, real: config.sim !== true },
   };
 }
 
-/** The model that a submission follows, under the name of the submission. */
-function modelNamed(submission: Submission): NodeModel {
-  return { ...submissionTarget(submission).model, name: submission.manifest.name };
-}
-
-/** A submission may stand alone, or beside reference models. */
-function chosenModels({ model, compare, submission }: BenchConfig): readonly NodeModel[] {
-  if (model !== undefined && compare !== undefined)
-    throw new UsageError('--model and --compare exclude each other: put all models into --compare');
-  if (submission !== undefined && model === undefined && compare === undefined) return [];
-  const names = (compare ?? model ?? defaultModel).split(',').map((name) => name.trim());
-  if (names.length > 1 && names.includes(''))
+/** The submission, if there is one, and then the reference models. */
+function targetsOf(config: BenchConfig): readonly NamedTarget[] {
+  const references = modelNamesOf(config).map((name): NamedTarget => ({
+    name,
+    open: (settings) => referenceTarget({ ...settings, model: name }),
+  }));
+  if (config.submission === undefined) return references;
+  const submission = readSubmission(config.submission, models);
+  const { name } = submission.manifest;
+  if (references.some((reference) => reference.name === name))
     throw new UsageError(
-      `'${names.join(',')}' has a comma too many: between models stands one, as in raft,quorum`,
+      `the submission has the same name as the model ${name}: rename it in submission.json`,
     );
-  return [...new Set(names)].map((name) => choose('model', models, name));
+  return [{ name, open: (settings) => submissionTarget(submission, settings) }, ...references];
 }
 
-/** Without a sweep a single quorum store shows its whole plane, r × w. */
+function modelNamesOf({ model, compare, submission }: BenchConfig): readonly string[] {
+  if (model !== undefined && compare !== undefined)
+    throw new UsageError('--model and --compare cannot be used together: list all models in --compare');
+  const list = compare ?? model ?? (submission === undefined ? defaultModel : undefined);
+  const names = list?.split(',').map((name) => name.trim()) ?? [];
+  if (names.length > 1 && names.includes(''))
+    throw new UsageError(`'${list}' has an extra comma. Example: raft,quorum`);
+  return [...new Set(names)].map((name) => choose('model', models, name).name);
+}
+
+/** For the quorum model alone, the default is to sweep r and w. */
 function sweepsOf({ model = defaultModel, compare, submission, set, sweep }: BenchConfig): readonly Sweep[] {
-  const isPlain = compare === undefined && submission === undefined && model === defaultModel;
-  if (sweep.length > 0 || !isPlain) return parseSweeps(sweep);
+  const isQuorumAlone = compare === undefined && submission === undefined && model === defaultModel;
+  if (sweep.length > 0 || !isQuorumAlone) return parseSweeps(sweep);
   const isFixed = (name: string): boolean => set.some((pair) => pair.startsWith(`${name}=`));
   return parseSweeps(['r', 'w'].filter((name) => !isFixed(name)).map((name) => `${name}=1..n`));
 }
 
-/** Of a plane r × w: one replica each, majorities, and writes to all for the sake of reads. */
+/** Read one and write one, majority quorums, or read one and write all. */
 function isRepresentative({ nodes, options, swept }: Subject): boolean {
   const n = Number(options['n'] ?? nodes);
   const [r, w] = [Number(swept['r'] ?? options['r']), Number(swept['w'] ?? options['w'])];
@@ -121,14 +127,11 @@ function isRepresentative({ nodes, options, swept }: Subject): boolean {
   return (r === w && (r === 1 || r === majority)) || (r === 1 && w === n);
 }
 
-/** Reads and writes of registers are what is measured. */
-const workload = 'register';
+type SystemContext = Pick<BenchPlan, 'config' | 'targets' | 'network'>;
 
-type Setting = Pick<BenchPlan, 'submission' | 'network'>;
-
-function whyNot(subject: Subject, setting: Setting): string | null {
+function whyNot(context: SystemContext, subject: Subject): string | null {
   try {
-    runOf(subject, setting, 0);
+    systemOf(context, subject);
     return null;
   } catch (error) {
     if (error instanceof UsageError) return error.message;
@@ -136,27 +139,13 @@ function whyNot(subject: Subject, setting: Setting): string | null {
   }
 }
 
-function runOf(
-  { model, nodes, options }: Subject,
-  { submission, network }: Setting,
-  seed: number,
-): Plan<NodeModel> {
-  const isSubmitted = submission !== null && model === submission.manifest.name;
-  const flags = {
-    nodes,
-    set: Object.entries(options).map(([name, value]) => `${name}=${value}`),
-    workload,
+export function systemOf({ config, targets, network }: SystemContext, subject: Subject): System {
+  const target = choose('model', targets, subject.model).open({
+    ...faultRun,
+    nodes: subject.nodes,
+    set: Object.entries(subject.options).map(([name, value]) => `${name}=${value}`),
     latency: network.name,
-    concurrency: 10,
-    timeLimit: faultRunSeconds,
-    faultInterval: 2,
-    seed,
-    network: 'links',
-  };
-  return planRun(isSubmitted ? submissionTarget(submission, flags) : referenceTarget({ ...flags, model }));
-}
-
-/** The subject with all it takes to run it. */
-export function systemOf(plan: BenchPlan, subject: Subject): System {
-  return { ...runOf(subject, plan, plan.config.seed), subject, network: plan.network };
+    seed: config.seed,
+  });
+  return { ...planRun(target), subject, network };
 }

@@ -53,16 +53,16 @@ export async function capacityOf(system: System, settings: CapacitySettings): Pr
 
 async function withAutocannon(
   system: System,
-  { cluster, entrances }: FreshCluster,
+  { running, entrances }: FreshCluster,
   { seed, signal, readShare, stepMs = stepDefaultMs }: CapacitySettings,
 ): Promise<Step> {
   const { profile } = system;
   // Every load writes its keys first, also one without operations: no read finds nothing, which would cost less than a value.
   const nothing = { ...planOf(readShare), pace: null, warmUp: { atLeastMs: 0, atMostMs: 0 }, lastsMs: 0 };
-  await runLoad({ system, cluster, plan: nothing, seed, signal });
+  await runLoad({ system, running, plan: nothing, seed, signal });
   const keys = Array.from({ length: keyCount }, (_, at) => `k${at + 1}`);
   const prng = createPrng(seed).fork('capacity');
-  const urls = entrances.map((node) => cluster.url(node));
+  const urls = entrances.map((node) => running.cluster.url(node));
   let written = 0;
   const draw = (): Action => {
     const key = prng.pick(keys);
@@ -75,14 +75,14 @@ async function withAutocannon(
 /** Autocannon speaks nothing but HTTP/1.1. */
 function withOwnClients(
   system: System,
-  { cluster }: FreshCluster,
+  { running }: FreshCluster,
   { seed, signal, readShare, stepMs = stepDefaultMs }: CapacitySettings,
 ): Step {
   return async (clients, uncountedMs) => {
     const warmUp = { atLeastMs: uncountedMs, atMostMs: uncountedMs };
     const pace = { kind: 'closed', clients } as const;
     const plan = { ...planOf(readShare), pace, warmUp, lastsMs: stepMs };
-    const { times } = await runLoad({ system, cluster, plan, seed, signal });
+    const { times } = await runLoad({ system, running, plan, seed, signal });
     const { count, errors, response } = times.all.times();
     const { p50, p99 } = response.at;
     return { clients, perSecond: (count * 1000) / stepMs, p50, p99, errors };

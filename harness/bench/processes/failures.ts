@@ -24,7 +24,7 @@ const timeoutMs = 1000;
 
 export async function failuresOf(system: System, settings: FailureSettings): Promise<FailureResults[]> {
   const { load, seed, signal, failures = possibleFailures(system) } = settings;
-  return withFreshCluster(system, settings, seed, async ({ cluster }) => {
+  return withFreshCluster(system, settings, seed, async ({ running }) => {
     const results: FailureResults[] = [];
     for (const failure of failures) {
       const observer = new Availability();
@@ -38,7 +38,7 @@ export async function failuresOf(system: System, settings: FailureSettings): Pro
         failure: { failure, atMs: beforeMs, lastsMs: failureMs },
         timeoutMs,
       } as const;
-      await runLoad({ system, cluster, plan, seed, signal, observer });
+      await runLoad({ system, running, plan, seed, signal, observer });
       results.push(observer.results(failure));
     }
     return results;

@@ -4,7 +4,6 @@ import type { BenchVerdict } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
 import { Runner } from '../../run/runner.ts';
 import { settlingFor } from '../../run/sessions.ts';
-import { clientOf } from '../../runtime/process/clientFor.ts';
 import { runInRealWorld } from '../../runtime/process/realWorld.ts';
 import { checkFaultyRun } from './checkHistory.ts';
 import { unfinished, withFreshCluster, type Workspace } from './freshCluster.ts';
@@ -16,16 +15,16 @@ const checkBudgetMs = 20_000;
 
 /** The run is that of the system's configuration: `repro` repeats it. */
 export async function verdictOf(system: System, place: Workspace): Promise<BenchVerdict> {
-  const { model, config, workload, profile } = system;
+  const { target, model, config, workload, profile } = system;
   const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
   const history: Op[] = [];
-  await withFreshCluster(system, place, config.seed, async ({ cluster }) => {
+  await withFreshCluster(system, place, config.seed, async ({ running }) => {
     const { interrupted } = await runInRealWorld({
-      run: new Runner({ config, workload, model, profile }),
-      cluster,
-      client: await clientOf(config),
+      run: new Runner({ config, workload, model, profile, ...target.runnerOptions?.(config) }),
+      cluster: running.cluster,
+      client: await running.connect(),
       record: (op) => history.push(op),
-      deadlineMs: config.timeLimitSeconds * 1000 + settlingMs + graceMs,
+      deadlineMs: config.timeLimitSeconds * 1000 + settlingMs + graceMs + 2 * (target.startupMs ?? 0),
       signal: place.signal,
     });
     if (interrupted) throw unfinished(place.signal, 'a run with faults');

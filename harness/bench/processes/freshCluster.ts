@@ -1,106 +1,81 @@
-/** A fresh cluster of real processes for every measurement: nothing of one is left for the next. */
+/** Starts a new cluster for each measurement, so that no state carries over to the next. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
-import { processProgram } from '../../build/processes.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
-import type { NetworkLatency } from '../../contract/latency.ts';
-import { clientOf } from '../../runtime/process/clientFor.ts';
-import type { NodeClient } from '../../runtime/process/nodeClient.ts';
-import { startCluster, type ProcessCluster } from '../../runtime/process/processCluster.ts';
-import { referenceProgram } from '../../targets/reference/program.ts';
-import { startSubmission } from '../../targets/submission/start.ts';
+import type { RunningSystem } from '../../targets/systemUnderTest.ts';
 import type { System } from '../system.ts';
 import { Unresponsive } from '../unresponsive.ts';
 
-/** Where and when a measurement takes place. */
 export interface Workspace {
-  /** Every cluster gets a folder of its own in it, which goes with the cluster. */
+  /** Each cluster gets a subfolder, which is deleted with the cluster. */
   readonly folder: string;
-  /** Ends a measurement early: it throws `Interrupted`, and nothing of it is left running. */
+  /** An aborted measurement throws `Interrupted` and leaves nothing running. */
   readonly signal: AbortSignal;
 }
 
 export interface FreshCluster {
-  readonly cluster: ProcessCluster;
-  /** Whom clients ask: the proxies if there are any, otherwise the leader if somebody leads, otherwise every node. */
+  readonly running: RunningSystem;
+  /** Where clients send requests: the proxies if there are any, else the leader if there is one, else all nodes. */
   readonly entrances: readonly NodeId[];
-  /** Null where nobody leads. */
-  readonly leader: NodeId | null;
-  /** On the disk of its nodes; goes with it. */
+  /** On the same disk as the nodes' data. */
   readonly folder: string;
 }
 
-/** Why a run ended before its plan was carried out: somebody stopped it, or it hung. */
+/** The error for a run that ended early, because it was aborted or it hung. */
 export function unfinished({ aborted }: AbortSignal, what: string): HarnessError {
-  return aborted
-    ? new Interrupted(`${what} was interrupted`)
-    : new HarnessError(`${what} did not end in time`);
+  return aborted ? new Interrupted(`${what} was interrupted`) : new HarnessError(`${what} timed out`);
 }
 
 const electionMs = 30_000;
 const pollMs = 20;
 
-/** Starts a cluster, lends it out once it can be asked, and takes it down again whatever happens. */
+/** Calls `use` once the cluster has a leader, if it elects one. Always stops the cluster afterwards. */
 export async function withFreshCluster<T>(
-  { model, config, profile, network }: System,
-  { folder, signal }: Workspace,
+  system: System,
+  { folder: parent, signal }: Workspace,
   seed: number,
   use: (fresh: FreshCluster) => Promise<T>,
 ): Promise<T> {
-  const own = mkdtempSync(join(folder, 'cluster-'));
+  const { target, model, config, network } = system;
   const { nodes, entrances, fronts } = rosterOf(model, config.options, config.nodes);
+  const folder = mkdtempSync(join(parent, 'bench-cluster-'));
+  let running: RunningSystem | undefined;
   try {
-    const cluster = await start({ model, config }, { folder: own, seed, latency: network, signal });
-    try {
-      const leader = await leaderOf(cluster, { nodes, profile, config }, signal);
-      const asked = leader === null || fronts.length > 0 ? entrances : [leader];
-      return await use({ cluster, entrances: asked, leader, folder: own });
-    } finally {
-      await cluster.close();
-    }
+    running = await target.start({ ...config, seed, latency: network.name }, { folder, signal });
+    const leader = await waitForLeader(system, running, nodes, signal);
+    return await use({
+      running,
+      folder,
+      entrances: leader === null || fronts.length > 0 ? entrances : [leader],
+    });
   } finally {
-    rmSync(own, { recursive: true, force: true });
+    await Promise.resolve(running?.close()).finally(() => rmSync(folder, { recursive: true, force: true }));
   }
 }
 
-/** Nodes of the model, or the program that was handed in. */
-async function start(
-  { model, config }: Pick<System, 'model' | 'config'>,
-  place: Workspace & { readonly seed: number; readonly latency: NetworkLatency },
-): Promise<ProcessCluster> {
-  const { submission, options, nodes } = config;
-  if (submission !== undefined) return startSubmission({ ...place, submission, options, nodes });
-  const program = await processProgram('node');
-  return startCluster({
-    ...place,
-    nodes: rosterOf(model, options, nodes).all.length,
-    program: referenceProgram({ program, model, config: { ...config, seed: place.seed } }),
-  });
-}
-
-/** Waits until some node says who leads; null where nobody ever does. */
-async function leaderOf(
-  cluster: ProcessCluster,
-  { nodes, profile, config }: Pick<System, 'profile' | 'config'> & { readonly nodes: readonly NodeId[] },
+/** Null for a system that does not report a leader. */
+async function waitForLeader(
+  { profile }: System,
+  running: RunningSystem,
+  nodes: readonly NodeId[],
   signal: AbortSignal,
 ): Promise<NodeId | null> {
   if (profile.leader === undefined) return null;
-  const client: NodeClient = await clientOf(config);
+  const client = await running.connect();
   const deadlineMs = performance.now() + electionMs;
   try {
     while (performance.now() < deadlineMs) {
       for (const node of nodes) {
-        signal.throwIfAborted();
-        const outcome = await client.send(cluster.endpoint(node), profile.leader, 1000);
+        if (signal.aborted) throw new Interrupted('interrupted before a leader was elected');
+        const outcome = await client.send(running.cluster.endpoint(node), profile.leader, 1000);
         const { leader } = (outcome.kind === 'answer' ? outcome.body : {}) as { leader?: NodeId | null };
         if (leader) return leader;
       }
-      await new Promise((resolve) => setTimeout(resolve, pollMs));
+      await sleep(pollMs);
     }
-  } catch (error) {
-    throw signal.aborted ? new Interrupted('interrupted before a leader was elected') : error;
   } finally {
     client.close();
   }

@@ -1,5 +1,4 @@
 /** How fresh reads are on real processes: probes of staleness, and nothing else, so that no queue keeps messages waiting. */
-import { clientOf } from '../../runtime/process/clientFor.ts';
 import { probedAfterMs, type LoadPlan } from '../load/loadPlan.ts';
 import type { Surroundings } from '../staleness/predictSystem.ts';
 import type { Probed } from '../staleness/results.ts';
@@ -36,9 +35,9 @@ export async function freshnessOf(system: System, settings: FreshnessSettings): 
     timeoutMs: 2000,
   };
   return withFreshCluster(system, settings, seed, async (fresh) => {
-    const client = await clientOf(system.config);
+    const client = await fresh.running.connect();
     try {
-      const probing = runLoad({ system, cluster: fresh.cluster, plan, seed, signal });
+      const probing = runLoad({ system, running: fresh.running, plan, seed, signal });
       const surroundings = await surroundingsDuring(probing, fresh, client);
       return { probed: (await probing).probes, surroundings };
     } finally {

@@ -40,8 +40,8 @@ export async function loadOnce(system: System, settings: LoadSettings): Promise<
   const plan = planOf(load, lastsMs);
   const attempts: LoadOnce[] = [];
   do {
-    const result = await withFreshCluster(system, settings, seed, ({ cluster }) =>
-      runLoad({ system, cluster, plan, seed, signal }),
+    const result = await withFreshCluster(system, settings, seed, ({ running }) =>
+      runLoad({ system, running, plan, seed, signal }),
     );
     const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
     const verdict = checkLoad(system, result.history, budget);

@@ -50,10 +50,11 @@ export async function measureOnProcesses(
   let pace = paceOf([]);
   let error: Error | null = null;
   try {
-    const submitted = all.find(({ system }) => system.config.submission !== undefined)?.system;
-    if (submitted !== undefined && steps.stored(`capacity ${submitted.subject.name}`) === undefined) {
-      steps.start(`${submitted.subject.name}: whether it answers`);
-      await preflight(submitted, workspace);
+    // Once is enough: such subjects are the same program with different options.
+    const untried = all.find(({ system }) => system.target.preflight !== undefined)?.system;
+    if (untried !== undefined && steps.stored(`capacity ${untried.subject.name}`) === undefined) {
+      steps.start(`${untried.subject.name}: whether it answers`);
+      await preflight(untried, workspace);
     }
     await measureCapacities(plan, all, steps, workspace);
     const responsive = all.filter(({ unresponsive }) => unresponsive === null);

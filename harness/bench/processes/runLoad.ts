@@ -1,21 +1,19 @@
 /** Puts a load on a running cluster, and counts what comes of it. */
-import type { RunConfig } from '../../contract/config.ts';
 import { nsPerMs, type Op } from '../../contract/event.ts';
-import { clientOf } from '../../runtime/process/clientFor.ts';
-import { runInRealWorld, type DrivenCluster } from '../../runtime/process/realWorld.ts';
+import { runInRealWorld } from '../../runtime/process/realWorld.ts';
 import type { LoadObserver, LoadPlan } from '../load/loadPlan.ts';
 import { RunTimes } from '../load/operationTimes.ts';
-import { LoadRun, type LoadOptions } from '../load/loadRun.ts';
+import { LoadRun } from '../load/loadRun.ts';
 import type { Probed } from '../staleness/results.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { MachineWatch, type MachineState } from '../../runtime/process/machineWatch.ts';
+import type { RunningSystem } from '../../targets/systemUnderTest.ts';
+import type { System } from '../system.ts';
 import { unfinished } from './freshCluster.ts';
 
 export interface LoadOnCluster {
-  readonly system: Pick<LoadOptions, 'model' | 'profile'> & {
-    readonly config: Pick<RunConfig, 'options' | 'nodes'>;
-  };
-  readonly cluster: DrivenCluster;
+  readonly system: System;
+  readonly running: RunningSystem;
   readonly plan: LoadPlan;
   readonly seed: number;
   readonly signal: AbortSignal;
@@ -36,7 +34,7 @@ export interface LoadOutcome {
 const graceMs = 60_000;
 
 export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
-  const { system, cluster, plan, seed, signal, observer } = load;
+  const { system, running, plan, seed, signal, observer } = load;
   const { model, profile, config } = system;
   const [times, lag] = [new RunTimes(), new LatencyHistogram()];
   const probes = (plan.probes?.afterMs ?? []).map((afterMs) => ({ afterMs, reads: 0, fresh: 0 }));
@@ -71,8 +69,8 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
   const history: Op[] = [];
   const { interrupted } = await runInRealWorld({
     run,
-    cluster,
-    client: await clientOf(config),
+    cluster: running.cluster,
+    client: await running.connect(),
     record: (op) => history.push(op),
     deadlineMs: plan.warmUp.atMostMs + plan.lastsMs + graceMs,
     signal,

@@ -14,7 +14,7 @@ const timeoutMs = 1000;
 /** While this work goes on, since a disk that others write to, too, takes longer. */
 export async function surroundingsDuring(
   work: Promise<unknown>,
-  { cluster, entrances: [node], folder }: FreshCluster,
+  { running: { cluster }, entrances: [node], folder }: FreshCluster,
   client: NodeClient,
 ): Promise<Surroundings> {
   const disk: number[] = [];

@@ -5,18 +5,15 @@
  */
 import autocannon from 'autocannon';
 import { join } from 'node:path';
-import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { processProgram } from '../../build/processes.ts';
 import { HttpClient } from '../../runtime/process/httpClient.ts';
-import { startCluster, type ProcessCluster } from '../../runtime/process/processCluster.ts';
+import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { runInRealWorld } from '../../runtime/process/realWorld.ts';
-import { referenceProgram } from '../../targets/reference/program.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { HistoryWriter } from '../../history/historyWriter.ts';
 import { Runner } from '../../run/runner.ts';
-import { planRun } from '../../engine/plan.ts';
+import { planRun, type Plan } from '../../engine/plan.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 import { median } from '../statistics/median.ts';
 import { keyOf, mixedLoad, valueOf } from './mixedLoad.ts';
@@ -26,12 +23,12 @@ export interface HarnessSettings {
   readonly rounds: number;
   readonly seconds: number;
   readonly connections: number;
+  /** Takes effect between rounds. */
+  readonly signal: AbortSignal;
   readonly onRound: (round: HarnessRound) => void;
 }
 
-interface RoundsSettings extends HarnessSettings {
-  readonly model: NodeModel;
-  readonly config: RunConfig;
+interface RoundsSettings extends HarnessSettings, Plan {
   /** For node data and histories. */
   readonly folder: string;
 }
@@ -61,7 +58,7 @@ const electionMs = 60_000;
 const ratioAim = 0.8;
 
 export async function benchHarness(settings: HarnessSettings): Promise<HarnessSummary> {
-  const { model, config } = planRun(
+  const plan = planRun(
     referenceTarget({
       model: 'raft',
       nodes: 3,
@@ -76,7 +73,7 @@ export async function benchHarness(settings: HarnessSettings): Promise<HarnessSu
       set: ['electionTimeoutMs=1000'],
     }),
   );
-  return summaryOf(await withScratchFolder((folder) => runRounds({ ...settings, model, config, folder })));
+  return summaryOf(await withScratchFolder((folder) => runRounds({ ...settings, ...plan, folder })));
 }
 
 export function summaryOf(rounds: readonly HarnessRound[]): HarnessSummary {
@@ -85,25 +82,20 @@ export function summaryOf(rounds: readonly HarnessRound[]): HarnessSummary {
 }
 
 async function runRounds(settings: RoundsSettings): Promise<readonly HarnessRound[]> {
-  const { model, config, folder } = settings;
-  const program = await processProgram('node');
-  const cluster = await startCluster({
-    nodes: config.nodes,
-    program: referenceProgram({ program, model, config }),
-    folder,
-    seed: config.seed,
-  });
+  const { target, config, folder, signal } = settings;
+  const running = await target.start(config, { folder, signal });
+  const { cluster } = running;
   const client = new HttpClient();
   try {
     const rounds: HarnessRound[] = [];
     for (let number = 0; rounds.length < settings.rounds; number++) {
+      signal.throwIfAborted();
       const leader = await findLeader(cluster, client);
       const before = await syncsOf(cluster, client, leader);
       const driven = await drive({
         ...settings,
         cluster,
         historyFile: join(folder, `round-${number}.jsonl`),
-        model,
       });
       const syncs = (await syncsOf(cluster, client, leader)) - before;
       const fired = await fire(cluster.url(leader), config);
@@ -122,7 +114,7 @@ async function runRounds(settings: RoundsSettings): Promise<readonly HarnessRoun
     return rounds;
   } finally {
     client.close();
-    await cluster.close();
+    await running.close();
   }
 }
 

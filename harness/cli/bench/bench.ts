@@ -109,7 +109,7 @@ async function bench({
     ...options,
     signal: stop.signal,
     onProgress,
-    formatCommand: spelled,
+    launcher: process.argv[1] ?? '',
   }).finally(() => {
     progress?.stop();
     stop.release();

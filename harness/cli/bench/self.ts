@@ -119,7 +119,7 @@ export function benchHarnessCommand(): Command {
     .option('--connections <n>', 'concurrent clients', wholeNumber(1, 1000), 10)
     .action(async ({ json, ...flags }: Flags<HarnessSettings, 'rounds' | 'seconds' | 'connections'>) => {
       const { benchHarness } = await import('../../bench/self/harness.ts');
-      const summary = await benchHarness({ ...flags, onRound });
+      const summary = await interruptibly((signal) => benchHarness({ ...flags, signal, onRound }));
       print(json, summary, [
         `the harness reaches ${summary.ratio.toFixed(2)} times autocannon's throughput (median of ${plural(flags.rounds, 'round')}; target ${summary.ratioAim})`,
         `${summary.writesPerFsync.toFixed(1)} acknowledged writes per fsync on the leader`,

@@ -16,7 +16,7 @@ describe('the plan of a benchmark', () => {
         planBench({ submission: folder, ...(compare && { compare }), set: [], sweep: [], seed: 1 });
       assert.equal(plan().subjects.length, 1);
       assert.equal(plan('quorum').subjects.length, 2);
-      assert.throws(() => plan('quorum,eventual'), /the submission has the name of the model eventual/);
+      assert.throws(() => plan('quorum,eventual'), /the submission has the same name as the model eventual/);
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
@@ -24,7 +24,7 @@ describe('the plan of a benchmark', () => {
 
   it('refuses a comma too many between models', () => {
     const config = { compare: 'raft,,quorum', set: [], sweep: [], seed: 1 };
-    assert.throws(() => planBench(config), /'raft,,quorum' has a comma too many/);
+    assert.throws(() => planBench(config), /'raft,,quorum' has an extra comma/);
   });
 
   it('names the model that was meant', () => {
