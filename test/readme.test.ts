@@ -73,7 +73,7 @@ describe('the README', () => {
   }
 
   it('has no other commands but those that install the package, which has a test of its own', () => {
-    const strange = others.filter((line) => !isCommand(line) && !/^npm (pack|install)\b/.test(line));
+    const strange = others.filter((line) => !isCommand(line) && !/^npm (ci && npm pack|install)\b/.test(line));
     assert.deepEqual(strange, []);
   });
 
