@@ -2,11 +2,10 @@
  * What the documentation says about Slurm, done: a controller and a node of its own, on this machine, grade in an array of jobs. They
  * live in a world where nobody else reaches them, and which ends with them.
  */
-import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { availableParallelism, hostname, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { promisify } from 'node:util';
+import { $ } from '../../harness/build/shell.ts';
 import type { Gradebook } from '../../harness/contract/grading.ts';
 import { whyNoSandbox } from '../../harness/runtime/netns/machine.ts';
 import { systemPath } from '../../harness/runtime/netns/systemPath.ts';
@@ -54,9 +53,9 @@ function blockOf(language: string): string {
 }
 
 async function scoresAfter(folder: string, script: string): Promise<string> {
-  const [program = '', ...args] = isolatedCommand(['sh', '-ec', script]);
   const env = { ...process.env, PATH: systemPath(), SLURM_CONF: join(folder, 'slurm.conf') };
-  await promisify(execFile)(program, args, { cwd: folder, env, timeout: limitMs });
+  const command = isolatedCommand(['sh', '-ec', script]);
+  await $({ cwd: folder, env, timeout: limitMs, timeoutSignal: 'SIGKILL' })`exec ${command}`;
   const { submissions } = JSON.parse(
     readFileSync(join(folder, 'grades/gradebook.json'), 'utf8'),
   ) as Gradebook;

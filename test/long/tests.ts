@@ -1,63 +1,32 @@
-/** Files of `npm test` that do more here, as their environment tells them. */
-import { spawn } from 'node:child_process';
+/** Units that are mocha files: those too slow for `npm test`, and those that do more when the environment asks for it. */
+import { $ } from '../../harness/build/shell.ts';
 import type { Unit } from './unit.ts';
 
-interface Tested {
-  /** Whether mocha says so, and there was anything to pass. */
-  readonly passed: boolean;
-  readonly passing: number;
-  /** The end of it. */
-  readonly printed: string;
+export function mochaUnit(name: string, file: string, env: Readonly<Record<string, string>> = {}): Unit {
+  return {
+    name,
+    seconds: 60,
+    run: async () => {
+      const mocha = $({ env: { ...process.env, ...env }, nothrow: true });
+      const { ok, stdall } = await mocha`${process.execPath} node_modules/mocha/bin/mocha.js ${file}`;
+      const passing = Number(/(\d+) passing/.exec(stdall)?.[1] ?? 0);
+      // A test that skipped itself has not passed.
+      const passed = ok && passing > 0 && !/\d+ pending/.test(stdall);
+      return { passed, figure: passed ? `${passing} tests` : stdall.slice(-2_000) };
+    },
+  };
 }
 
-export function runTests(file: string, env: Readonly<Record<string, string>>): Promise<Tested> {
-  const child = spawn(process.execPath, ['node_modules/mocha/bin/mocha.js', '--reporter', 'dot', file], {
-    env: { ...process.env, ...env },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  let printed = '';
-  child.stdout.on('data', (chunk: Buffer) => (printed += chunk.toString()));
-  child.stderr.on('data', (chunk: Buffer) => (printed += chunk.toString()));
-  return new Promise((resolve, reject) => {
-    child.on('error', reject);
-    child.on('close', (code) => {
-      const passing = Number(/(\d+) passing/.exec(printed)?.[1] ?? 0);
-      resolve({ passed: code === 0 && passing > 0, passing, printed: printed.slice(-2_000) });
-    });
-  });
-}
+const long = { ORDEAL_LONG: 'yes' };
 
-/** Short runs that show what no figure does: that nothing is left. */
-export const databasesByHand: Unit = {
-  name: 'etcd, PostgreSQL and MariaDB are run as a person runs them',
-  seconds: 60,
-  run: async () => {
-    const files = ['test/long/databases/etcd.spec.ts', 'test/long/databases/relational.spec.ts'];
-    const all = await Promise.all(files.map((file) => runTests(file, {})));
-    const passed = all.every((tested) => tested.passed);
-    return {
-      passed,
-      figure: all.map(({ passing, printed }) => (passed ? `${passing}` : printed)).join(' and '),
-    };
-  },
-};
+export const examplePrograms = mochaUnit(
+  'example programs get the expected verdicts',
+  'test/harness/targets/submission/run.test.ts',
+  long,
+);
 
-export const examplePrograms: Unit = {
-  name: 'example programs are judged right',
-  seconds: 60,
-  run: async () => {
-    const file = 'test/harness/targets/submission/run.test.ts';
-    const { passed, passing, printed } = await runTests(file, { ORDEAL_LONG: 'yes' });
-    return { passed, figure: passed ? `${passing} tests of them` : printed };
-  },
-};
-
-export const brokenPrograms: Unit = {
-  name: 'broken programs lose their own points alone',
-  seconds: 60,
-  run: async () => {
-    const file = 'test/harness/cli/grade/brokenPrograms.test.ts';
-    const { passed, passing, printed } = await runTests(file, { ORDEAL_LONG: 'yes' });
-    return { passed, figure: passed ? `${passing} classes of them` : printed };
-  },
-};
+export const brokenPrograms = mochaUnit(
+  'broken programs lose only their own points',
+  'test/harness/cli/grade/brokenPrograms.test.ts',
+  long,
+);

@@ -1,20 +1,17 @@
-/**
- * A unit of the long tests: one figure that takes minutes to make. Units are independent and repeatable; what a unit
- * measured is kept, so that a later run goes on where an earlier one ran out of its budget.
- */
+/** A unit of the long tests: one independent, repeatable check that takes about a minute or more. */
 export interface Outcome {
   readonly passed: boolean;
-  /** One line with the figures. */
+  /** One line with the measurements. */
   readonly figure: string;
 }
 
 export interface Unit {
   readonly name: string;
-  /** How long it usually takes on two cores; a unit that does not fit into the rest of the budget is left for later. */
+  /** Typical duration on two idle cores. Shards and budgets are planned with it. */
   readonly seconds: number;
-  /** It leaves a core free for another one of its kind. */
+  /** Two such units can run at once. */
   readonly usesOneCore?: true;
-  /** Of the system: what it needs, and does not find. */
+  /** The system packages or permissions that it needs and this machine lacks. */
   lacking?(): readonly string[];
   run(): Promise<Outcome>;
 }

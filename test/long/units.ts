@@ -1,5 +1,5 @@
-/** The registry of the long tests, in an order that shows most where the budget ends early. */
-import { brokenPrograms, databasesByHand, examplePrograms } from './tests.ts';
+/** The registry of the long tests, and of the few units that CI runs for every commit. */
+import { brokenPrograms, examplePrograms, mochaUnit } from './tests.ts';
 import { npmRun } from '../command.ts';
 import { databaseUnits } from './databases.ts';
 import { foundUnits } from './found.ts';
@@ -94,11 +94,17 @@ function inTurn(kinds: readonly (readonly Unit[])[]): readonly Unit[] {
   ).flat();
 }
 
-/** First what finds most in a minute, last what only a change of its own subject can break. */
-export const units: readonly Unit[] = [
+/** With Redis, which `npm test` starts, one run of each database. None searches for a seed or depends on a time budget. */
+export const ciUnits: readonly Unit[] = [
+  mochaUnit('one run of etcd', 'test/long/databases/etcd.spec.ts'),
+  mochaUnit('one run each of PostgreSQL and MariaDB', 'test/long/databases/relational.spec.ts'),
+  slurmUnit,
+];
+
+/** The broadest checks come first, so that a small budget covers the most. */
+export const longUnits: readonly Unit[] = [
   brokenPrograms,
   ...databaseUnits.flatMap((findings) => findings.slice(0, 1)),
-  databasesByHand,
   examplePrograms,
   ...fuzzUnits,
   ...cleanUnits,
@@ -112,7 +118,6 @@ export const units: readonly Unit[] = [
     foundBySimulator,
     tableUnits,
   ]),
-  slurmUnit,
   harnessBenchmark,
   ...stalenessUnits,
 ];

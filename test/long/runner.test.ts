@@ -1,0 +1,59 @@
+/** No unit of the long tests is lost between shards, or counted as passed without running. */
+import assert from 'node:assert/strict';
+import { runUnits, shardOf, type RunOptions } from './runner.ts';
+import type { Unit } from './unit.ts';
+import { ciUnits, longUnits } from './units.ts';
+
+const namesOf = (units: readonly Unit[]): string[] => units.map(({ name }) => name).sort();
+
+describe('the long tests', () => {
+  it('have unique names', () => {
+    const names = namesOf([...ciUnits, ...longUnits]);
+    assert.deepEqual(names, [...new Set(names)]);
+  });
+
+  for (const count of [1, 3, 8])
+    it(`split into ${count} shards of about equal time, with each unit in one`, () => {
+      const shards = Array.from({ length: count }, (_, at) => shardOf(longUnits, at + 1, count));
+      assert.deepEqual(namesOf(shards.flat()), namesOf(longUnits));
+      const times = shards.map((shard) => shard.reduce((sum, { seconds }) => sum + seconds, 0));
+      assert.ok(Math.max(...times) <= 1.05 * Math.min(...times), times.join());
+    });
+});
+
+describe('a run of long tests', () => {
+  const good: Unit = {
+    name: 'good',
+    seconds: 1,
+    run: () => Promise.resolve({ passed: true, figure: 'fine' }),
+  };
+  const broken: Unit = { name: 'broken', seconds: 1, run: () => Promise.reject(new Error('no results')) };
+
+  async function run(units: readonly Unit[], options: Partial<RunOptions> = {}): Promise<[number, string]> {
+    const lines: string[] = [];
+    const defaults = { budgetSeconds: Infinity, earlier: {}, record: () => undefined };
+    const code = await runUnits(units, { ...defaults, print: (line) => lines.push(line), ...options });
+    return [code, lines.join('\n')];
+  }
+
+  it('exits 2 and names the units that are over the budget or lack a package', async () => {
+    const slow = { ...good, name: 'slow', seconds: 7200 };
+    const needy = { ...good, name: 'needy', lacking: () => ['etcd'] };
+    const [code, output] = await run([slow, needy, good], { budgetSeconds: 3600 });
+    assert.equal(code, 2);
+    assert.match(output, /- slow: over the budget\n- needy: needs etcd\n1 passed, 0 failed, 2 not run$/);
+  });
+
+  it('exits 1 if a unit throws, and runs the rest', async () => {
+    const [code, output] = await run([broken, good]);
+    assert.equal(code, 1);
+    assert.match(output, /failed:\n✘ broken .*no results\n1 passed, 1 failed$/);
+  });
+
+  it('resumes: reuses what passed, and repeats what failed', async () => {
+    const earlier = { broken: { passed: true, figure: 'once' }, good: { passed: false, figure: 'once' } };
+    const recorded: string[] = [];
+    const [code] = await run([broken, good], { earlier, record: (name) => recorded.push(name) });
+    assert.deepEqual([code, recorded], [0, ['good']]);
+  });
+});
