@@ -7,7 +7,7 @@ import type { RunFolder } from '../run/runFolder.ts';
 import { Runner } from '../run/runner.ts';
 import { settlingFor } from '../run/sessions.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
-import { runInRealWorld } from '../runtime/process/realWorld.ts';
+import { driveRun } from '../runtime/process/processDriver.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
 import { NodeOutput } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
@@ -72,7 +72,7 @@ export async function execute(
     // Both healing and recovery may wait for a node to start.
     const restartsMs = 2 * (target.startupMs ?? 0);
     let nextViewNs = 0;
-    const { interrupted, durationMs } = await runInRealWorld({
+    const { interrupted, durationMs } = await driveRun({
       run: preflight?.run ?? run,
       cluster,
       client,

@@ -4,7 +4,7 @@ import type { BenchVerdict } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
 import { Runner } from '../../run/runner.ts';
 import { settlingFor } from '../../run/sessions.ts';
-import { runInRealWorld } from '../../runtime/process/realWorld.ts';
+import { driveRun } from '../../runtime/process/processDriver.ts';
 import { checkFaultyRun } from './checkHistory.ts';
 import { unfinished, withFreshCluster, type Workspace } from './freshCluster.ts';
 import type { System } from '../system.ts';
@@ -19,7 +19,7 @@ export async function verdictOf(system: System, place: Workspace): Promise<Bench
   const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
   const history: Op[] = [];
   await withFreshCluster(system, place, config.seed, async ({ running }) => {
-    const { interrupted } = await runInRealWorld({
+    const { interrupted } = await driveRun({
       run: new Runner({ config, workload, model, profile, ...target.runnerOptions?.(config) }),
       cluster: running.cluster,
       client: await running.connect(),

@@ -1,6 +1,6 @@
 /** Puts a load on a running cluster, and counts what comes of it. */
 import { nsPerMs, type Op } from '../../contract/event.ts';
-import { runInRealWorld } from '../../runtime/process/realWorld.ts';
+import { driveRun } from '../../runtime/process/processDriver.ts';
 import type { LoadObserver, LoadPlan } from '../load/loadPlan.ts';
 import { RunTimes } from '../load/operationTimes.ts';
 import { LoadRun } from '../load/loadRun.ts';
@@ -67,7 +67,7 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
     },
   });
   const history: Op[] = [];
-  const { interrupted } = await runInRealWorld({
+  const { interrupted } = await driveRun({
     run,
     cluster: running.cluster,
     client: await running.connect(),

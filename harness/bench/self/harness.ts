@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { HttpClient } from '../../runtime/process/httpClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
-import { runInRealWorld } from '../../runtime/process/realWorld.ts';
+import { driveRun } from '../../runtime/process/processDriver.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { HistoryWriter } from '../../history/historyWriter.ts';
@@ -149,7 +149,7 @@ async function drive(
   let counted = 0;
   let writes = 0;
   try {
-    await runInRealWorld({
+    await driveRun({
       // Without deduplication, so that it sends what autocannon sends: each write once, without a Request-Id.
       run: new Runner({ config, workload: mixedLoad, model: { deduplicates: false } }),
       cluster,

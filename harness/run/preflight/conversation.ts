@@ -11,7 +11,7 @@ import type { Op } from '../../contract/event.ts';
 import type { Command, WireOutcome } from '../../contract/world.ts';
 
 /** A request of a client. */
-export interface Asked {
+export interface SentRequest {
   readonly node: NodeId;
   readonly action: Action;
   readonly request: WireRequest;
@@ -32,7 +32,7 @@ export class Conversation {
   private readonly profile: ApiProfile;
   private readonly actionOf: (invocation: Op) => Action;
   private readonly actions = new WeakMap<WireRequest, Action>();
-  private readonly open = new Map<number, Asked>();
+  private readonly open = new Map<number, SentRequest>();
   private readonly written = new Map<string, readonly Written[]>();
   private invoked: Op | null = null;
 
@@ -42,7 +42,7 @@ export class Conversation {
   }
 
   /** The first request of an operation comes right after its invocation; further attempts send the same one again. */
-  hear(command: Command): Asked | null {
+  hear(command: Command): SentRequest | null {
     if (command.kind === 'record') {
       const { op } = command;
       this.invoked = op.type === 'invoke' && op.process !== 'nemesis' ? op : null;
@@ -59,7 +59,7 @@ export class Conversation {
   }
 
   /** The request that ended so; null if it was none of a client. */
-  answered(id: number, outcome: WireOutcome): Asked | null {
+  answered(id: number, outcome: WireOutcome): SentRequest | null {
     const asked = this.open.get(id);
     if (asked === undefined) return null;
     this.open.delete(id);

@@ -3,14 +3,14 @@ import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import { exactText } from '../../contract/exactJson.ts';
 import type { Exchange } from '../../contract/results.ts';
 import type { WireOutcome } from '../../contract/world.ts';
-import type { Misunderstanding } from './preflight.ts';
+import type { Mismatch } from './preflight.ts';
 
 const answerLengthMax = 200;
 const requestLengthMax = 400;
 
 /** `url` is that of the node, where it speaks HTTP. */
 export function exchangeOf(
-  { action, node, request, outcome, reading, isCertain }: Misunderstanding,
+  { action, node, request, outcome, reading, isCertain }: Mismatch,
   url: string | null,
 ): Exchange {
   const { method, path, body } = request;

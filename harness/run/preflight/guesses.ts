@@ -13,7 +13,7 @@ const missingPatterns: readonly RegExp[] = [
 ];
 
 /** The members that a program says it did not find. */
-export function missingMembers(text: string): readonly string[] {
+export function missingFields(text: string): readonly string[] {
   return [
     ...new Set(
       missingPatterns.flatMap((pattern) => [...text.matchAll(pattern)].map(([, name = '']) => name)),
@@ -41,7 +41,7 @@ export function isLikely(name: string): boolean {
 }
 
 /** The usual body, with the names that the program looks for in place of ours. */
-export function bodyNaming(usual: Json, missing: readonly string[]): Json {
+export function bodyWithFields(usual: Json, missing: readonly string[]): Json {
   if (!isObject(usual)) return usual;
   const nameOf = (name: string, template: Json): string => {
     const kind = named.find(({ fields }) => fields.some((field) => field === template));

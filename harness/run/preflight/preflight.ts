@@ -18,8 +18,8 @@ import { isObserver, type Action, type ActionKind } from '../../contract/action.
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Command, Report, Run, WireOutcome } from '../../contract/world.ts';
-import { Conversation, type Asked } from './conversation.ts';
-import { readingOf, type Misreading, type Reading } from './reading.ts';
+import { Conversation, type SentRequest } from './conversation.ts';
+import { classify, type Rejection, type Classification } from './classify.ts';
 import { Silence, type SilenceKind } from './silence.ts';
 
 export interface PreflightOptions {
@@ -35,9 +35,9 @@ export interface PreflightOptions {
 }
 
 /** A request that was not understood, or whose answer was not. */
-export interface Misunderstanding extends Asked {
+export interface Mismatch extends SentRequest {
   readonly outcome: WireOutcome;
-  readonly reading: Misreading;
+  readonly reading: Rejection;
   /** Else it may only have looked for what was never written. */
   readonly isCertain: boolean;
 }
@@ -48,7 +48,7 @@ interface Evidence {
   readonly sinceNs: number;
   readonly count: number;
   /** The last word of each node; null: it sends clients to others. */
-  readonly byNode: ReadonlyMap<NodeId, Misunderstanding | null>;
+  readonly byNode: ReadonlyMap<NodeId, Mismatch | null>;
 }
 
 const none: Evidence = { sinceNs: 0, count: 0, byNode: new Map() };
@@ -88,7 +88,7 @@ export class Preflight implements Run {
   private hasEnded = false;
   private readonly silence: Silence;
   /** Set if the run ended because nobody answered. */
-  nobodyAnswers: SilenceKind | null = null;
+  unresponsive: SilenceKind | null = null;
 
   constructor(options: PreflightOptions) {
     this.options = options;
@@ -97,12 +97,12 @@ export class Preflight implements Run {
   }
 
   /** One for each kind of operation that nobody understood, if that is certain of any; what changes something first. */
-  get misunderstandings(): readonly Misunderstanding[] {
+  get mismatches(): readonly Mismatch[] {
     const all = [...this.evidence];
     return all.some(([kind, evidence]) => this.isCertain(kind, evidence))
       ? all
           .map(([, evidence]) => evidence)
-          .flatMap((evidence) => misunderstoodIn(evidence).sort(surestFirst).slice(0, 1))
+          .flatMap((evidence) => mismatchesIn(evidence).sort(surestFirst).slice(0, 1))
           .sort((one, other) => Number(isObserver(one.action.kind)) - Number(isObserver(other.action.kind)))
       : [];
   }
@@ -132,9 +132,9 @@ export class Preflight implements Run {
       if (!this.understood.has(kind) && !this.evidence.has(kind)) this.evidence.set(kind, none);
     }
     // Whoever has done all that is asked of it was heard.
-    this.nobodyAnswers = this.evidence.size > 0 ? this.silence.at(nowNs) : null;
+    this.unresponsive = this.evidence.size > 0 ? this.silence.at(nowNs) : null;
     this.hasEnded =
-      this.nobodyAnswers !== null ||
+      this.unresponsive !== null ||
       [...this.evidence].some(
         ([kind, evidence]) => this.isCertain(kind, evidence) && nowNs - evidence.sinceNs >= certainAfterNs,
       );
@@ -143,13 +143,13 @@ export class Preflight implements Run {
       : [...commands, ...this.askNowhere()];
   }
 
-  private learn(asked: Asked, outcome: WireOutcome, nowNs: number): void {
+  private learn(asked: SentRequest, outcome: WireOutcome, nowNs: number): void {
     const { profile, printed } = this.options;
     const { node, action } = asked;
     const evidence = this.evidence.get(action.kind);
     // Who does not answer says nothing about what it would understand.
     if (evidence === undefined || outcome.kind === 'refused' || outcome.kind === 'timeout') return;
-    const reading = readingOf(asked, profile, outcome, () => printed(node));
+    const reading = classify(asked, profile, outcome, () => printed(node));
     if (reading.kind === 'understood' || this.isAbsence(asked, outcome, reading)) {
       this.understood.add(action.kind);
       this.evidence.delete(action.kind);
@@ -172,7 +172,11 @@ export class Preflight implements Run {
   }
 
   /** It is said in other words that there is no such key than that there is no such route: so there is this one. */
-  private isAbsence({ action, request }: Asked, outcome: WireOutcome, { kind }: Reading): boolean {
+  private isAbsence(
+    { action, request }: SentRequest,
+    outcome: WireOutcome,
+    { kind }: Classification,
+  ): boolean {
     return (
       kind === 'no-route' &&
       isObserver(action.kind) &&
@@ -181,7 +185,7 @@ export class Preflight implements Run {
     );
   }
 
-  private counts({ action, node, written }: Asked, { kind, isPlain = false }: Misreading): boolean {
+  private counts({ action, node, written }: SentRequest, { kind, isPlain = false }: Rejection): boolean {
     if (!isObserver(action.kind) || isPlain) return true;
     return (kind !== 'no-route' || this.nowhereSays !== null) && written.some((write) => write.node === node);
   }
@@ -193,7 +197,7 @@ export class Preflight implements Run {
   /** Once somebody who looks for something was told 404. */
   private askNowhere(): readonly Command[] {
     const found = [...this.evidence.values()]
-      .flatMap(misunderstoodIn)
+      .flatMap(mismatchesIn)
       .find(({ action, reading }) => isObserver(action.kind) && reading.kind === 'no-route');
     if (this.hasAskedNowhere || found === undefined) return [];
     this.hasAskedNowhere = true;
@@ -201,11 +205,11 @@ export class Preflight implements Run {
   }
 }
 
-function surestFirst(one: Misunderstanding, other: Misunderstanding): number {
+function surestFirst(one: Mismatch, other: Mismatch): number {
   return Number(other.isCertain) - Number(one.isCertain);
 }
 
-function misunderstoodIn({ byNode }: Evidence): Misunderstanding[] {
+function mismatchesIn({ byNode }: Evidence): Mismatch[] {
   return [...byNode.values()].filter((said) => said !== null);
 }
 

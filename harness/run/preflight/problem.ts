@@ -5,11 +5,11 @@ import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Exchange, Problem } from '../../contract/results.ts';
 import type { Manifest, OperationOverride } from '../../contract/submission.ts';
 import { exchangeOf } from './exchange.ts';
-import type { Misunderstanding } from './preflight.ts';
-import { bodyNaming } from './guesses.ts';
+import type { Mismatch } from './preflight.ts';
+import { bodyWithFields } from './guesses.ts';
 import { asksByParameter, routeFor, type Route } from './routes.ts';
 
-export interface Surroundings {
+export interface ProblemContext {
   readonly manifest: Manifest;
   /** How the program was asked. */
   readonly profile: ApiProfile;
@@ -22,16 +22,16 @@ export interface Surroundings {
 const routesShownMax = 12;
 
 export function apiProblem(
-  misunderstandings: readonly Misunderstanding[],
-  { manifest, profile, routes, urlOf }: Surroundings,
+  mismatches: readonly Mismatch[],
+  { manifest, profile, routes, urlOf }: ProblemContext,
 ): Problem {
   const isNamed = (kind: string): boolean =>
     routes.some(({ path }) => path.replace('{key}', '') === triedPath(profile, kind).replace('{key}', ''));
-  const isRouteMissing = misunderstandings.some(
+  const isRouteMissing = mismatches.some(
     ({ isCertain, reading }) => isCertain && reading.kind === 'no-route',
   );
-  const found = misunderstandings
-    .map((each) => ({ ...each, kind: each.action.kind, mend: mendOf(each, profile, routes) }))
+  const found = mismatches
+    .map((each) => ({ ...each, kind: each.action.kind, mend: fixFor(each, profile, routes) }))
     // That a key is not there is no news, unless a route may be meant.
     .filter(
       ({ kind, isCertain, mend }) => isCertain || (!isNamed(kind) && (isRouteMissing || mend !== null)),
@@ -64,8 +64,8 @@ function triedPath({ operations }: ApiProfile, kind: string): string {
   return path.split('?', 1)[0] ?? '';
 }
 
-function mendOf(
-  { action: { kind }, reading }: Misunderstanding,
+function fixFor(
+  { action: { kind }, reading }: Mismatch,
   profile: ApiProfile,
   routes: readonly Route[],
 ): OperationOverride | null {
@@ -79,7 +79,7 @@ function mendOf(
   const known = Object.values(namedProfiles)
     .map(({ operations }) => operations[kind])
     .find((operation) => operation?.path.split('?', 1)[0] === route?.path);
-  const body = known?.body === undefined ? undefined : bodyNaming(known.body, []);
+  const body = known?.body === undefined ? undefined : bodyWithFields(known.body, []);
   return route && { ...route, ...(body !== undefined && { body }) };
 }
 

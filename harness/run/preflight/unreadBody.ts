@@ -7,7 +7,7 @@ import { isObject } from '../../../nodes/kernel/wire.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Problem } from '../../contract/results.ts';
-import { bodyNaming } from './guesses.ts';
+import { bodyWithFields } from './guesses.ts';
 
 /** `datos.get("clave")`, `body['valor']` */
 const lookedUp = /(?:\.get\(|\[)\s*["'](\w+)["']/g;
@@ -34,8 +34,8 @@ export function unreadBody(
   );
   if (sources.length === 0 || unnamed.length === 0) return null;
   const found = sources.flatMap((source) => [...source.matchAll(lookedUp)].map(([, member = '']) => member));
-  const likely = bodyNaming(body, found);
-  if (JSON.stringify(likely) === JSON.stringify(bodyNaming(body, []))) return null;
+  const likely = bodyWithFields(body, found);
+  if (JSON.stringify(likely) === JSON.stringify(bodyWithFields(body, []))) return null;
   const suggestion: JsonObject = { api: { operations: { write: { body: likely } } } };
   return {
     kind: 'api',

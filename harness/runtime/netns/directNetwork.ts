@@ -13,7 +13,7 @@ import type { LinkTraffic } from '../process/links/link.ts';
 import type { LinkSetting } from '../process/links/mesh.ts';
 import type { NodePlace } from '../process/program.ts';
 import type { Wiring } from '../process/wiring.ts';
-import { addressOf } from './cables.ts';
+import { addressOf } from './veth.ts';
 import { Namespaces } from './namespaces.ts';
 import { countSwallowed, cuts, routing, type Direction } from './routing.ts';
 import { systemPath } from './systemPath.ts';

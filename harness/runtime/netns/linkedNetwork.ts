@@ -4,9 +4,9 @@
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { LinkAddress } from '../process/links/mesh.ts';
-import type { NodeNetwork } from '../process/surroundings.ts';
+import type { NodeNetwork } from '../process/nodeIsolation.ts';
 import { Namespaces } from './namespaces.ts';
-import { nodePorts, openLinks, translation, ways, type Way } from './translation.ts';
+import { nodePorts, openLinks, translation, ways, type PortMapping } from './translation.ts';
 
 export class LinkedNetwork implements NodeNetwork {
   private readonly namespaces = new Namespaces(translation);
@@ -17,8 +17,9 @@ export class LinkedNetwork implements NodeNetwork {
     await namespaces.add([...ports.keys()]);
     for (const [node, port] of ports) this.ports.set(node, port);
     await namespaces.run('harness', [nodePorts(ports), openLinks(links)].join('\n'));
-    const waysOf = (node: NodeId): readonly Way[] => this.waysOf(links.filter(({ from }) => from === node));
-    await Promise.all(namespaces.nodes.map((node) => namespaces.run(node, ways(waysOf(node)))));
+    const mappingsOf = (node: NodeId): readonly PortMapping[] =>
+      this.mappingsOf(links.filter(({ from }) => from === node));
+    await Promise.all(namespaces.nodes.map((node) => namespaces.run(node, ways(mappingsOf(node)))));
   }
 
   async enter(node: NodeId, port: number): Promise<readonly string[]> {
@@ -38,7 +39,7 @@ export class LinkedNetwork implements NodeNetwork {
   }
 
   /** A program that cannot be told where its links are dials the ports of its peers: it finds its links there, too. */
-  private waysOf(links: readonly LinkAddress[]): readonly Way[] {
+  private mappingsOf(links: readonly LinkAddress[]): readonly PortMapping[] {
     const direct = links.map(({ port }) => ({ from: port, to: port }));
     const taken = new Set(links.map(({ port }) => port));
     const dialled = links.map(({ to, port }) => ({ from: this.ports.get(to) ?? port, to: port }));

@@ -43,7 +43,7 @@ export class NamespaceShell {
 
   /** Runs commands, in their order. Rejects with what they said if one fails. */
   run(script: string): Promise<void> {
-    const done = this.tail.then(() => this.carryOut(script));
+    const done = this.tail.then(() => this.execute(script));
     this.tail = done.catch(() => undefined);
     return done;
   }
@@ -52,7 +52,7 @@ export class NamespaceShell {
     this.child.kill('SIGKILL');
   }
 
-  private async carryOut(script: string): Promise<void> {
+  private async execute(script: string): Promise<void> {
     this.printed = '';
     const ended = new Promise<string>((resolve) => {
       this.onPrinted = () => {

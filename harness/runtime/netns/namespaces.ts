@@ -1,7 +1,7 @@
 /** The network namespaces of nodes, each with a cable to that of the harness. To be used inside `isolatedCommand`. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { NamespaceShell } from './namespaceShell.ts';
-import { cableFrom, cableTo } from './cables.ts';
+import { nodeVeth, hostVeth } from './veth.ts';
 
 /** What is carried out in a namespace before it is used. */
 export interface Rules {
@@ -59,7 +59,7 @@ export class Namespaces {
     this.shells.set(node, shell);
     // Its namespace is there once it answers.
     await shell.run(':');
-    await this.run('harness', cableTo(node, shell.processId));
-    await shell.run([cableFrom(node), this.rules.ofNode].join('\n'));
+    await this.run('harness', hostVeth(node, shell.processId));
+    await shell.run([nodeVeth(node), this.rules.ofNode].join('\n'));
   }
 }

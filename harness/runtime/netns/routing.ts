@@ -3,7 +3,7 @@
  * commands.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { addressOf, harnessAddress } from './cables.ts';
+import { addressOf, harnessAddress } from './veth.ts';
 import type { Rules } from './namespaces.ts';
 
 /** What `from` sends to `to`. */

@@ -8,11 +8,11 @@
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { LinkAddress } from '../process/links/mesh.ts';
-import { addressOf, harnessAddress } from './cables.ts';
+import { addressOf, harnessAddress } from './veth.ts';
 import type { Rules } from './namespaces.ts';
 
 /** A port under which a node finds something, and the port that it is at. */
-export interface Way {
+export interface PortMapping {
   readonly from: number;
   readonly to: number;
 }
@@ -98,7 +98,7 @@ export function openLinks(links: readonly Pick<LinkAddress, 'from' | 'port'>[]):
 }
 
 /** In the namespace of a node: what it finds at ports of its own. */
-export function ways(found: readonly Way[]): string {
+export function ways(found: readonly PortMapping[]): string {
   return added(
     'links',
     found.map(({ from, to }) => `${from} : ${harnessAddress} . ${to}`),

@@ -10,10 +10,10 @@ export async function clientOf({
   submission,
 }: Pick<RunConfig, 'options' | 'submission'>): Promise<NodeClient> {
   if (transportOf(options) === 'http') return new HttpClient();
-  const [{ GrpcClient }, { ownMethods, usualMethods }] = await Promise.all([
+  const [{ GrpcClient }, { ownMethods, kvMethods }] = await Promise.all([
     import('./grpcClient.ts'),
     import('./grpcMethods.ts'),
   ]);
   const proto = submission?.manifest.proto;
-  return new GrpcClient(proto === undefined ? usualMethods() : ownMethods(submission?.folder ?? '.', proto));
+  return new GrpcClient(proto === undefined ? kvMethods() : ownMethods(submission?.folder ?? '.', proto));
 }

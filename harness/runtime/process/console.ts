@@ -55,7 +55,7 @@ export class ClusterConsole {
     this.prompt = command.kind === 'prompt' ? command : null;
     if (command.kind === 'quit') return null;
     try {
-      return await this.carryOut(command);
+      return await this.execute(command);
     } catch (error) {
       return (error as Error).message;
     }
@@ -66,7 +66,7 @@ export class ClusterConsole {
     this.service.client.close();
   }
 
-  private async carryOut(command: Exclude<ConsoleCommand, { kind: 'quit' }>): Promise<string> {
+  private async execute(command: Exclude<ConsoleCommand, { kind: 'quit' }>): Promise<string> {
     switch (command.kind) {
       case 'ask': {
         const { profile, client, entrances = [] } = this.service;

@@ -50,7 +50,7 @@ export function lackingForFaketime(): readonly string[] {
 const splits = /[\s:]/;
 
 /** For runs in folders that are called like people. It goes with this process. */
-function passingFolder(): string {
+function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-clock-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   return folder;
@@ -59,7 +59,7 @@ function passingFolder(): string {
 /** Compiles our part into the folder, or beside it; answers what programs have to preload. */
 export async function prepareFaketime(folder: string): Promise<string> {
   const library = faketimeLibrary();
-  const ours = join(splits.test(folder) ? passingFolder() : folder, 'monotonic.so');
+  const ours = join(splits.test(folder) ? temporaryFolder() : folder, 'monotonic.so');
   if (library === null)
     throw new UsageError(`wall clocks cannot be moved without ${lackingForFaketime().join(', ')}`);
   if (splits.test(ours))

@@ -15,7 +15,7 @@ protobuf.configure();
 /** Values of the node are compared, and given back, digit by digit. */
 const exactly = { parse: parseAnswer, stringify: exactText };
 
-export function usualMethods(): GrpcMethods {
+export function kvMethods(): GrpcMethods {
   return new Map(
     Object.values(loadService()).map(({ path, requestSerialize, responseDeserialize }) => [
       path,

@@ -13,7 +13,7 @@ import { damageJournal, unsyncedBytes } from './damage.ts';
 import { faketimeName } from './faketime.ts';
 import { freePort } from './freePort.ts';
 import { NodeClock } from './nodeClock.ts';
-import type { NodeNetwork, Sandbox } from './surroundings.ts';
+import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import { describeCommand, type NodePlace, type NodeProgram, type ProgramOf } from './program.ts';
 import { foundPortTaken, listeningPorts, portTrouble, WrongPort } from './portTrouble.ts';
 import { accepts, acceptsWithin, describeNeverReady, NotStarted } from './readiness.ts';
@@ -37,7 +37,7 @@ export interface SlotOptions {
   readonly network: Pick<NodeNetwork, 'enter' | 'tablesOf'> | undefined;
   readonly prepare: ((place: NodePlace) => Promise<void>) | undefined;
   /** How a node is found to be ready that has no port. */
-  readonly greet: Greet | undefined;
+  readonly handshake: Handshake | undefined;
   readonly sandbox: Sandbox | undefined;
 }
 
@@ -51,7 +51,7 @@ const betweenLooksMs = 3;
 const newsMs = 2_000;
 
 /** Whether the node has answered in time. */
-export type Greet = (place: NodePlace, readyMs: number, isOver: () => boolean) => Promise<boolean>;
+export type Handshake = (place: NodePlace, readyMs: number, isOver: () => boolean) => Promise<boolean>;
 
 export type NodeState = 'up' | 'paused' | 'down';
 
@@ -93,7 +93,7 @@ export class NodeSlot {
   start(signal?: AbortSignal): Promise<void> {
     return this.next(async () => {
       if (this.isUp) return;
-      if (this.options.greet === undefined) return this.startOnFreePort(signal);
+      if (this.options.handshake === undefined) return this.startOnFreePort(signal);
       const failure = await this.launchOnce(signal);
       if (failure !== null) throw failure;
     });
@@ -184,7 +184,7 @@ export class NodeSlot {
   /** Takes the news of an exit; answers whether it came out of the blue. */
   onExit(exit: Exit): boolean {
     this.exits.set(exit.processId, exit);
-    this.clearBehind(exit.processId);
+    this.cleanUpAfter(exit.processId);
     if (!exit.isUnexpected || !this.isUp || exit.processId !== this.group) return false;
     this.isUp = false;
     return true;
@@ -192,10 +192,10 @@ export class NodeSlot {
 
   /** Nothing runs any more, and no news of exits come. */
   onClosed(): void {
-    this.clearBehind(this.group);
+    this.cleanUpAfter(this.group);
   }
 
-  private clearBehind(processId: number): void {
+  private cleanUpAfter(processId: number): void {
     this.clock.clear(processId);
   }
 
@@ -257,11 +257,11 @@ export class NodeSlot {
     const { readyMs } = this.options;
     const isOver = (): boolean => this.exit() !== null || signal?.aborted === true;
     const wrongPort = new WrongPort(port, readyMs);
-    const isVain = (): boolean => wrongPort.isCertain(performance.now(), () => this.listensOn());
-    const { greet } = this.options;
-    const isReady = greet
-      ? greet(this.place, readyMs, isOver)
-      : acceptsWithin(readyMs, this.place, isOver, isVain);
+    const isHopeless = (): boolean => wrongPort.isCertain(performance.now(), () => this.listensOn());
+    const { handshake } = this.options;
+    const isReady = handshake
+      ? handshake(this.place, readyMs, isOver)
+      : acceptsWithin(readyMs, this.place, isOver, isHopeless);
     if (await isReady) {
       this.wasReady = true;
       this.isUp = true;
@@ -334,7 +334,7 @@ export class NodeSlot {
       stdout: join(folder, 'stdout.log'),
       stderr: join(folder, 'stderr.log'),
       stdin: program.stdin ?? '',
-      ...(this.options.greet !== undefined && { speaksLines: true as const }),
+      ...(this.options.handshake !== undefined && { speaksLines: true as const }),
     };
   }
 }

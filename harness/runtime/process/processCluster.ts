@@ -16,12 +16,12 @@ import { freePort, isPortFree } from './freePort.ts';
 import type { LinkTraffic } from './links/link.ts';
 import { LinkedNodes } from './links/linkedNodes.ts';
 import { introduce } from './introduce.ts';
-import { NodeSlot, type Greet, type NodeState } from './nodeSlot.ts';
-import type { NodeNetwork, Sandbox } from './surroundings.ts';
+import { NodeSlot, type Handshake, type NodeState } from './nodeSlot.ts';
+import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, ProgramOf } from './program.ts';
-import { complaintIn, describeExit } from './readiness.ts';
+import { errorLineIn, describeExit } from './readiness.ts';
 import { runJob, type Job, type JobEnd } from './job.ts';
-import type { ClusterWatcher, DrivenCluster } from './realWorld.ts';
+import type { ClusterWatcher, DrivenCluster } from './processDriver.ts';
 import type { Exit } from './supervisor/control.ts';
 import { markVariable } from './supervisor/marked.ts';
 import { SupervisorClient } from './supervisorClient.ts';
@@ -56,7 +56,7 @@ export interface ClusterOptions {
   /** What a node needs before each of its starts. */
   readonly prepare?: (place: NodePlace) => Promise<void>;
   /** For programs that are spoken to over their pipes: how a node is found to be ready. */
-  readonly greet?: Greet;
+  readonly handshake?: Handshake;
   /** Ends the start of all nodes early, and has no say afterwards. */
   readonly signal?: AbortSignal;
 }
@@ -232,7 +232,7 @@ export class ProcessCluster implements DrivenCluster {
   private async performOnNode(action: ClusterAction): Promise<string | null> {
     try {
       if (action.kind === 'create') return (await this.create(action.node)).join('; ') || null;
-      await this.carryOut(action);
+      await this.execute(action);
       const isBack = action.kind === 'start' || action.kind === 'resume';
       return isBack && this.hasGrown && this.slot(action.node).state === 'up'
         ? await this.introducePeers(action.node)
@@ -245,7 +245,7 @@ export class ProcessCluster implements DrivenCluster {
     }
   }
 
-  private carryOut(action: Exclude<ClusterAction, { kind: 'create' }>): Promise<void> {
+  private execute(action: Exclude<ClusterAction, { kind: 'create' }>): Promise<void> {
     switch (action.kind) {
       case 'discard':
         return this.slot(action.node).discard();
@@ -305,7 +305,7 @@ export class ProcessCluster implements DrivenCluster {
       isPortFixed: this.fixedPort(node) !== undefined,
       network: this.wiring.network,
       prepare: this.options.prepare,
-      greet: this.options.greet,
+      handshake: this.options.handshake,
       sandbox: this.options.sandbox,
     });
   }
@@ -341,7 +341,7 @@ export class ProcessCluster implements DrivenCluster {
     this.jobs.get(exit.node)?.(exit);
     const isNews = this.slots.get(exit.node)?.onExit(exit) === true;
     if (!isNews) return;
-    const complaint = complaintIn(exit.stderrTail);
+    const complaint = errorLineIn(exit.stderrTail);
     const why = describeExit(exit) + (complaint === '' ? '' : `: ${complaint}`);
     for (const watcher of this.watchers) watcher.onExited(exit.node, why);
   }

@@ -12,8 +12,8 @@ import { closest } from '../../../nodes/kernel/options.ts';
 type Members = Readonly<Record<string, Json>>;
 
 /** A message cannot say this; `problems` says why, a phrase each. */
-export class Unsayable extends HarnessError {
-  override name = 'Unsayable';
+export class EncodingError extends HarnessError {
+  override name = 'EncodingError';
   readonly problems: readonly string[];
 
   constructor(problems: readonly string[]) {
@@ -22,11 +22,11 @@ export class Unsayable extends HarnessError {
   }
 }
 
-/** The bytes of the message that says this. Throws Unsayable. */
+/** The bytes of the message that says this. Throws EncodingError. */
 export function encoded(type: Type, body: Json): Buffer {
   const problems: string[] = [];
   const message = messageOf(type, body, '', problems);
-  if (problems.length > 0) throw new Unsayable(problems);
+  if (problems.length > 0) throw new EncodingError(problems);
   return Buffer.from(type.encode(type.fromObject(message as object)).finish());
 }
 

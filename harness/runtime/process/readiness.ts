@@ -18,19 +18,19 @@ const pollMs = 4;
 const attemptMs = 1_000;
 
 /**
- * Resolves with true when the port accepts a connection, with false at the deadline, once `isOver` says so, or once it `isVain` to
+ * Resolves with true when the port accepts a connection, with false at the deadline, once `isOver` says so, or once it `isHopeless` to
  * wait for one.
  */
 export async function acceptsWithin(
   deadlineMs: number,
   place: Pick<NodePlace, 'host' | 'port'>,
   isOver: () => boolean,
-  isVain: () => boolean,
+  isHopeless: () => boolean,
 ): Promise<boolean> {
   const end = performance.now() + deadlineMs;
   while (performance.now() < end && !isOver()) {
     if (await accepts(place)) return !isOver();
-    if (isVain()) return false;
+    if (isHopeless()) return false;
     await sleep(pollMs);
   }
   return false;
@@ -46,7 +46,7 @@ export function accepts({ host, port }: Pick<NodePlace, 'host' | 'port'>): Promi
     };
     socket.setTimeout(attemptMs, () => end(false));
     socket.once('connect', () => {
-      const isOther = !leadsToItself(socket);
+      const isOther = !isSelfConnected(socket);
       // An orderly end would keep the port from the node for a minute.
       if (!isOther) socket.resetAndDestroy();
       end(isOther);
@@ -59,7 +59,7 @@ export function accepts({ host, port }: Pick<NodePlace, 'host' | 'port'>): Promi
  * Where nobody listens on a port from which connections may go out, the kernel may choose just that one for the
  * connection to it, and connect it to itself.
  */
-export function leadsToItself({ localPort, remotePort, localAddress, remoteAddress }: Socket): boolean {
+export function isSelfConnected({ localPort, remotePort, localAddress, remoteAddress }: Socket): boolean {
   return localPort === remotePort && localAddress === remoteAddress;
 }
 
@@ -74,19 +74,19 @@ export function describeNeverReady(failure: NeverReady): string {
   const lines =
     printed.text === '' ? ['    (nothing)'] : printed.text.split('\n').map((line) => `    ${line}`);
   return [
-    `node ${place.node} ${whatBefell(failure)}`,
+    `node ${place.node} ${describeFailure(failure)}`,
     `  command: ${describeCommand(program.command)}`,
     ...(program.workingDirectory === undefined ? [] : [`  in: ${program.workingDirectory}`]),
     `  last lines that it printed (${printed.file}):`,
     ...lines,
-    `  hint: ${isUntold(failure) ? untold : startHint(failure)}`,
+    `  hint: ${isPortUnspecified(failure) ? untold : startHint(failure)}`,
   ].join('\n');
 }
 
 const untold = 'nothing tells it its port: "run" needs {port}, or "env" or "stdin"';
 
 /** Whether it opens another port because nobody has named its own. */
-function isUntold({ place: { port }, program, portTrouble, listensOn }: NeverReady): boolean {
+function isPortUnspecified({ place: { port }, program, portTrouble, listensOn }: NeverReady): boolean {
   const isElsewhere = listensOn.length > 0 && !listensOn.includes(port);
   const { command, env, stdin } = program;
   const told = JSON.stringify([command, env, stdin]);
@@ -96,7 +96,7 @@ function isUntold({ place: { port }, program, portTrouble, listensOn }: NeverRea
 /** What Maelstrom says first. */
 const greeting = 'init (and topology, where it is told)';
 
-function whatBefell({ place: { host, port }, exit, readyMs, listensOn }: NeverReady): string {
+function describeFailure({ place: { host, port }, exit, readyMs, listensOn }: NeverReady): string {
   // It is spoken to over its pipes.
   if (port === 0)
     return exit === null
@@ -114,7 +114,7 @@ export function describeExit({ code, signal, broken }: Pick<Exit, 'code' | 'sign
 }
 
 /** The line that says what was wrong: behind it interpreters print from where it came, and which version they are. */
-export function complaintIn(printed: string): string {
+export function errorLineIn(printed: string): string {
   const lines = printed.split('\n').filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
   return lines.findLast((line) => /error|exception|panic|fatal/i.test(line)) ?? lines.at(-1) ?? '';
 }

@@ -56,7 +56,7 @@ class Supervisor {
     this.storing = storing;
   }
 
-  async carryOut(order: Order): Promise<unknown> {
+  async execute(order: Order): Promise<unknown> {
     switch (order.kind) {
       case 'add-links':
         return this.mesh.add(order.nodes);
@@ -155,7 +155,7 @@ async function storingOf(latency: NetworkLatency | null): Promise<ReadonlyMap<st
  * Delays are exact only where this process gets a core when it wants one. Linux shares cores out among sessions, and ours is our own;
  * to have more than others takes the rights of root.
  */
-function takePrecedence(): void {
+function raisePriority(): void {
   try {
     writeFileSync('/proc/self/autogroup', '-10');
   } catch {
@@ -164,7 +164,7 @@ function takePrecedence(): void {
 }
 
 async function main(): Promise<void> {
-  takePrecedence();
+  raisePriority();
   const [, , seed = '0', mark = '', latencyText = 'null'] = process.argv;
   const latency = JSON.parse(latencyText) as NetworkLatency | null;
   const newSwitchboard = (): Switchboard => {
@@ -186,7 +186,7 @@ async function main(): Promise<void> {
   const onOrder = (text: string): void => {
     const { id, order } = JSON.parse(text) as OrderLine;
     supervisor
-      .carryOut(order)
+      .execute(order)
       .then((result) => tell({ kind: 'done', id, result }))
       .catch((error: unknown) => tell({ kind: 'failed', id, why: (error as Error).message }));
   };

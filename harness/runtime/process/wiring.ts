@@ -6,7 +6,7 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { LinkTraffic } from './links/link.ts';
 import type { LinkSetting } from './links/mesh.ts';
 import type { NodePlace } from './program.ts';
-import type { NodeNetwork } from './surroundings.ts';
+import type { NodeNetwork } from './nodeIsolation.ts';
 
 export interface Wiring {
   /** Where a node listens, for clients. */

@@ -6,7 +6,7 @@ import { existsSync, lstatSync, mkdirSync, readdirSync, readlinkSync, writeFileS
 import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import type { Limits } from '../process/supervisor/limits.ts';
-import type { Sandbox, SandboxedProgram } from '../process/surroundings.ts';
+import type { Sandbox, SandboxedProgram } from '../process/nodeIsolation.ts';
 import { holds, packagesAbove, programFolders, toolFolders, type Machine } from './toolFolders.ts';
 
 /** Generous for a node of a small cluster; they end what runs away. */
@@ -40,7 +40,7 @@ const secrets = ['credentials', 'credentials.toml'];
 /** Java takes a home as short as this for none, and then uses HOME, as others do at once. */
 const user = { id: '1000', entry: 'node:x:1000:1000::/:/bin/sh\n' };
 /** Where memory runs out before the limits are looked at, the kernel ends this program, and none beside it. */
-const firstToEnd = ['sh', '-c', 'echo 1000 >/proc/self/oom_score_adj; exec "$@"', 'sh'];
+const firstOomVictim = ['sh', '-c', 'echo 1000 >/proc/self/oom_score_adj; exec "$@"', 'sh'];
 const alone = ['user', 'pid', 'ipc', 'uts'].map((kind) => `--unshare-${kind}`);
 
 export class Bubblewrap implements Sandbox {
@@ -68,7 +68,7 @@ export class Bubblewrap implements Sandbox {
     const reads = new Set([...tools, ...packages, ...readable].filter((path) => !isThere(path)));
     const inMemory = (folder: string): string[] => ['--size', bytes(memoryMiB), '--tmpfs', folder];
     return [
-      ...firstToEnd,
+      ...firstOomVictim,
       ...['prlimit', `--fsize=${bytes(fileMiB)}`, '--core=0'],
       ...['bwrap', ...alone, '--uid', user.id, '--gid', user.id, '--die-with-parent'],
       ...systemMounts(),

@@ -249,10 +249,10 @@ export class SimHost {
     } finally {
       this.isStepping = false;
     }
-    this.carryOut(life, effects, status);
+    this.execute(life, effects, status);
   }
 
-  private carryOut(life: Life, effects: Effects<Protocol>, status: unknown): void {
+  private execute(life: Life, effects: Effects<Protocol>, status: unknown): void {
     const { disk } = this;
     if (effects.compacted !== undefined) disk.compact(effects.compacted);
     for (const record of effects.journal) disk.append(record);

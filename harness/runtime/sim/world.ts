@@ -39,10 +39,10 @@ export class SimWorld {
   private tell(report: Report): void {
     if (this.finished) return;
     const commands = this.run.on(report, this.scheduler.nowUs * 1000);
-    for (const command of commands) this.carryOut(command);
+    for (const command of commands) this.execute(command);
   }
 
-  private carryOut(command: Command): void {
+  private execute(command: Command): void {
     switch (command.kind) {
       case 'record':
         this.history.push(command.op);

@@ -151,7 +151,7 @@ export class Switchboard {
   report(): SwitchboardReport {
     const [from, to = from] = [...this.seats.keys()] as NodeId[];
     const traffic = from && to ? [{ from, to, ...this.done, passed: this.between }] : [];
-    this.noticeStorm();
+    this.detectStorm();
     const { user, system } = process.cpuUsage();
     return {
       traffic,
@@ -216,7 +216,7 @@ export class Switchboard {
     return isTaken === true;
   }
 
-  private noticeStorm(): void {
+  private detectStorm(): void {
     const most = stormRatio * this.seats.size ** 2 * this.asked;
     if (this.between < stormMin || this.between < most) return;
     const what = 'they are a storm, as when nodes pass on what they have already';

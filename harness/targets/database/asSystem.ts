@@ -5,7 +5,7 @@ import type { NetworkKind } from '../../contract/config.ts';
 import type { Database } from './database.ts';
 
 /** What nobody can do to a server that he knows nothing about. */
-const immuneAll: Readonly<Partial<Record<FaultKind, string>>> = {
+const unsupportedFaults: Readonly<Partial<Record<FaultKind, string>>> = {
   'poor-links': 'nodes reach each other by their addresses, and that carries everything or nothing',
   disks: 'nobody outside knows what it has synced',
   members: 'its members are fixed',
@@ -28,7 +28,7 @@ export function whyImmune(
   kind: FaultKind,
 ): string | undefined {
   if (kind === 'partitions' && network === 'loopback') return 'without network namespaces nothing can be cut';
-  return immune[kind] ?? immuneAll[kind];
+  return immune[kind] ?? unsupportedFaults[kind];
 }
 
 export function systemOf(database: Database, network: NetworkKind): System {

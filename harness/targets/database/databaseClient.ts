@@ -8,7 +8,7 @@ import type { ActionKind } from '../../contract/action.ts';
 import type { WireOutcome } from '../../contract/world.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { Database, DatabaseNode } from './database.ts';
-import type { NotApplied, Refused } from './refusals.ts';
+import type { NotApplied, Rejected } from './definiteErrors.ts';
 
 type Operation<Connection> = (
   connection: Connection,
@@ -102,7 +102,7 @@ export class DatabaseClient<Connection> implements NodeClient {
   }
 
   private failed(error: unknown): WireOutcome {
-    const { message, applied, decided, leader } = error as Partial<NotApplied & Refused>;
+    const { message, applied, decided, leader } = error as Partial<NotApplied & Rejected>;
     const why = message ?? String(error);
     if (applied !== false) return { kind: 'broken', why };
     const known = this.nameOf(leader);

@@ -17,7 +17,7 @@ export function installLine({ programs }: Pick<Database, 'programs'>): string | 
 
 /** The path of a program; null where it is not installed. */
 export function whereIs({ name, folder }: ServerProgram): string | null {
-  return findProgram(name, folder === undefined ? [] : unfolded(folder));
+  return findProgram(name, folder === undefined ? [] : expandGlob(folder));
 }
 
 /** `7.0.15`, as the server says it. */
@@ -28,7 +28,7 @@ export function versionOf({ programs: [server] }: Pick<Database, 'programs'>): s
   return /\d+(\.\d+)+/.exec(`${stdout}\n${stderr}`)?.[0] ?? null;
 }
 
-function unfolded(folder: string): readonly string[] {
+function expandGlob(folder: string): readonly string[] {
   const [before, after] = folder.split('*', 2);
   if (before === undefined || after === undefined) return [folder];
   try {

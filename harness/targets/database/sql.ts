@@ -5,7 +5,7 @@
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Operations } from './database.ts';
-import { NotApplied, Refused } from './refusals.ts';
+import { NotApplied, Rejected } from './definiteErrors.ts';
 
 /** A connection, and the transaction that is open on it. */
 export interface SqlConnection {
@@ -15,7 +15,7 @@ export interface SqlConnection {
   write(key: string, value: Json): Promise<void>;
   /** In one statement, which loses nothing at any isolation level. */
   append(key: string, element: Json): Promise<void>;
-  /** Throws Refused where the transaction was certainly rolled back. After any other error nobody knows. */
+  /** Throws Rejected where the transaction was certainly rolled back. After any other error nobody knows. */
   commit(): Promise<void>;
   rollback(): Promise<void>;
   /** Whether the database gave up the transaction, because others stood in its way. */
@@ -41,7 +41,7 @@ export const operations: Operations<SqlConnection> = {
   transfer: (connection, { from, to, amount }, node) =>
     transaction(connection, node, async () => {
       const left = Number(await connection.read(from)) - amount;
-      if (left < 0) throw new Refused(`${from} has less than ${amount}`);
+      if (left < 0) throw new Rejected(`${from} has less than ${amount}`);
       await connection.write(from, left);
       await connection.write(to, Number(await connection.read(to)) + amount);
     }),
@@ -77,7 +77,7 @@ async function transaction<Result>(
 
 /** Whatever went wrong: without a commit nothing has happened, and never will. */
 function undone(error: unknown, connection: SqlConnection): Error {
-  if (error instanceof NotApplied || error instanceof Refused) return error;
+  if (error instanceof NotApplied || error instanceof Rejected) return error;
   const { message } = error as Error;
-  return connection.isConflict(error) ? new Refused(message) : new NotApplied(message);
+  return connection.isConflict(error) ? new Rejected(message) : new NotApplied(message);
 }

@@ -64,7 +64,7 @@ export async function startDatabase(options: DatabaseOptions): Promise<RunningSy
   };
   try {
     await cluster.startAll();
-    await untilWhole(database, client, nodes, readyMs, signal);
+    await awaitFormed(database, client, nodes, readyMs, signal);
   } catch (error) {
     await close();
     if (error instanceof NotStarted) throw new ProgramError({ kind: 'start', explanation: error.message });
@@ -74,7 +74,7 @@ export async function startDatabase(options: DatabaseOptions): Promise<RunningSy
   return { cluster, connect: () => Promise.resolve(client), close };
 }
 
-async function untilWhole(
+async function awaitFormed(
   { name }: Database,
   client: NodeClient,
   nodes: readonly DatabaseNode[],

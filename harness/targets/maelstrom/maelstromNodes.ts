@@ -65,7 +65,7 @@ export class MaelstromNodes implements Wiring, NodeClient {
   }
 
   /** Whether the node has answered `init`, and has been told its neighbours where it wants to know them. */
-  async greet(
+  async handshake(
     node: NodeId,
     all: readonly NodeId[],
     neighbours: Readonly<Record<string, readonly NodeId[]>>,
@@ -73,8 +73,8 @@ export class MaelstromNodes implements Wiring, NodeClient {
     isOver: () => boolean,
   ): Promise<boolean> {
     const init = { type: 'init', node_id: node, node_ids: all };
-    const greeted = await this.askUntil(node, init, readyMs, isOver);
-    if (greeted === null || greeted['type'] === 'error') return false;
+    const response = await this.askUntil(node, init, readyMs, isOver);
+    if (response === null || response['type'] === 'error') return false;
     if (this.dialect.hasTopology !== true) return true;
     const topology = { type: 'topology', topology: neighbours };
     return (await this.askUntil(node, topology, readyMs, isOver)) !== null && !isOver();
@@ -110,8 +110,8 @@ export class MaelstromNodes implements Wiring, NodeClient {
     let isAnswered = false;
     const answer = this.ask(node, body, readyMs).finally(() => (isAnswered = true));
     const over = within(readyMs, () => isAnswered || isOver()).then(() => (isAnswered ? answer : null));
-    const greeted = await Promise.race([answer, over]);
-    return greeted === 'refused' ? null : greeted;
+    const response = await Promise.race([answer, over]);
+    return response === 'refused' ? null : response;
   }
 }
 

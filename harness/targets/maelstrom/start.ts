@@ -55,8 +55,8 @@ export async function startMaelstrom(options: MaelstromOptions): Promise<Started
     ports: names.map(() => 0),
     readyMs,
     signal,
-    greet: async ({ node }, waitMs, isOver) =>
-      (await client?.greet(node, names, neighbours, waitMs, () => hasFailed || isOver())) ?? false,
+    handshake: async ({ node }, waitMs, isOver) =>
+      (await client?.handshake(node, names, neighbours, waitMs, () => hasFailed || isOver())) ?? false,
     // What people have set up for their language counts here, too.
     program: ({ node }) => ({
       command,

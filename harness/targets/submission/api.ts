@@ -27,7 +27,7 @@ const answering: ReadonlySet<string> = new Set([
   'committed',
 ]);
 /** The other fields are what an operation is about, or does. Balances may be answered of all accounts there are. */
-const mayBeUnsaid: ReadonlySet<string> = new Set(['restock region', 'sell region', 'balances accounts']);
+const optionalFields: ReadonlySet<string> = new Set(['restock region', 'sell region', 'balances accounts']);
 
 type Spoken = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options'>;
 
@@ -38,21 +38,21 @@ type Spoken = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options'>;
 export function spokenProfile(manifest: Spoken, usual: ApiProfile): ApiProfile {
   const { operations, contexts, leader } = overridesOf(manifest);
   const profile = changedProfile(manifest, usual);
-  const { leader: usualLeader = null, ...rest } = profile;
-  const asked = leader === undefined ? usual.leader && usualLeader : leader;
+  const { leader: baseLeader = null, ...rest } = profile;
+  const asked = leader === undefined ? usual.leader && baseLeader : leader;
   const changes = operations ?? {};
   // What goes by the route of something that it does not have, it does not have either.
   const missing = new Set(
     Object.keys(changes)
       .filter((kind) => changes[kind] === null)
-      .map((kind) => routeOf(usualOperation(profile, kind))),
+      .map((kind) => routeOf(baseOperation(profile, kind))),
   );
   const isAsked = ([kind, operation]: [string, ApiOperation]): boolean =>
     Object.hasOwn(changes, kind) ||
     (!missing.has(routeOf(operation)) && (kind !== 'cas' || usual.operations.cas !== undefined));
   const all = new Map(Object.entries(profile.operations).filter(isAsked));
   for (const [kind, change] of Object.entries(changes)) {
-    const operation = merged(usualOperation(profile, kind), change);
+    const operation = merged(baseOperation(profile, kind), change);
     if (operation === null) all.delete(kind);
     else all.set(kind, operation as ApiOperation);
   }
@@ -83,7 +83,7 @@ function changedProfile(manifest: Spoken, usual: ApiProfile): ApiProfile {
   return named === undefined ? usual : { ...named, ...options };
 }
 
-function usualOperation(profile: ApiProfile, kind: string): Partial<ApiOperation> | undefined {
+function baseOperation(profile: ApiProfile, kind: string): Partial<ApiOperation> | undefined {
   const usual = isKind(kind) ? profile.operations[kind] : undefined;
   return profile.isOwnProto === true ? { method: 'POST' } : usual;
 }
@@ -109,7 +109,7 @@ export function apiProblems(model: NodeModel, manifest: Spoken): readonly string
       return [`${where} is not a kind of operation; ${nearestOf(kind, Object.keys(membersOf))}`];
     const usual = profile.operations[kind];
     const owner = proto ?? overrides.profile ?? model.name;
-    const operation = merged(usualOperation(profile, kind), change);
+    const operation = merged(baseOperation(profile, kind), change);
     if (operation === null) return [];
     const known = [...membersOf[kind].flatMap((field) => [field, `-${field}`]), ...shared];
     return [
@@ -119,7 +119,7 @@ export function apiProblems(model: NodeModel, manifest: Spoken): readonly string
       ...unknownFields([operation.path ?? '', operation.body ?? null], known).map(
         (name) => `${where} has an unknown placeholder {${name}}; ${nearestOf(name, known)}`,
       ),
-      ...unsaid(kind, usual, operation).map(
+      ...missingPlaceholders(kind, usual, operation).map(
         (name) =>
           `${where} has {${name}} neither in its path nor in its body, so every ${name} would be the same`,
       ),
@@ -172,13 +172,13 @@ function merged(
 }
 
 /** What the operation is about, and its request does not say; where the model does not say it either, it need not. */
-function unsaid(
+function missingPlaceholders(
   kind: ActionKind,
   usual: ApiOperation | undefined,
   operation: Partial<ApiOperation>,
 ): readonly string[] {
   const needed = membersOf[kind].filter(
-    (field) => !mayBeUnsaid.has(`${kind} ${field}`) && (usual === undefined || says(usual, field)),
+    (field) => !optionalFields.has(`${kind} ${field}`) && (usual === undefined || says(usual, field)),
   );
   return needed.filter((field) => !says(operation, field));
 }

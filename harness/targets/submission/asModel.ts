@@ -15,7 +15,7 @@ import { checkOptions } from '../../../nodes/kernel/options.ts';
 import { faultsOf } from '../../faults/index.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import { spokenProfile } from './api.ts';
-import { tellsPeers, templatesOf } from './placeholders.ts';
+import { namesPeers, templatesOf } from './placeholders.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import type { ActionKind } from '../../contract/action.ts';
@@ -51,7 +51,7 @@ function possibleKinds(manifest: Manifest, network: NetworkKind): readonly Fault
 /** Whether the nodes reach each other by links: they were told of them, or find them at the fixed ports of their peers. */
 export function isCuttable(manifest: Manifest, network: NetworkKind): boolean {
   const findsLinks = network === 'netns' && manifest.ports !== undefined;
-  return findsLinks || tellsPeers(Object.values(templatesOf(manifest)).flat());
+  return findsLinks || namesPeers(Object.values(templatesOf(manifest)).flat());
 }
 
 /** The model of a submission: `base` is the one that it names. */

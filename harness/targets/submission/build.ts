@@ -48,7 +48,9 @@ export async function build(options: BuildOptions): Promise<string> {
   const output = join(nodesFolder, 'build.log');
   const job = { name: 'build', command, workingDirectory, output, timeoutMs, signal };
   // Compilers and their tools find what belongs to them by many variables.
-  const end = await (isSandboxed ? runShut(job, options) : runJob({ ...job, env: defined(process.env) }));
+  const end = await (isSandboxed
+    ? runSandboxed(job, options)
+    : runJob({ ...job, env: defined(process.env) }));
   if (end.kind === 'exited' && end.exit.code === 0) {
     if (kept !== undefined) renameSync(workingDirectory, kept);
     return kept ?? workingDirectory;
@@ -71,7 +73,10 @@ export function runsOf(folder: string): readonly string[] {
 }
 
 /** In a sandbox, with a home of its own, which takes the caches of package managers. */
-async function runShut(job: Omit<Job, 'env'>, { submission, folder, runJob }: BuildOptions): Promise<JobEnd> {
+async function runSandboxed(
+  job: Omit<Job, 'env'>,
+  { submission, folder, runJob }: BuildOptions,
+): Promise<JobEnd> {
   const sandbox = sandboxFor(folder, limitsOfBuilds, submission.folder);
   const home = join(folder, 'nodes', 'home');
   mkdirSync(home);

@@ -58,12 +58,12 @@ export function submissionPreflight(
   });
 
   function diagnose(history: readonly Op[], cluster: ProcessCluster): Problem | null {
-    const { misunderstandings, nobodyAnswers: silence } = check;
+    const { mismatches, unresponsive: silence } = check;
     // A directed test may have contacted only the node that exited.
     if (silence !== null) return noSuccess(exitIn(history) === undefined ? silence : 'ended', history);
-    if (misunderstandings.length > 0) {
+    if (mismatches.length > 0) {
       const isHttp = transportOf(config.options) === 'http';
-      return apiProblem(misunderstandings, {
+      return apiProblem(mismatches, {
         manifest,
         profile,
         routes: sourcesIn(folder).flatMap(routesIn),

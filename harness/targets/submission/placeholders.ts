@@ -9,10 +9,10 @@ import type { Manifest } from '../../contract/submission.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 
 /** A place among so many nodes: the peers of a proxy are all of them. */
-export type SeatedPlace = NodePlace & { readonly nodes: number };
+export type ClusterPlace = NodePlace & { readonly nodes: number };
 
 /** What they stand for, in the order in which people are told. */
-const meanings: Readonly<Record<string, (place: SeatedPlace) => string>> = {
+const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
   id: ({ number }) => String(number),
   index: ({ number }) => String(number - 1),
   nodes: ({ nodes }) => String(nodes),
@@ -35,7 +35,7 @@ const peerPlaceholders = new Set(['peerPorts', 'peerUrls', 'peers', 'leaderUrl']
 const placeholder = /\{([A-Za-z][\w.]*)\}/g;
 
 /** The text with every placeholder replaced. Nothing that was filled in is looked at again. */
-export function filled(text: string, place: SeatedPlace, options: OptionValues): string {
+export function filled(text: string, place: ClusterPlace, options: OptionValues): string {
   return text.replace(placeholder, (whole, name: string) => {
     if (name.startsWith('option.')) return String(options[name.slice('option.'.length)] ?? whole);
     return Object.hasOwn(meanings, name) ? (meanings[name]?.(place) ?? whole) : whole;
@@ -43,7 +43,7 @@ export function filled(text: string, place: SeatedPlace, options: OptionValues):
 }
 
 /** Whether a node is told where the others are. */
-export function tellsPeers(texts: readonly string[]): boolean {
+export function namesPeers(texts: readonly string[]): boolean {
   return texts.some((text) => namesIn(text).some((name) => peerPlaceholders.has(name)));
 }
 

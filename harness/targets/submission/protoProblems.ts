@@ -10,7 +10,7 @@ import type { Action, ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { ProtoError, readProto, type ProtoMethods } from '../../runtime/process/protoFile.ts';
-import { encoded, fieldNamed, Unsayable } from '../../runtime/process/protoMessages.ts';
+import { encoded, fieldNamed, EncodingError } from '../../runtime/process/protoMessages.ts';
 import { spokenProfile } from './api.ts';
 
 /** What actions hold, by the names of their fields. */
@@ -113,7 +113,7 @@ function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): 
     encoded(request, toWire(profile, action).body ?? {});
     return [];
   } catch (error) {
-    if (error instanceof Unsayable) return error.problems;
+    if (error instanceof EncodingError) return error.problems;
     throw error;
   }
 }

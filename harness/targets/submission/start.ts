@@ -7,7 +7,7 @@ import { delimiter, dirname, join } from 'node:path';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { prepareFaketime } from '../../runtime/process/faketime.ts';
-import type { NodeNetwork } from '../../runtime/process/surroundings.ts';
+import type { NodeNetwork } from '../../runtime/process/nodeIsolation.ts';
 import type { RunJob } from '../../runtime/process/job.ts';
 import { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
@@ -17,7 +17,7 @@ import { limitsOfNodes, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
 import { proxiesOf } from './asModel.ts';
 import { build, packagesFor, runsOf } from './build.ts';
 import { keepPackageScope } from './packageScope.ts';
-import { filled, leaderNumber, type SeatedPlace } from './placeholders.ts';
+import { filled, leaderNumber, type ClusterPlace } from './placeholders.ts';
 import { SharedPackages } from './sharedPackages.ts';
 import { copyFolder, makeRunnable } from './workingCopies.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
@@ -101,14 +101,14 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
 }
 
 /** A node is told of the other nodes; a proxy, whose number is above theirs, of all of them. */
-function seated(place: NodePlace, nodes: number): SeatedPlace {
+function seated(place: NodePlace, nodes: number): ClusterPlace {
   return { ...place, nodes, peers: place.peers.filter(({ number }) => number <= nodes) };
 }
 
 /** How the process at a place is started. */
 export function programOf(
   { leader, proxy, run, env = {}, stdin }: Manifest,
-  place: SeatedPlace,
+  place: ClusterPlace,
   options: OptionValues,
 ): NodeProgram {
   const fill = (text: string): string => filled(text, place, options);

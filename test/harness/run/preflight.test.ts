@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readingOf } from '../../../harness/run/preflight/reading.ts';
+import { classify } from '../../../harness/run/preflight/classify.ts';
 import { overGrpc } from '../../../harness/client/profiles/grpc.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { toWire } from '../../../harness/client/profile.ts';
@@ -45,7 +45,7 @@ function look(
     exitedMs?: readonly number[];
     asked?: readonly NodeId[];
   } = {},
-): { endedMs: number | null; found: Record<string, string>; nobodyAnswers?: string } {
+): { endedMs: number | null; found: Record<string, string>; unresponsive?: string } {
   const actions: Action[] = [];
   let interrupted = false;
   let next: readonly Command[] = [];
@@ -93,15 +93,15 @@ function look(
                 atMs * 1e6,
               );
         if (!interrupted) continue;
-        const { nobodyAnswers } = preflight;
-        return { endedMs: atMs, found: whys(preflight), ...(nobodyAnswers && { nobodyAnswers }) };
+        const { unresponsive } = preflight;
+        return { endedMs: atMs, found: whys(preflight), ...(unresponsive && { unresponsive }) };
       }
   }
   return { endedMs: null, found: whys(preflight) };
 }
 
-function whys({ misunderstandings }: Preflight): Record<string, string> {
-  return Object.fromEntries(misunderstandings.map(({ action, reading }) => [action.kind, reading.why]));
+function whys({ mismatches }: Preflight): Record<string, string> {
+  return Object.fromEntries(mismatches.map(({ action, reading }) => [action.kind, reading.why]));
 }
 
 /** A store that answers as it should, but for what `odd` answers instead. */
@@ -196,7 +196,7 @@ describe('the first look at a program', () => {
 
   it('ends the run where nobody has ever answered, once the time to get ready is over', () => {
     const mute: Answer = () => ({ kind: 'timeout' });
-    assert.deepEqual(look(mute, { readyMs: 2000 }), { endedMs: 2000, found: {}, nobodyAnswers: 'mute' });
+    assert.deepEqual(look(mute, { readyMs: 2000 }), { endedMs: 2000, found: {}, unresponsive: 'mute' });
     const slow = store((_, __, atMs) => (atMs < 1900 ? { kind: 'timeout' } : null));
     assert.equal(look(slow, { readyMs: 2000 }).endedMs, null);
   });
@@ -204,9 +204,9 @@ describe('the first look at a program', () => {
   it('ends the run once all nodes have ended by themselves, unless they had done what they were asked', () => {
     const exitedMs = [100, 150, 400];
     const crashing: Answer = (asked) => (writes(asked) ? { kind: 'broken', why: 'ECONNRESET' } : missing);
-    const { endedMs, nobodyAnswers } = look(crashing, { exitedMs });
-    assert.deepEqual([endedMs, nobodyAnswers], [400, 'ended']);
-    assert.equal(look(crashing, { exitedMs: exitedMs.slice(1) }).nobodyAnswers, undefined, 'one is left');
+    const { endedMs, unresponsive } = look(crashing, { exitedMs });
+    assert.deepEqual([endedMs, unresponsive], [400, 'ended']);
+    assert.equal(look(crashing, { exitedMs: exitedMs.slice(1) }).unresponsive, undefined, 'one is left');
     assert.equal(
       look(
         store(() => null),
@@ -254,7 +254,7 @@ describe('the first look at a program', () => {
     const action = { kind: 'write', key: 'k', value: 1 } as const;
     const asked = { node: nodeId(1), action, request: toWire(keyValueProfile, action), written: [] };
     const mendOf = (status: string): unknown => {
-      const reading = readingOf(
+      const reading = classify(
         asked,
         keyValueProfile,
         { kind: 'answer', status: 200, body: { status } },

@@ -2,7 +2,7 @@
 import { nodeNumber, type NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { NodePlace } from '../program.ts';
 import type { SupervisorClient } from '../supervisorClient.ts';
-import type { NodeNetwork } from '../surroundings.ts';
+import type { NodeNetwork } from '../nodeIsolation.ts';
 import type { Wiring } from '../wiring.ts';
 import type { LinkTraffic } from './link.ts';
 import type { LinkAddress, LinkSetting } from './mesh.ts';

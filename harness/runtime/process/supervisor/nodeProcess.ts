@@ -12,7 +12,7 @@ import { Marked, markVariable, nodeVariable } from './marked.ts';
 import { openPipes } from './openedPipes.ts';
 import { OutputFile } from './outputFile.ts';
 import {
-  emigrantsOf,
+  escapeesOf,
   isAlive,
   isGroupGone,
   isGroupStopped,
@@ -114,7 +114,7 @@ export class NodeProcess {
   async pause(): Promise<void> {
     signalGroup(this.group, 'SIGSTOP');
     const hasStopped = (): boolean => {
-      const moving = this.emigrants().filter((process) => !isStopped(process));
+      const moving = this.escapees().filter((process) => !isStopped(process));
       signalEach(moving, 'SIGSTOP');
       return moving.length === 0 && isGroupStopped(this.group);
     };
@@ -125,14 +125,14 @@ export class NodeProcess {
   resume(): void {
     if (!this.isRunning) return;
     signalGroup(this.group, 'SIGCONT');
-    signalEach(this.emigrants(), 'SIGCONT');
+    signalEach(this.escapees(), 'SIGCONT');
   }
 
   /** For the end of everything: no waiting, no news. */
   sweep(): void {
     this.isOrdered = true;
     if (!this.isRunning) return;
-    this.ending = this.emigrants();
+    this.ending = this.escapees();
     killGroup(this.group);
     signalEach(this.ending, 'SIGKILL');
   }
@@ -141,8 +141,8 @@ export class NodeProcess {
    * Processes of the node that signals to its group do not reach. Those of PostgreSQL have groups of their own, and have
    * written over their environment, so they carry no mark either.
    */
-  private emigrants(): readonly number[] {
-    return this.strays === null ? [] : emigrantsOf(this.group);
+  private escapees(): readonly number[] {
+    return this.strays === null ? [] : escapeesOf(this.group);
   }
 
   isGone(): boolean {

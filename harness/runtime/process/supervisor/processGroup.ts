@@ -37,7 +37,7 @@ export function signalEach(processes: readonly number[], signal: NodeJS.Signals)
 }
 
 /** What the leader of a group has started, and that in its turn, and that has left the group. */
-export function emigrantsOf(group: number): readonly number[] {
+export function escapeesOf(group: number): readonly number[] {
   const all = processIds().flatMap((id) => {
     const found = stateOf(id);
     return found === null ? [] : [{ id, ...found }];

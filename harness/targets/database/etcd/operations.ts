@@ -1,7 +1,7 @@
 /** Each action as one transaction, or as a read and a transaction that fails if somebody else was faster. */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { Operations } from '../database.ts';
-import { Refused } from '../refusals.ts';
+import { Rejected } from '../definiteErrors.ts';
 import type { Connection } from './connection.ts';
 import { acquire, release } from './locks.ts';
 import { commit, holds, look, put, remove, update } from './store.ts';
@@ -28,7 +28,7 @@ export const operations: Operations<Connection> = {
     const micros = txn as readonly Micro[];
     const keys = [...new Set(micros.map(([, key]) => key))];
     return update(connection, options, keys, (values, changes) =>
-      micros.map((micro) => carriedOut(micro, values, changes)),
+      micros.map((micro) => applyMicro(micro, values, changes)),
     );
   },
   open: async (connection, { accounts, balance }) => {
@@ -40,7 +40,7 @@ export const operations: Operations<Connection> = {
   transfer: (connection, { from, to, amount }, { options }) =>
     update(connection, options, [from, to], (values, changes) => {
       const [paying, paid] = [Number(values.get(from)), Number(values.get(to))];
-      if (paying < amount) throw new Refused(`${from} has no ${amount}`);
+      if (paying < amount) throw new Rejected(`${from} has no ${amount}`);
       changes.set(from, paying - amount).set(to, paid + amount);
     }),
   balances: async (connection, { accounts }, { options }) => {
@@ -51,7 +51,7 @@ export const operations: Operations<Connection> = {
   release,
 };
 
-function carriedOut(
+function applyMicro(
   [f, key, value]: Micro,
   values: ReadonlyMap<string, Json>,
   changes: Map<string, Json>,

@@ -4,7 +4,7 @@
  */
 import type { OptionValues } from '../../../../nodes/kernel/model.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
-import { NotApplied, Refused } from '../refusals.ts';
+import { NotApplied, Rejected } from '../definiteErrors.ts';
 import { ask, type Connection } from './connection.ts';
 
 interface Found {
@@ -66,7 +66,7 @@ export async function commit(
   otherwise = '',
 ): Promise<number> {
   const { succeeded, header } = await ask(connection, 'kv/txn', { compare: conditions, success: changes });
-  if (succeeded !== true) throw new Refused(otherwise);
+  if (succeeded !== true) throw new Rejected(otherwise);
   return Number(fieldsOf(header)['revision']);
 }
 

@@ -2,7 +2,7 @@
 import type { Connection as Client, RowDataPacket } from 'mysql2/promise';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode } from '../database.ts';
-import { Refused } from '../refusals.ts';
+import { Rejected } from '../definiteErrors.ts';
 import type { SqlConnection } from '../sql.ts';
 import { name, port } from './server.ts';
 
@@ -70,7 +70,7 @@ export class Connection implements SqlConnection {
 
   async commit(): Promise<void> {
     await this.client.query('commit').catch((error: Error) => {
-      throw this.isConflict(error) ? new Refused(error.message) : error;
+      throw this.isConflict(error) ? new Rejected(error.message) : error;
     });
   }
 

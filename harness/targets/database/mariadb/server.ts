@@ -1,7 +1,7 @@
 /** How a server is made, configured and run. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { asNobody } from '../asNobody.ts';
+import { dropRoot } from '../dropRoot.ts';
 import type { DatabaseNode } from '../database.ts';
 
 export const port = 3306;
@@ -19,7 +19,7 @@ export async function prepare(node: DatabaseNode): Promise<void> {
   const file = join(node.folder, 'schema.sql');
   if (existsSync(file)) return;
   const flags = ['--skip-test-db', '--auth-root-authentication-method=normal'];
-  await node.run([...asNobody(), node.program('mariadb-install-db'), ...commonTo(node), ...flags]);
+  await node.run([...dropRoot(), node.program('mariadb-install-db'), ...commonTo(node), ...flags]);
   writeFileSync(file, schema);
 }
 
@@ -39,7 +39,7 @@ export function command(node: DatabaseNode): readonly string[] {
     'innodb-snapshot-isolation': options['snapshotIsolation'],
   };
   const flags = Object.entries(settings).map(([setting, value]) => `--${setting}=${value}`);
-  return [...asNobody(), node.program('mariadbd'), ...commonTo(node), '--skip-name-resolve', ...flags];
+  return [...dropRoot(), node.program('mariadbd'), ...commonTo(node), '--skip-name-resolve', ...flags];
 }
 
 /** Temporary tables are named after process ids, and those are the same in runs side by side: they need a folder each. */

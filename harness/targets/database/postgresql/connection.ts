@@ -2,7 +2,7 @@
 import type { Client, QueryResult } from 'pg';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Status } from '../database.ts';
-import { NotApplied, Refused } from '../refusals.ts';
+import { NotApplied, Rejected } from '../definiteErrors.ts';
 import type { SqlConnection } from '../sql.ts';
 import { port, standbyName, user } from './server.ts';
 
@@ -87,9 +87,9 @@ export class Connection implements SqlConnection {
   async commit(): Promise<void> {
     this.warning = null;
     const { command } = await this.query('commit').catch((error: unknown) => {
-      throw this.isConflict(error) ? new Refused((error as Error).message) : error;
+      throw this.isConflict(error) ? new Rejected((error as Error).message) : error;
     });
-    if (command !== 'COMMIT') throw new Refused('the transaction was rolled back');
+    if (command !== 'COMMIT') throw new Rejected('the transaction was rolled back');
     if (this.warning !== null) throw new Error(this.warning);
   }
 

@@ -4,7 +4,7 @@
  */
 import type { DatabaseNode } from '../database.ts';
 import { Connection } from './connection.ts';
-import { follow, isToFollow } from './server.ts';
+import { follow, isToldToFollow } from './server.ts';
 
 const lookMs = 200;
 /** How long a standby may be without its primary. */
@@ -49,7 +49,7 @@ class Watch {
 
   private async lookThrough(connection: Connection): Promise<void> {
     const { isStandby, leader } = await connection.place();
-    if (!isStandby || leader !== null || isToFollow(this.node)) {
+    if (!isStandby || leader !== null || isToldToFollow(this.node)) {
       this.lostAtMs = null;
       return;
     }

@@ -1,7 +1,7 @@
 /** How a server is made, configured and run, alone or as the standby of another one. */
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { asNobody } from '../asNobody.ts';
+import { dropRoot } from '../dropRoot.ts';
 import type { DatabaseNode } from '../database.ts';
 
 export const port = 5432;
@@ -13,15 +13,15 @@ const schema = 'create table store (key text primary key, value jsonb not null)'
 
 export async function prepare(node: DatabaseNode): Promise<void> {
   const { number, folder, addresses } = node;
-  if (existsSync(join(folder, 'database')) || isToFollow(node)) return;
+  if (existsSync(join(folder, 'database')) || isToldToFollow(node)) return;
   if (number > 1) return follow(node, addresses[0] ?? '');
   const [initdb, postgres] = [node.program('initdb'), node.program('postgres')];
   await node.run([
-    ...[...asNobody(), initdb, '--pgdata=database', `--username=${user}`, '--auth=trust', '--encoding=UTF8'],
+    ...[...dropRoot(), initdb, '--pgdata=database', `--username=${user}`, '--auth=trust', '--encoding=UTF8'],
     ...['--locale=C.UTF-8', '--no-sync', '--no-instructions'],
   ]);
   const single = `echo '${schema}' | '${postgres}' --single -F -D database ${user}`;
-  await node.run([...asNobody(), 'sh', '-c', single]);
+  await node.run([...dropRoot(), 'sh', '-c', single]);
   appendFileSync(join(folder, 'database', 'pg_hba.conf'), 'host all,replication all all trust\n');
 }
 
@@ -31,7 +31,7 @@ export function follow({ folder }: DatabaseNode, leader: string): void {
 }
 
 /** Whether such an order is still to be carried out. */
-export function isToFollow({ folder }: DatabaseNode): boolean {
+export function isToldToFollow({ folder }: DatabaseNode): boolean {
   return existsSync(join(folder, 'follow'));
 }
 
@@ -65,7 +65,7 @@ export function command(node: DatabaseNode): readonly string[] {
   const settings = Object.entries(settingsOf(node)).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
   const helpers = [node.program('pg_basebackup'), node.program('pg_isready')];
   return [
-    ...[...asNobody(), 'sh', '-c', agent, 'agent', ...helpers],
+    ...[...dropRoot(), 'sh', '-c', agent, 'agent', ...helpers],
     ...[node.program('postgres'), '-D', 'database', ...settings],
   ];
 }

@@ -2,7 +2,7 @@
 import type { ChainableCommander } from 'ioredis';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Operations } from '../database.ts';
-import { NotApplied, Refused } from '../refusals.ts';
+import { NotApplied, Rejected } from '../definiteErrors.ts';
 import type { Connection } from './connection.ts';
 
 /** How long a write waits for replicas. */
@@ -29,7 +29,7 @@ export const operations: Operations<Connection> = {
   cas: async (connection, { key, from, to }, node) => {
     await write(connection, node, async () => {
       const isDone = await connection.server.eval(compareAndSet, 1, key, text(from), text(to));
-      if (isDone !== 1) throw new Refused(`${key} does not hold ${text(from)}`);
+      if (isDone !== 1) throw new Rejected(`${key} does not hold ${text(from)}`);
     });
   },
   delete: async (connection, { key }, node) => {
@@ -55,13 +55,13 @@ export const operations: Operations<Connection> = {
   acquire: async (connection, { key, owner }, node) => {
     await write(connection, node, async () => {
       const isDone = await connection.server.set(key, text(owner), 'NX');
-      if (isDone !== 'OK') throw new Refused(`${key} is taken`);
+      if (isDone !== 'OK') throw new Rejected(`${key} is taken`);
     });
   },
   release: async (connection, { key, owner }, node) => {
     await write(connection, node, async () => {
       const isDone = await connection.server.eval(compareAndDelete, 1, key, text(owner));
-      if (isDone !== 1) throw new Refused(`${text(owner)} does not hold ${key}`);
+      if (isDone !== 1) throw new Rejected(`${text(owner)} does not hold ${key}`);
     });
   },
 };
@@ -75,11 +75,11 @@ async function read(
   const answers = await asked(server.multi().role()).exec();
   const [[, role] = [], [error, value] = []] = answers ?? [];
   if (error) throw error;
-  if (options['reads'] === 'primary') refuseReplica(role);
+  if (options['reads'] === 'primary') requirePrimary(role);
   return value;
 }
 
-function refuseReplica(role: unknown): void {
+function requirePrimary(role: unknown): void {
   const [kind, primary] = role as readonly unknown[];
   if (kind !== 'master') throw new NotApplied('it is a replica', String(primary));
 }
@@ -93,7 +93,7 @@ async function write<T>(
   const result = await call().catch(async (error: Error) => {
     // Whatever Redis itself refuses it has not done.
     if (error.name !== 'ReplyError') throw error;
-    if (error.message.startsWith('READONLY')) refuseReplica(await server.role());
+    if (error.message.startsWith('READONLY')) requirePrimary(await server.role());
     throw new NotApplied(error.message);
   });
   const wanted = Number(options['wait']);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { inWorld } from './inWorld.ts';
+import { inNamespaces } from './inNamespaces.ts';
 import { needsNamespaces } from './needsNamespaces.ts';
 
 describe('nodes that reach each other by their addresses', () => {
@@ -10,6 +10,6 @@ describe('nodes that reach each other by their addresses', () => {
   });
 
   it('are cut off in any direction, and healed', async () => {
-    assert.equal(await inWorld('directMain.ts', folder()), 'as expected');
+    assert.equal(await inNamespaces('directMain.ts', folder()), 'as expected');
   });
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:http';
 import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { inWorld } from './inWorld.ts';
+import { inNamespaces } from './inNamespaces.ts';
 import { needsNamespaces } from './needsNamespaces.ts';
 
 describe('a node in a network of its own', () => {
@@ -18,7 +18,7 @@ describe('a node in a network of its own', () => {
 
   it('reaches its own links, which can be cut, and nothing else', async () => {
     const port = await listenOnFreePort(outside);
-    assert.deepEqual(await inWorld('linkedMain.ts', folder(), String(port)), {
+    assert.deepEqual(await inNamespaces('linkedMain.ts', folder(), String(port)), {
       'itself, for a client': 'n1 asked from 127.0.0.1',
       'its link': 'n2 asked from 127.0.0.1',
       'the port of a peer': 'n3 asked from 127.0.0.1',

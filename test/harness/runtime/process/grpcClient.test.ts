@@ -9,7 +9,7 @@ import {
 } from 'node:http2';
 import { createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
 import { GrpcClient } from '../../../../harness/runtime/process/grpcClient.ts';
-import { usualMethods } from '../../../../harness/runtime/process/grpcMethods.ts';
+import { kvMethods } from '../../../../harness/runtime/process/grpcMethods.ts';
 import { attemptOutcome } from '../../../../harness/client/outcome.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
 import { overGrpc } from '../../../../harness/client/profiles/grpc.ts';
@@ -36,7 +36,7 @@ describe('the gRPC client', () => {
   const servers = new Set<{ close(): void }>();
   const sessions = new Set<ServerHttp2Session>();
   let client: GrpcClient;
-  beforeEach(() => (client = new GrpcClient(usualMethods())));
+  beforeEach(() => (client = new GrpcClient(kvMethods())));
   afterEach(() => {
     client.close();
     for (const session of sessions) session.destroy();

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ownMethods } from '../../../../harness/runtime/process/grpcMethods.ts';
 import { ProtoError, readProto } from '../../../../harness/runtime/process/protoFile.ts';
-import { Unsayable } from '../../../../harness/runtime/process/protoMessages.ts';
+import { EncodingError } from '../../../../harness/runtime/process/protoMessages.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -62,7 +62,7 @@ describe('a .proto of its own', () => {
     assert.throws(
       () => echoed(fields, body),
       (error) => {
-        assert.ok(error instanceof Unsayable);
+        assert.ok(error instanceof EncodingError);
         assert.deepEqual(error.problems, [
           'a is int32, and cannot hold k1',
           'b is bool, and cannot hold 1',

@@ -4,9 +4,9 @@ import { connect, createServer } from 'node:net';
 import { freePort, listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
 import {
   accepts,
-  complaintIn,
+  errorLineIn,
   describeNeverReady,
-  leadsToItself,
+  isSelfConnected,
   type NeverReady,
 } from '../../../../harness/runtime/process/readiness.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
@@ -26,7 +26,7 @@ describe('whether somebody listens on a port', () => {
     const port = await freePort();
     const socket = connect({ host, port, localPort: port });
     await once(socket, 'connect');
-    assert.equal(leadsToItself(socket), true);
+    assert.equal(isSelfConnected(socket), true);
     socket.destroy();
   });
 });
@@ -36,7 +36,7 @@ describe('what a program said before it ended', () => {
     const node = 'x.mjs:1\n\nError: boom\n    at Server.emit\n    code: 5\n}\n\nNode.js v20.20.2';
     const python = 'Traceback (most recent call last):\n  File "x.py", line 1\nKeyError: 5';
     const go = 'panic: boom\n\ngoroutine 1 [running]:\nmain.main()\n\t/x.go:5\nexit status 2';
-    assert.deepEqual([node, python, go, 'out of paper', ''].map(complaintIn), [
+    assert.deepEqual([node, python, go, 'out of paper', ''].map(errorLineIn), [
       'Error: boom',
       'KeyError: 5',
       'panic: boom',

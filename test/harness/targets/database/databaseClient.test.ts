@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Database, DatabaseNode } from '../../../../harness/targets/database/database.ts';
 import { DatabaseClient } from '../../../../harness/targets/database/databaseClient.ts';
-import { NotApplied, Refused } from '../../../../harness/targets/database/refusals.ts';
+import { NotApplied, Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
 import type { WireOutcome } from '../../../../harness/contract/world.ts';
 
 interface Line {
@@ -85,7 +85,7 @@ describe('the client of a database', () => {
       ...unavailable,
       body: { error: 'it is a replica', code: 11, leader: 'n2' },
     });
-    assert.deepEqual(await outcomeOf(new Refused('taken')), {
+    assert.deepEqual(await outcomeOf(new Rejected('taken')), {
       kind: 'answer',
       status: 409,
       body: { error: 'taken', code: 22 },

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
 import type { Connection as Client } from 'mysql2/promise';
 import { Connection } from '../../../../harness/targets/database/mariadb/connection.ts';
-import { Refused } from '../../../../harness/targets/database/refusals.ts';
+import { Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
 
 /** A server that answers every statement with an error of this code. */
 function connectionTo(code: string): Connection {
@@ -14,7 +14,7 @@ function connectionTo(code: string): Connection {
 describe('a commit of MariaDB', () => {
   it('has not happened after a conflict', async () => {
     for (const code of ['ER_LOCK_DEADLOCK', 'ER_CHECKREAD'])
-      await assert.rejects(connectionTo(code).commit(), Refused);
+      await assert.rejects(connectionTo(code).commit(), Rejected);
   });
 
   it('may have happened when nobody answers', async () => {

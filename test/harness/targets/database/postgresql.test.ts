@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import type { Client } from 'pg';
 import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
 import { Connection } from '../../../../harness/targets/database/postgresql/connection.ts';
-import { type NotApplied, Refused } from '../../../../harness/targets/database/refusals.ts';
+import { type NotApplied, Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
 
 /** Answers every statement alike: with the name of a command, or an error of this SQLSTATE. */
 class Server extends EventEmitter {
@@ -33,8 +33,8 @@ describe('a commit of PostgreSQL', () => {
 
   it('has not happened after an error in its transaction, or a conflict', async () => {
     server.command = 'ROLLBACK';
-    await assert.rejects(connection.commit(), Refused);
-    for (server.code of ['40001', '40P01']) await assert.rejects(connection.commit(), Refused);
+    await assert.rejects(connection.commit(), Rejected);
+    for (server.code of ['40001', '40P01']) await assert.rejects(connection.commit(), Rejected);
   });
 
   it('may have happened when the server is shut down, or nobody knows', async () => {

@@ -4,7 +4,7 @@ import type { Database, DatabaseNode } from '../../../../harness/targets/databas
 import type { Connection } from '../../../../harness/targets/database/redis/connection.ts';
 import { databaseOf } from '../../../../harness/targets/database/index.ts';
 import { operations } from '../../../../harness/targets/database/redis/operations.ts';
-import { Refused } from '../../../../harness/targets/database/refusals.ts';
+import { Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
 
 describe('a write of Redis that waits for replicas', () => {
   const node = { options: { wait: 1 } } as unknown as DatabaseNode;
@@ -20,7 +20,7 @@ describe('a write of Redis that waits for replicas', () => {
   });
 
   it('has certainly not happened where it was refused', async () => {
-    await assert.rejects(cas(0), Refused);
+    await assert.rejects(cas(0), Rejected);
   });
 
   it('needs as many as there are', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
-import { NotApplied, Refused } from '../../../../harness/targets/database/refusals.ts';
+import { NotApplied, Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
 import { operations, type SqlConnection } from '../../../../harness/targets/database/sql.ts';
 
 const node = {} as DatabaseNode;
@@ -58,7 +58,7 @@ describe('what is asked of relational databases', () => {
     await transfer(bank, { kind: 'transfer', from: 'a', to: 'b', amount: 3 }, node);
     const accounts = ['a', 'b'];
     assert.deepEqual(await balances(bank, { kind: 'balances', accounts }, node), { a: 2, b: 3 });
-    await assert.rejects(transfer(bank, { kind: 'transfer', from: 'a', to: 'b', amount: 3 }, node), Refused);
+    await assert.rejects(transfer(bank, { kind: 'transfer', from: 'a', to: 'b', amount: 3 }, node), Rejected);
     assert.equal(bank.asked.at(-1), 'rollback');
   });
 
@@ -66,8 +66,8 @@ describe('what is asked of relational databases', () => {
     const outcomes = [
       [{ begin: new NotApplied('it is a standby', '10.0.0.2') }, NotApplied],
       [{ write: new Error('connection lost') }, NotApplied],
-      [{ write: new Error('deadlock') }, Refused],
-      [{ commit: new Refused('rolled back') }, Refused],
+      [{ write: new Error('deadlock') }, Rejected],
+      [{ commit: new Rejected('rolled back') }, Rejected],
     ] as const;
     for (const [fails, kind] of outcomes) await assert.rejects(txn(connection(fails), write, node), kind);
   });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { filled, tellsPeers, type SeatedPlace } from '../../../../harness/targets/submission/placeholders.ts';
+import { filled, namesPeers, type ClusterPlace } from '../../../../harness/targets/submission/placeholders.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 
 const urlOf = (number: number): string => `http://127.0.0.1:${7000 + number}`;
-const placeOf = (number: number): SeatedPlace => ({
+const placeOf = (number: number): ClusterPlace => ({
   nodes: 3,
   node: nodeId(number),
   number,
@@ -43,8 +43,8 @@ describe('placeholders of submissions', () => {
   });
 
   it('say whether a node is told where its peers are', () => {
-    assert.equal(tellsPeers(['--port', '{port}', '{nodes}']), false);
+    assert.equal(namesPeers(['--port', '{port}', '{nodes}']), false);
     for (const name of ['peerPorts', 'peerUrls', 'peers', 'leaderUrl'])
-      assert.equal(tellsPeers(['x', `--p={${name}}`]), true, name);
+      assert.equal(namesPeers(['x', `--p={${name}}`]), true, name);
   });
 });

@@ -11,7 +11,7 @@ export function addressOf(node: NodeId): string {
 }
 
 /** In the namespace of the harness: a cable to the namespace that a process lives in. */
-export function cableTo(node: NodeId, processId: number): string {
+export function hostVeth(node: NodeId, processId: number): string {
   return `ip -batch - <<'END'
 link add ${node} type veth peer name eth0 netns ${processId}
 address add ${harnessAddress} peer ${addressOf(node)} dev ${node}
@@ -20,7 +20,7 @@ END`;
 }
 
 /** There: its other end. */
-export function cableFrom(node: NodeId): string {
+export function nodeVeth(node: NodeId): string {
   return `ip -batch - <<'END'
 link set lo up
 address add ${addressOf(node)} peer ${harnessAddress} dev eth0

@@ -14,8 +14,8 @@ export class NotApplied extends Error {
 }
 
 /** It was tried, and what holds in the database forbids it: the expected value was not there, the lock is taken. */
-export class Refused extends Error {
-  override name = 'Refused';
+export class Rejected extends Error {
+  override name = 'Rejected';
   readonly applied = false;
   readonly decided = true;
 }

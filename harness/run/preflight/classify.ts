@@ -16,11 +16,11 @@ import { attemptOutcome, isError, isSuccess, successStatuses } from '../../clien
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { OperationOverride } from '../../contract/submission.ts';
 import type { RawAnswer, WireOutcome } from '../../contract/world.ts';
-import type { Asked } from './conversation.ts';
-import { bodyNaming, isLikely, missingMembers, pathTo } from './guesses.ts';
+import type { SentRequest } from './conversation.ts';
+import { bodyWithFields, isLikely, missingFields, pathTo } from './guesses.ts';
 
 /** Why nothing was done: the request was not understood, or its answer is not. */
-export interface Misreading {
+export interface Rejection {
   /** `no-route` is what somebody may also say who does not find a key. */
   readonly kind: 'no-route' | 'misfit';
   readonly why: string;
@@ -36,23 +36,23 @@ export interface Misreading {
  * `understood`: the program knows the request. `elsewhere`: another node is to be asked. `nothing`: perhaps it is not
  * ready yet, or has a good reason.
  */
-export type Reading =
+export type Classification =
   | { readonly kind: 'understood' }
   | { readonly kind: 'elsewhere' }
   | { readonly kind: 'nothing' }
-  | Misreading;
+  | Rejection;
 
 const understood = { kind: 'understood' } as const;
 const elsewhere = { kind: 'elsewhere' } as const;
 const nothing = { kind: 'nothing' } as const;
 
 /** `printed` gives the last lines that the node has printed. */
-export function readingOf(
-  asked: Asked,
+export function classify(
+  asked: SentRequest,
   profile: ApiProfile,
   outcome: WireOutcome,
   printed: () => string,
-): Reading {
+): Classification {
   const { action, request } = asked;
   const operation = profile.operations[action.kind];
   const usualBody = operation?.body ?? null;
@@ -86,7 +86,7 @@ export function readingOf(
       // Some programs refuse with these what they cannot do at the moment.
       if (namesReason.test(text)) return nothing;
       return misfit('the body is not the one that it expects', {
-        body: bodyNaming(usualBody, missingMembers(text)),
+        body: bodyWithFields(usualBody, missingFields(text)),
       });
     case 500:
       return failureReading(request, usualBody, `${text}\n${printed()}`);
@@ -102,11 +102,11 @@ const namesReason =
 const soundsBad =
   /err|fail|fall|pend|reject|rechaz|out|\bno|abort|cancel|conflict|busy|queue|retry|deni|refus|unavail|invalid|partial|locked/i;
 
-function misfit(why: string, mend?: OperationOverride): Misreading {
+function misfit(why: string, mend?: OperationOverride): Rejection {
   return { kind: 'misfit', why, ...(mend && { mend }) };
 }
 
-function methodReading({ method }: WireRequest, raw: RawAnswer | undefined, isOwnProto = false): Misreading {
+function methodReading({ method }: WireRequest, raw: RawAnswer | undefined, isOwnProto = false): Rejection {
   if (raw === undefined)
     return misfit(
       isOwnProto
@@ -117,7 +117,7 @@ function methodReading({ method }: WireRequest, raw: RawAnswer | undefined, isOw
   return misfit(`this route does not take ${method}`, other && { method: other });
 }
 
-function brokenReading(why: string): Misreading | null {
+function brokenReading(why: string): Rejection | null {
   const misread = { kind: 'misfit', isPlain: true } as const;
   switch (why) {
     case 'not an HTTP answer':
@@ -132,16 +132,16 @@ function brokenReading(why: string): Misreading | null {
 }
 
 /** A handler that looks for a member which the body does not have fails whenever it is asked. */
-function failureReading({ body }: WireRequest, usualBody: Json, text: string): Reading {
-  const missing = missingMembers(text).filter(
+function failureReading({ body }: WireRequest, usualBody: Json, text: string): Classification {
+  const missing = missingFields(text).filter(
     (name) => isLikely(name) && !Object.hasOwn(fieldsOf(body), name),
   );
   if (missing.length === 0 || body === undefined) return nothing;
   const names = missing.map((name) => `'${name}'`).join(' and no ');
-  return misfit(`it fails, because the body has no ${names}`, { body: bodyNaming(usualBody, missing) });
+  return misfit(`it fails, because the body has no ${names}`, { body: bodyWithFields(usualBody, missing) });
 }
 
-function successReading({ request, written }: Asked, body: Json | undefined): Reading {
+function successReading({ request, written }: SentRequest, body: Json | undefined): Classification {
   const { error = null, status } = fieldsOf(body);
   if (isError(error)) return nothing;
   if (!isObject(body)) {
@@ -164,7 +164,7 @@ function successReading({ request, written }: Asked, body: Json | undefined): Re
 }
 
 /** A path that is spelled a little differently; else a node that names another one. */
-function redirectReading({ path }: WireRequest, template: string, location = ''): Reading {
+function redirectReading({ path }: WireRequest, template: string, location = ''): Classification {
   const [asked = ''] = path.split('?', 1);
   const target = location.replace(/^https?:\/\/[^/]*/, '').split('?', 1)[0] ?? '';
   if (target === '' || target === asked) return elsewhere;

@@ -29,7 +29,7 @@ export interface ClusterWatcher {
   readonly onFailed: (error: Error) => void;
 }
 
-export interface RealWorldOptions {
+export interface DriverOptions {
   readonly run: Run;
   readonly cluster: DrivenCluster;
   /** Asks the nodes, by HTTP when absent; closed with the run. */
@@ -47,7 +47,7 @@ export interface RealWorldOptions {
   readonly onReport?: (report: Report, nowNs: number) => void;
 }
 
-export interface RealWorldResult {
+export interface DriverResult {
   readonly durationMs: number;
   readonly interrupted: boolean;
 }
@@ -56,15 +56,15 @@ export interface RealWorldResult {
  * Resolves when the run has finished. If it fails (the run throws, the history cannot be written, the supervisor dies,
  * nothing happens any more), the cluster is closed first and the promise rejects.
  */
-export async function runInRealWorld(options: RealWorldOptions): Promise<RealWorldResult> {
-  const world = new RealWorld(options);
+export async function driveRun(options: DriverOptions): Promise<DriverResult> {
+  const driver = new ProcessDriver(options);
   try {
-    return await world.finished;
+    return await driver.finished;
   } catch (error) {
     await options.cluster.close();
     throw error;
   } finally {
-    world.close();
+    driver.close();
   }
 }
 
@@ -72,15 +72,15 @@ const interruptGraceDefaultMs = 30_000;
 /** Longer timers overflow and fire at once. */
 const timerMsMax = 2 ** 31 - 1;
 
-class RealWorld {
-  readonly finished: Promise<RealWorldResult>;
-  private readonly options: RealWorldOptions;
+class ProcessDriver {
+  readonly finished: Promise<DriverResult>;
+  private readonly options: DriverOptions;
   private readonly client: NodeClient;
   private readonly startedNs = process.hrtime.bigint();
   private readonly alarmClock: AlarmClock | null;
   private readonly deadline: NodeJS.Timeout;
   private readonly onAbort = (): void => this.interrupt('interrupted');
-  private resolve: (result: RealWorldResult) => void = () => undefined;
+  private resolve: (result: DriverResult) => void = () => undefined;
   private reject: (error: unknown) => void = () => undefined;
   private wakeAtNs: number | null = null;
   private wakeTimer: NodeJS.Timeout | undefined;
@@ -89,7 +89,7 @@ class RealWorld {
   private isOver = false;
   private isInterrupted = false;
 
-  constructor(options: RealWorldOptions) {
+  constructor(options: DriverOptions) {
     this.options = options;
     this.client = options.client ?? new HttpClient();
     this.alarmClock = options.isPunctual === true ? new AlarmClock(() => this.onRing()) : null;
@@ -142,7 +142,7 @@ class RealWorld {
     if (this.isOver) return;
     try {
       const nowNs = this.nowNs();
-      for (const command of this.options.run.on(report, nowNs)) this.carryOut(command);
+      for (const command of this.options.run.on(report, nowNs)) this.execute(command);
       this.options.onReport?.(report, nowNs);
       if (!this.isOver && this.openCount === 0 && this.wakeAtNs === null)
         throw new HarnessError('the run waits for nothing: no request is open, and no wake is set');
@@ -151,7 +151,7 @@ class RealWorld {
     }
   }
 
-  private carryOut(command: Command): void {
+  private execute(command: Command): void {
     switch (command.kind) {
       case 'record':
         return this.options.record(command.op);

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:http';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
 import {
-  runInRealWorld,
+  driveRun,
   type ClusterWatcher,
   type DrivenCluster,
-  type RealWorldOptions,
-} from '../../../../harness/runtime/process/realWorld.ts';
+  type DriverOptions,
+} from '../../../../harness/runtime/process/processDriver.ts';
 import { HarnessError } from '../../../../harness/contract/exit.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Command, Report, Run } from '../../../../harness/contract/world.ts';
@@ -79,8 +79,8 @@ describe('a run in the real world', () => {
     server.closeAllConnections();
   });
 
-  const drive = (run: Run, more: Partial<RealWorldOptions> = {}): ReturnType<typeof runInRealWorld> =>
-    runInRealWorld({
+  const drive = (run: Run, more: Partial<DriverOptions> = {}): ReturnType<typeof driveRun> =>
+    driveRun({
       run,
       cluster,
       deadlineMs: 60_000,

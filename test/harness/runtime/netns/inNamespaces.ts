@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { isolatedCommand } from '../../../../harness/runtime/netns/isolation.ts';
 
-export async function inWorld(file: string, ...args: readonly string[]): Promise<unknown> {
+export async function inNamespaces(file: string, ...args: readonly string[]): Promise<unknown> {
   const main = fileURLToPath(new URL(file, import.meta.url));
   const [program = '', ...rest] = isolatedCommand([process.execPath, '--import', 'tsx', main, ...args]);
   const { stdout } = await promisify(execFile)(program, rest);
