@@ -24,6 +24,7 @@ export const noValue = -1;
 
 /** The columns of accesses, in the order of invocations. */
 export interface Accesses {
+  readonly history: History;
   readonly length: number;
   /** The row in `history.operations`. */
   readonly row: Int32Array;
@@ -47,7 +48,17 @@ export interface Accesses {
 /** The accesses of a history; undefined when it has an operation that is none. O(operations). */
 export function accessesOf(history: History, spec: SequentialSpec): Accesses | undefined {
   const { length, f, outcome, start, end, process, key } = history.operations;
-  const columns = new Columns(length);
+  const column = (): Int32Array => new Int32Array(length);
+  const columns = {
+    row: column(),
+    kind: new Uint8Array(length),
+    key: column(),
+    session: column(),
+    seen: column(),
+    left: column(),
+    start: column(),
+    end: column(),
+  };
   const reader = new AccessReader(history, spec);
   const keys = new Numbering(history.events.keyNames.size);
   const sessions = new Numbering(2 * length);
@@ -68,7 +79,9 @@ export function accessesOf(history: History, spec: SequentialSpec): Accesses | u
     columns.end[at] = isOk ? (end[row] ?? 0) : never;
     at++;
   }
-  return columns.first(at, spec.byKey ? keys.count : 1, sessions.count);
+  const filled = Object.entries(columns).map(([name, values]) => [name, values.subarray(0, at)]);
+  const counts = { length: at, keyCount: spec.byKey ? keys.count : 1, sessionCount: sessions.count };
+  return { history, ...counts, ...(Object.fromEntries(filled) as typeof columns) };
 }
 
 /** The id of a value before the first operation, as accesses name it. */
@@ -155,46 +168,8 @@ export class AccessReader {
   }
 }
 
-function accessKind(spec: SequentialSpec, f: string): AccessKind | undefined {
+export function accessKind(spec: SequentialSpec, f: string): AccessKind | undefined {
   return spec.accesses && Object.hasOwn(spec.accesses, f) ? spec.accesses[f] : undefined;
-}
-
-class Columns {
-  readonly row: Int32Array;
-  readonly kind: Uint8Array;
-  readonly key: Int32Array;
-  readonly session: Int32Array;
-  readonly seen: Int32Array;
-  readonly left: Int32Array;
-  readonly start: Int32Array;
-  readonly end: Int32Array;
-
-  constructor(length: number) {
-    this.row = new Int32Array(length);
-    this.kind = new Uint8Array(length);
-    this.key = new Int32Array(length);
-    this.session = new Int32Array(length);
-    this.seen = new Int32Array(length);
-    this.left = new Int32Array(length);
-    this.start = new Int32Array(length);
-    this.end = new Int32Array(length);
-  }
-
-  first(length: number, keyCount: number, sessionCount: number): Accesses {
-    return {
-      length,
-      keyCount,
-      sessionCount,
-      row: this.row.subarray(0, length),
-      kind: this.kind.subarray(0, length),
-      key: this.key.subarray(0, length),
-      session: this.session.subarray(0, length),
-      seen: this.seen.subarray(0, length),
-      left: this.left.subarray(0, length),
-      start: this.start.subarray(0, length),
-      end: this.end.subarray(0, length),
-    };
-  }
 }
 
 /** Numbers ids from 0 in the order of first sight; small ids through an array. */

@@ -1,4 +1,5 @@
 /** Operations in words: `read of k3 at n1 (process 7, ops 120–123)`. Without nodes: `read of k3 by process 7 (ops 120–123)`. */
+import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Op, Operation } from '../contract/event.ts';
 import { describeAsked, describeValue, isSaleOf, withoutMiddle } from '../specs/describe.ts';
 
@@ -63,6 +64,40 @@ export function describeWithAnswer(operation: Operation): string {
 export function describeOutcome(operation: Operation): string {
   const words = describeWithAnswer(operation);
   return words === describeOperation(operation) ? `${words} succeeded` : words;
+}
+
+/** The two values of a cas. */
+export function casPairOf(value: Json): readonly [from: Json, to: Json] {
+  const [from = null, to = null] = Array.isArray(value) ? (value as readonly Json[]) : [];
+  return [from, to];
+}
+
+/** The value that a read returned, or that a cas expected. */
+export function valueSeenBy({ invocation, completion }: Operation): Json {
+  return invocation.f === 'cas' ? casPairOf(invocation.value)[0] : (completion?.value ?? null);
+}
+
+interface ActionOptions {
+  /** Whether to describe it as a read: a cas from a value to itself is one. */
+  readonly isRead?: boolean;
+  readonly isInitial?: boolean;
+  /** What to show for a read of null. */
+  readonly empty?: Json;
+}
+
+/** A predicate for "process 1 …": `wrote 5 to x at n1 (ops 0–1)`, `read 5 of x (ops 2–3)`. */
+export function describeAction(operation: Operation, options: ActionOptions = {}): string {
+  const { f, key, value } = operation.invocation;
+  const { isRead = f === 'read', isInitial = false, empty = null } = options;
+  const where = `${atNode(operation)} (${reference(operation)})`;
+  const onKey = (preposition: string): string => (key === undefined ? '' : ` ${preposition} ${key}`);
+  if (isRead)
+    return `read ${isInitial ? 'the initial value ' : ''}${describeValue(valueSeenBy(operation) ?? empty)}${onKey('of')}${where}`;
+  if (f === 'delete') return `deleted ${key ?? 'the value'}${where}`;
+  if (f !== 'cas')
+    return `${f === 'append' ? 'appended' : 'wrote'} ${describeValue(value)}${onKey('to')}${where}`;
+  const [from, to] = casPairOf(value).map(describeValue);
+  return `changed ${key ?? 'the value'} from ${from} to ${to}${where}`;
 }
 
 /** `a`, `a or b`, `a, b or c`; the first `max` of more. */

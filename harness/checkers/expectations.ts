@@ -13,6 +13,7 @@ import type { Anomaly, Verdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import type { Checker } from './checker.ts';
 import { describeOperation, indicesOf } from './describe.ts';
+import { conclude } from './undecided.ts';
 
 export interface Expected {
   /** The index of the invocation. */
@@ -51,11 +52,7 @@ function check(history: History): Verdict {
   }
   for (const index of expected.keys())
     reasons.push(`something was expected of operation ${index}, and there is none that began there`);
-  if (anomalies.length > 0) return { valid: false, anomalies, stats };
-  const [reason] = reasons;
-  return reason === undefined
-    ? { valid: true, anomalies, stats }
-    : { valid: 'unknown', anomalies, reason, stats };
+  return conclude(anomalies, stats, reasons[0]);
 }
 
 function expectedIn(history: History): Map<number, Pick<Expected, 'since'> & { outcome: string }> {

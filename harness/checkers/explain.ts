@@ -1,8 +1,12 @@
 /** Why an operation cannot have seen a value: clauses that follow "but", the same from every checker. */
 import type { Operation } from '../contract/event.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Anomaly } from '../contract/verdict.ts';
+import type { History } from '../history/columns/history.ts';
+import { noEvent } from '../history/columns/operations.ts';
 import { describeValue, withoutMiddle } from '../specs/describe.ts';
 import { atNode, describeOperation, nodeOf, processAndOps, reference } from './describe.ts';
+import { failedWriteOf } from './failedWrites.ts';
 
 /** That another value was there before, as an operation shows that had ended by then. */
 export function explainKnown(operation: Operation, value: Json, isRead: boolean): string {
@@ -23,12 +27,19 @@ export function explainNotAgain(value: Json): string {
   return value === null ? 'nothing removed it' : `nothing wrote ${describeValue(value)} again`;
 }
 
-/** That nothing wrote a value, at most an operation that failed. */
-export function explainNeverWritten(value: Json, failed: Operation | undefined): string {
-  const words = describeValue(value);
-  return failed === undefined
-    ? garbageRead('written', words)
-    : `${words} was only written by an operation that failed: ${describeOperation(failed)}`;
+/** Why a value that was read has no source, and the rows that this names: a failed write of it, if there is one. */
+export interface Unwritten {
+  readonly words: string;
+  readonly rows: readonly number[];
+}
+
+/** Explains a read of a value (an id) that no successful operation wrote. `verb`: `written`, `appended` … */
+export function explainUnwritten(history: History, read: number, value: number, verb = 'written'): Unwritten {
+  const failed = failedWriteOf(history, read, value);
+  const shown = describeValue(history.events.values.get(value));
+  if (failed === undefined) return { words: garbageRead(verb, shown), rows: [] };
+  const writer = describeOperation(history.operation(failed));
+  return { words: `${shown} was only ${verb} by an operation that failed: ${writer}`, rows: [failed] };
 }
 
 export function explainWrittenLater(value: Json, writer: Operation): string {
@@ -42,3 +53,22 @@ export function garbageRead(deed: string, value: string): string {
 
 /** One read sees a new value and a later one the old (Lamport 1986): a regular register may do that, an atomic one not. */
 export const newOldInversion = ': a new–old inversion';
+
+/** The events of these rows of `history.operations`, ascending and distinct. */
+export function eventsOfRows(history: Pick<History, 'operations'>, rows: Iterable<number>): number[] {
+  const { start, completion } = history.operations;
+  const events = new Set([...rows].flatMap((row) => [start[row] ?? 0, completion[row] ?? noEvent]));
+  return [...events].filter((event) => event !== noEvent).sort((a, b) => a - b);
+}
+
+/** An anomaly that these rows prove. Its key is that of `keyRow`: the first row by default, none if −1. */
+export function anomalyOfRows(
+  history: History,
+  kind: string,
+  rows: readonly number[],
+  explanation: string,
+  keyRow = rows[0] ?? -1,
+): Anomaly {
+  const key = keyRow < 0 ? undefined : history.operation(keyRow).invocation.key;
+  return { kind, ops: eventsOfRows(history, rows), explanation, ...(key !== undefined && { key }) };
+}

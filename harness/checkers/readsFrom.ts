@@ -15,7 +15,8 @@ import type { History } from '../history/columns/history.ts';
 import { never } from '../history/columns/operations.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import { accessesOf, initialId, mismatchAccess, noValue, type Accesses } from './accesses.ts';
-import { sessionNumbers, type SessionNumbers } from './sessionNumbers.ts';
+import { groupBy } from './graph/groups.ts';
+import { sessionNumbers } from './sessionNumbers.ts';
 import { noWriter, Writers } from './writers.ts';
 
 /** The read saw the value before the first operation. */
@@ -169,7 +170,14 @@ function columnsOf(
     places.map((at) => accesses.row[at] ?? 0),
     accesses.row.subarray(0, accesses.length),
   );
-  const { sessionStart, idOf, byStart } = numberBySession(accesses.length, places, sessions);
+  const { start: sessionStart, items } = groupBy(sessions.session, sessions.count);
+  const idOf = new Int32Array(accesses.length).fill(none);
+  const byStart = new Int32Array(length);
+  for (let id = 0; id < length; id++) {
+    const place = items[id] ?? 0;
+    idOf[places[place] ?? 0] = id;
+    byStart[place] = id;
+  }
   const columns = {
     row: new Int32Array(length),
     session: new Int32Array(length),
@@ -196,26 +204,4 @@ function columnsOf(
     byStart,
     ...columns,
   };
-}
-
-/** Counting sort: ids by session, and within a session in order. `taking` are the accesses that take part. */
-function numberBySession(
-  accessCount: number,
-  taking: Int32Array,
-  { session, count }: SessionNumbers,
-): Pick<ReadsFrom, 'sessionStart' | 'byStart'> & { readonly idOf: Int32Array } {
-  const sessionStart = new Int32Array(count + 1);
-  for (const own of session) sessionStart[own + 1] = (sessionStart[own + 1] ?? 0) + 1;
-  for (let s = 0; s < count; s++) sessionStart[s + 1] = (sessionStart[s + 1] ?? 0) + (sessionStart[s] ?? 0);
-  const next = sessionStart.slice();
-  const idOf = new Int32Array(accessCount).fill(none);
-  const byStart = new Int32Array(taking.length);
-  for (let place = 0; place < taking.length; place++) {
-    const own = session[place] ?? 0;
-    const id = next[own] ?? 0;
-    next[own] = id + 1;
-    idOf[taking[place] ?? 0] = id;
-    byStart[place] = id;
-  }
-  return { sessionStart, idOf, byStart };
 }

@@ -7,6 +7,7 @@ import type { History } from '../history/columns/history.ts';
 import { okOutcome, failOutcome } from '../history/columns/operations.ts';
 import type { Checker } from './checker.ts';
 import type { Verdict } from '../contract/verdict.ts';
+import { conclude } from './undecided.ts';
 
 export interface Outcomes {
   ok: number;
@@ -47,8 +48,7 @@ function check(history: History): Verdict {
       Object.entries(outcomes).map(([outcome, count]) => [`${f} ${outcome}`, count as number]),
     ),
   );
-  const reason = reasonOf(counts);
-  return { valid: reason === undefined ? true : 'unknown', anomalies: [], stats, ...(reason && { reason }) };
+  return conclude([], stats, reasonOf(counts));
 }
 
 function reasonOf(counts: ReadonlyMap<string, Outcomes>): string | undefined {

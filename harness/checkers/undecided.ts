@@ -1,21 +1,38 @@
-/** Why a history in which nothing wrong was found is undecided all the same. */
+/** Verdicts from what a checker found, and the reasons for `unknown` that several checkers share. */
+import { undecided, type Verdict, type Anomaly } from '../contract/verdict.ts';
 import { describeValue } from '../specs/describe.ts';
-import { describeOperation } from './describe.ts';
+import { describeOperation, valueSeenBy } from './describe.ts';
 import { none, type ReadsFrom } from './readsFrom.ts';
+
+/** Invalid if there are anomalies; otherwise unknown if there is a reason for it, and valid if not. */
+export function conclude(anomalies: readonly Anomaly[], stats: Verdict['stats'], reason?: string): Verdict {
+  if (anomalies.length === 0 && reason !== undefined) return { valid: 'unknown', anomalies, reason, stats };
+  return { valid: anomalies.length === 0, anomalies, stats };
+}
+
+/** The verdict of a check on the reads-from relation. `find` returns the anomalies, or the reason why it gave up. */
+export function checkReadsFrom(
+  readsFrom: ReadsFrom | undefined,
+  find: (readsFrom: ReadsFrom) => readonly Anomaly[] | string,
+): Verdict {
+  if (!readsFrom) return undecided(notAccesses);
+  const stats = { operations: readsFrom.length, sessions: readsFrom.sessionCount, keys: readsFrom.keyCount };
+  const found = find(readsFrom);
+  return typeof found === 'string' ? conclude([], stats, found) : conclude(found, stats, doubtOf(readsFrom));
+}
 
 /** A sentence, or undefined when every operation was looked at. */
 export function doubtOf({ history, setAside }: ReadsFrom): string | undefined {
   const { ambiguousReads, ambiguous, mismatches } = setAside;
   if (ambiguous) {
     const [read, first, second] = ambiguous;
-    const { invocation, completion } = history.operation(read);
-    const seen = invocation.f === 'cas' ? (invocation.value as readonly never[])[0] : completion?.value;
+    const seen = valueSeenBy(history.operation(read));
     const writer = describeOperation(history.operation(first));
     const other = second === none ? 'the initial value' : describeOperation(history.operation(second));
     const more = ambiguousReads > 1 ? `, and ${ambiguousReads - 1} more like it` : '';
     return (
       `reads cannot be matched to writes: ${describeOperation(history.operation(read))} saw ` +
-      `${describeValue(seen ?? null)}, which may come from ${writer} or from ${other}${more}`
+      `${describeValue(seen)}, which may come from ${writer} or from ${other}${more}`
     );
   }
   if (mismatches > 0)

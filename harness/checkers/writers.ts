@@ -32,6 +32,12 @@ export class Writers {
     return this.second[first] ?? noWriter;
   }
 
+  /** The write of this value to this key if there is exactly one, else `noWriter`. */
+  onlyOf(key: number, value: number): number {
+    const first = this.firstOf(key, value);
+    return this.secondOf(first) === noWriter ? first : noWriter;
+  }
+
   private add(at: number): void {
     const slot = this.slotOf(this.accesses.key[at] ?? 0, this.accesses.left[at] ?? 0);
     const first = (this.slots[slot] ?? 0) - 1;

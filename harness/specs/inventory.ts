@@ -5,7 +5,7 @@
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
-import type { Input, Output, SequentialSpec } from './spec.ts';
+import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
 
 /** The units by shelf: a product. */
 export type InventoryState = ReadonlyMap<string, number>;
@@ -51,8 +51,7 @@ function step(state: InventoryState, { f, value }: Input, output: Output): Inven
     case 'restock':
       return withUnits(state, shelf, plus(left, units));
     case 'sell':
-      if (output !== 'unknown' && output.value === false)
-        return mayBeLess(left, units) ? state : 'inconsistent';
+      if (isRefusal(output)) return mayBeLess(left, units) ? state : 'inconsistent';
       return left < units ? 'inconsistent' : withUnits(state, shelf, plus(left, -units));
     case 'read':
       return output === 'unknown' || sameAmount(known(unitsRead(output.value), output.value), left)

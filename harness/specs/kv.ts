@@ -5,8 +5,15 @@
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, describeValue, nameOfValue, sameValue } from './describe.ts';
-import { casOf, casRefused, footprintOfAccess, stepCas, type Cell } from './register.ts';
-import type { Footprint, Input, Output, SequentialSpec, Values } from './spec.ts';
+import { casOf, footprintOfAccess, stepCas, type Cell } from './register.ts';
+import {
+  type Footprint,
+  type Input,
+  type Output,
+  type SequentialSpec,
+  type Values,
+  isRefusal,
+} from './spec.ts';
 
 const absent: Cell = { value: null };
 
@@ -138,7 +145,7 @@ export const kv: SequentialSpec<Cell> = {
   accesses: { get: 'read', put: 'write', delete: 'clear', cas: 'cas' },
   emptyIsAbsent: true,
   describe: (input, output) =>
-    input.f === 'cas' && casRefused(output)
+    input.f === 'cas' && isRefusal(output)
       ? `cas(${describeValue(input.value)}) did not match`
       : describeOperation(input, output),
   values: valuesOfKv,

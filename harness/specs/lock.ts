@@ -1,7 +1,7 @@
 /** A lock: held by at most one at a time. Owners are named by the value; null is a lock without names. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
-import type { Footprint, Input, Output, SequentialSpec } from './spec.ts';
+import { type Footprint, type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
 
 /** `by` is the owner's name; absent when the lock is free. */
 export interface LockState {
@@ -10,16 +10,14 @@ export interface LockState {
 
 const free: LockState = {};
 
-const refused = (output: Output): boolean => output !== 'unknown' && output.value === false;
-
 function step(state: LockState, { f, value }: Input, output: Output): LockState | 'inconsistent' {
   const holds = state.by !== undefined && sameValue(state.by, value);
   switch (f) {
     case 'acquire':
-      if (refused(output)) return state.by === undefined ? 'inconsistent' : state;
+      if (isRefusal(output)) return state.by === undefined ? 'inconsistent' : state;
       return state.by === undefined ? { by: value } : 'inconsistent';
     case 'release':
-      if (refused(output)) return holds ? 'inconsistent' : state;
+      if (isRefusal(output)) return holds ? 'inconsistent' : state;
       return holds ? free : 'inconsistent';
     default:
       throw new TypeError(`a lock has no operation '${f}'`);
@@ -30,9 +28,9 @@ function footprint({ f, value }: Input, output: Output): Footprint<LockState> {
   const held: LockState = { by: value };
   switch (f) {
     case 'acquire':
-      return refused(output) ? { avoids: free } : { needs: free, leaves: held };
+      return isRefusal(output) ? { avoids: free } : { needs: free, leaves: held };
     case 'release':
-      return refused(output) ? { avoids: held } : { needs: held, leaves: free };
+      return isRefusal(output) ? { avoids: held } : { needs: held, leaves: free };
     default:
       throw new TypeError(`a lock has no operation '${f}'`);
   }

@@ -6,7 +6,7 @@
 import { mayBeLess, plus } from './amounts.ts';
 import { bank, balancesOf, nameOfBalances, overdraftBank, transferOf, type BankState } from './bank.ts';
 import { describeOperation } from './describe.ts';
-import type { Input, Output, SequentialSpec } from './spec.ts';
+import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
 
 export interface OlderBankState {
   /** The balances, from the first read on. */
@@ -21,8 +21,6 @@ export interface OlderBankState {
 
 const nothing: BankState = new Map();
 const nothingMoved: OlderBankState = { moved: nothing, less: nothing, least: nothing };
-
-const refuses = (output: Output): boolean => output !== 'unknown' && output.value === false;
 
 const held = (balances: BankState, account: string): number => balances.get(account) ?? 0;
 
@@ -87,7 +85,7 @@ function older(spec: SequentialSpec<BankState>): SequentialSpec<OlderBankState> 
     }
     switch (input.f) {
       case 'transfer':
-        if (refuses(output)) return fitting(refused(state, input), mayOverdraw);
+        if (isRefusal(output)) return fitting(refused(state, input), mayOverdraw);
         return fitting(moved(mayOverdraw ? state : paid(state, input), input), mayOverdraw);
       case 'read': {
         if (output === 'unknown') return state;

@@ -6,7 +6,7 @@
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { tokenOf } from './fencedLock.ts';
-import type { Input, Output, SequentialSpec } from './spec.ts';
+import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
 
 export interface OwnerLockState {
   /** How often it was acquired and not released; 0 when it is free. */
@@ -30,15 +30,13 @@ function ownerOf(output: Output): string | undefined {
   return owner === undefined ? undefined : nameOfValue(owner);
 }
 
-const isRefused = (output: Output): boolean => output !== 'unknown' && output.value === false;
-
 function acquire(
   state: OwnerLockState,
   output: Output,
   isReentrant: boolean,
 ): OwnerLockState | 'inconsistent' {
   const { held, by, fence } = state;
-  if (isRefused(output)) return held === 0 ? 'inconsistent' : state;
+  if (isRefusal(output)) return held === 0 ? 'inconsistent' : state;
   if (held > 0 && !isReentrant) return 'inconsistent';
   if (output === 'unknown') return { ...state, held: held + 1 };
   const owner = ownerOf(output);
@@ -53,7 +51,7 @@ function acquire(
 }
 
 function release(state: OwnerLockState, output: Output): OwnerLockState | 'inconsistent' {
-  if (isRefused(output)) return state;
+  if (isRefusal(output)) return state;
   const owner = ownerOf(output) ?? state.by;
   if (state.held === 0 || (state.by !== null && state.by !== owner)) return 'inconsistent';
   return { ...state, held: state.held - 1, by: state.held === 1 ? null : owner };

@@ -4,7 +4,15 @@
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, describeValue, nameOfValue, sameValue } from './describe.ts';
-import type { AccessKind, Footprint, Input, Output, SequentialSpec, Values } from './spec.ts';
+import {
+  type AccessKind,
+  type Footprint,
+  type Input,
+  type Output,
+  type SequentialSpec,
+  type Values,
+  isRefusal,
+} from './spec.ts';
 
 /** The value of a register or of a key; null when there is none. */
 export interface Cell {
@@ -18,11 +26,6 @@ export function casOf(value: Json): readonly [from: Json, to: Json] {
   return value as unknown as readonly [Json, Json];
 }
 
-/** A cas answered with `false` is an observation: the value was another one. */
-export function casRefused(output: Output): boolean {
-  return output !== 'unknown' && output.value === false;
-}
-
 function stepRead(state: Cell, output: Output): Cell | 'inconsistent' {
   return output === 'unknown' || sameValue(state.value, output.value) ? state : 'inconsistent';
 }
@@ -30,7 +33,7 @@ function stepRead(state: Cell, output: Output): Cell | 'inconsistent' {
 export function stepCas(state: Cell, input: Input, output: Output): Cell | 'inconsistent' {
   const [from, to] = casOf(input.value);
   const matches = sameValue(state.value, from);
-  if (casRefused(output)) return matches ? 'inconsistent' : state;
+  if (isRefusal(output)) return matches ? 'inconsistent' : state;
   return matches ? { value: to } : 'inconsistent';
 }
 
@@ -51,7 +54,7 @@ function values({ f, value }: Input, output: Output): Values {
   if (f === 'read') return output === 'unknown' ? {} : { seen: output.value };
   if (f === 'write') return { left: value };
   const [from, to] = casOf(value);
-  if (casRefused(output)) return {};
+  if (isRefusal(output)) return {};
   return output === 'unknown' ? { left: to } : { seen: from, left: to };
 }
 
@@ -71,7 +74,7 @@ export function footprintOfAccess(
       return { leaves: cell(null) };
     case 'cas': {
       const [from, to] = casOf(value);
-      return casRefused(output) ? { avoids: cell(from) } : { needs: cell(from), leaves: cell(to) };
+      return isRefusal(output) ? { avoids: cell(from) } : { needs: cell(from), leaves: cell(to) };
     }
   }
 }
@@ -117,7 +120,7 @@ export const casRegister: SequentialSpec<Cell> = {
     },
   ],
   describe: (input, output) =>
-    input.f === 'cas' && casRefused(output)
+    input.f === 'cas' && isRefusal(output)
       ? `cas(${describeValue(input.value)}) did not match`
       : describeOperation(input, output),
 };

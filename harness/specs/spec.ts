@@ -36,6 +36,11 @@ export interface Footprint<S> {
   readonly grows?: true;
 }
 
+/** Whether the operation completed with `false`: its condition did not hold. That is an observation, not a failure. */
+export function isRefusal(output: Output): boolean {
+  return output !== 'unknown' && output.value === false;
+}
+
 export interface SequentialSpec<S = unknown> {
   readonly name: string;
   readonly meaning: string;

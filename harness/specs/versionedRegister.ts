@@ -6,8 +6,8 @@
  */
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
-import { casOf, casRefused } from './register.ts';
-import type { Input, Output, SequentialSpec } from './spec.ts';
+import { casOf } from './register.ts';
+import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
 
 interface Versioned {
   readonly value: Json;
@@ -104,7 +104,7 @@ function step(state: VersionedState, input: Input, output: Output): VersionedSta
     case 'cas': {
       const [from, to] = casAsked(input.value);
       const matches = sameValue(state.value, from);
-      if (casRefused(output)) return matches ? 'inconsistent' : state;
+      if (isRefusal(output)) return matches ? 'inconsistent' : state;
       const version = versionGiven(input, [to, [from, to]], output);
       return matches ? written(state, to, version) : 'inconsistent';
     }

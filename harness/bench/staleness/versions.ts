@@ -7,7 +7,7 @@ import type { Staleness } from '../../contract/bench.ts';
 import { accessesOf, initialId, noValue } from '../../checkers/accesses.ts';
 import { clockOf } from '../../checkers/staleness/clock.ts';
 import { measureReads, unjudgedReads } from '../../checkers/staleness/reads.ts';
-import { byKey, versionsOf } from '../../checkers/staleness/versions.ts';
+import { versionsByKey } from '../../checkers/staleness/versions.ts';
 import { noWriter, Writers } from '../../checkers/writers.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
@@ -26,9 +26,7 @@ export class VersionsBehind {
     const writers = new Writers(accesses);
     const initial = initialId(history, register, undefined);
     const clock = clockOf(history.events);
-    const versionOf = new Int32Array(accesses.length);
-    for (const key of byKey(accesses)) {
-      const versions = versionsOf(key, writers, initial, versionOf);
+    for (const [key, versions] of versionsByKey(accesses, initial)) {
       this.excluded += unjudgedReads(key, versions);
       measureReads(key, versions, clock, (read, { lag }) => {
         const writer = writers.firstOf(key.key, seen[read] ?? noValue);

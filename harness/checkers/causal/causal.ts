@@ -4,13 +4,12 @@
  * patterns occurs, provided that reads can be traced to one write each. A cas is a read and a write in one step.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp, doubtOf, notAccesses } from '../undecided.ts';
+import { groupBy } from '../graph/groups.ts';
+import { budgetUsedUp, checkReadsFrom } from '../undecided.ts';
 import { readsFromOf, type ReadsFrom } from '../readsFrom.ts';
 import { causalDependencies, pramDependencies } from './dependencies.ts';
-import { listsBy } from './edges.ts';
 import {
   explainCyclicConflicts,
   explainCyclicOrder,
@@ -23,7 +22,7 @@ import { findingsOf, sharedFindingsOf, type Findings } from './findings.ts';
 import { KeyWrites } from './keyWrites.ts';
 import { explainThinAir } from './thinAir.ts';
 import { viewOf, type ViewInput } from './view.ts';
-import { type Anomaly, undecided, type Verdict } from '../../contract/verdict.ts';
+import type { Anomaly } from '../../contract/verdict.ts';
 
 export type CausalLevel = 'cc' | 'ccv' | 'cm' | 'pram';
 
@@ -47,30 +46,15 @@ export function causal(level: CausalLevel, spec: SequentialSpec, options: Causal
   return {
     name: level,
     meaning: meanings[level],
-    check: (history, budget) => check(level, history, spec, options, budget),
+    check: (history, budget) =>
+      checkReadsFrom(readsFromOf(history, spec, options.initial), (readsFrom) => {
+        const thinAir = explainThinAir(readsFrom);
+        if (thinAir.length > 0) return thinAir;
+        return level === 'pram'
+          ? pramAnomalies(readsFrom, budget)
+          : causalAnomalies(level, readsFrom, budget);
+      }),
   };
-}
-
-function check(
-  level: CausalLevel,
-  history: History,
-  spec: SequentialSpec,
-  { initial }: CausalOptions,
-  budget: Budget,
-): Verdict {
-  const readsFrom = readsFromOf(history, spec, initial);
-  if (!readsFrom) return undecided(notAccesses);
-  const stats = { operations: readsFrom.length, sessions: readsFrom.sessionCount, keys: readsFrom.keyCount };
-  const thinAir = explainThinAir(readsFrom);
-  if (thinAir.length > 0) return { valid: false, anomalies: thinAir, stats };
-  const found =
-    level === 'pram' ? pramAnomalies(readsFrom, budget) : causalAnomalies(level, readsFrom, budget);
-  if (typeof found === 'string') return { ...undecided(found), stats };
-  if (found.length > 0) return { valid: false, anomalies: found, stats };
-  const doubt = doubtOf(readsFrom);
-  return doubt === undefined
-    ? { valid: true, anomalies: [], stats }
-    : { valid: 'unknown', anomalies: [], reason: doubt, stats };
 }
 
 /** 512 MB, which are taken only for histories of very many sessions. */
@@ -121,7 +105,7 @@ function noColumns(readsFrom: ReadsFrom): Pick<ViewInput, 'readsFrom' | 'columnO
 
 function viewAnomalies(input: ViewInput, countsOthersReads: boolean, budget: Budget): Anomaly[] | string {
   const { readsFrom } = input;
-  const readers = listsBy(readsFrom.from, readsFrom.length);
+  const readers = groupBy(readsFrom.from, readsFrom.length);
   const anomalies: Anomaly[] = [];
   let reason: string | undefined;
   for (let session = 0; session < readsFrom.sessionCount && anomalies.length < explainedMax; session++) {

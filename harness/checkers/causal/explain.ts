@@ -1,6 +1,6 @@
 /** The bad patterns of causal consistency and convergence in sentences, shortest ones first. */
 import { none, type ReadsFrom } from '../readsFrom.ts';
-import type { Edges } from './edges.ts';
+import type { Edges } from '../graph/edges.ts';
 import type { Findings } from './findings.ts';
 import type { Order } from './order.ts';
 import { wayFrom, type Leap, type Way, type Web } from './paths.ts';
@@ -9,16 +9,16 @@ import type { Anomaly } from '../../contract/verdict.ts';
 
 /** So many violations of a kind are explained. */
 export const explainedMax = 8;
-/** So many ways round a circle are compared. */
+/** So many ways round a cycle are compared. */
 const comparedMax = 16;
 
 /** Reads and writes that wait for each other (CyclicCO). */
 export function explainCyclicOrder({ readsFrom, readers, order }: Findings): Anomaly[] {
-  const circle = shortestCircle({ readsFrom, readers }, order, undefined);
-  const closing = circle?.at(-1);
-  if (!circle || !closing) return [];
+  const cycle = shortestCycle({ readsFrom, readers }, order, undefined);
+  const closing = cycle?.at(-1);
+  if (!cycle || !closing) return [];
   const explainer = new Explainer(readsFrom);
-  const stations = stationsOf(closing.to, circle.slice(0, -1), closing.from);
+  const stations = stationsOf(closing.to, cycle.slice(0, -1), closing.from);
   const explanation = `${explainer.chain(stations)}, but process ${explainer.process(closing.to)} had read that already: these operations depend on each other in a cycle`;
   return [explainer.anomaly('CyclicCO', explanation)];
 }
@@ -58,10 +58,10 @@ export function explainCyclicConflicts({
   conflictOrder,
 }: Findings): Anomaly[] {
   const web = { readsFrom, readers, edges: conflicts };
-  const circle = shortestCircle(web, conflictOrder, conflicts);
-  if (!circle) return [];
+  const cycle = shortestCycle(web, conflictOrder, conflicts);
+  if (!cycle) return [];
   const explainer = new Explainer(readsFrom);
-  const sentences = partsBetween(circle, ({ edge }) => edge !== none).map(({ leap, start, way }) => {
+  const sentences = partsBetween(cycle, ({ edge }) => edge !== none).map(({ leap, start, way }) => {
     const then = leap.from === start ? '' : ` ${reasonOf(explainer, start, way, leap.from)};`;
     return `${then} ${conflictSentence(web, explainer, leap)}`.trim();
   });
@@ -83,15 +83,15 @@ function conflictSentence(
   return `${explainer.chain(stationsOf(from, way, read))}, so ${explainer.value(from)} of ${explainer.key(from)} comes before ${explainer.value(to)}`;
 }
 
-/** What stands between the leaps of a kind, once round the circle: each such leap with the way that leads to it. */
+/** What stands between the leaps of a kind, once round the cycle: each such leap with the way that leads to it. */
 export function partsBetween(
-  circle: Way,
+  cycle: Way,
   isMeant: (leap: Leap) => boolean,
 ): { readonly leap: Leap; readonly start: number; readonly way: Way }[] {
-  const first = circle.findIndex(isMeant);
-  const turned = [...circle.slice(first + 1), ...circle.slice(0, first + 1)];
+  const first = cycle.findIndex(isMeant);
+  const turned = [...cycle.slice(first + 1), ...cycle.slice(0, first + 1)];
   const parts: { leap: Leap; start: number; way: Way }[] = [];
-  let start = circle[first]?.to ?? none;
+  let start = cycle[first]?.to ?? none;
   let way: Leap[] = [];
   for (const leap of turned) {
     if (!isMeant(leap)) way.push(leap);
@@ -104,18 +104,18 @@ export function partsBetween(
   return parts;
 }
 
-/** A circle of as few leaps as can be found: a way, and the leap that leads back to where it began. */
-function shortestCircle(web: Web, order: Order, edges: Edges | undefined): Way | undefined {
+/** A cycle of as few leaps as can be found: a way, and the leap that leads back to where it began. */
+function shortestCycle(web: Web, order: Order, edges: Edges | undefined): Way | undefined {
   let shortest: Way | undefined;
-  for (const closing of circleOfSessions(web.readsFrom, order, edges).slice(0, comparedMax)) {
+  for (const closing of cycleOfSessions(web.readsFrom, order, edges).slice(0, comparedMax)) {
     const way = wayFrom(web, closing.to, closing.from);
     if (way && (!shortest || way.length + 1 < shortest.length)) shortest = [...way, closing];
   }
   return shortest;
 }
 
-/** The leaps of a circle of sessions, each of which waits for the next one. */
-function circleOfSessions(readsFrom: ReadsFrom, { reached }: Order, edges: Edges | undefined): Leap[] {
+/** The leaps of a cycle of sessions, each of which waits for the next one. */
+function cycleOfSessions(readsFrom: ReadsFrom, { reached }: Order, edges: Edges | undefined): Leap[] {
   const { sessionCount, sessionStart, session } = readsFrom;
   let at = 0;
   while (at < sessionCount && (reached[at] ?? 0) === (sessionStart[at + 1] ?? 0)) at++;

@@ -1,20 +1,20 @@
 /** Why what one session has seen makes no sense (WriteHBInitRead, CyclicHB), in sentences. */
+import type { Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
 import { partsBetween } from './explain.ts';
-import type { Lists } from './edges.ts';
 import { wayFrom, type Leap, type Way, type Web } from './paths.ts';
 import { stationsOf, Explainer } from './explainer.ts';
 import type { View } from './view.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** So many ways round a circle are compared. */
+/** So many ways round a cycle are compared. */
 const comparedMax = 16;
 /** So many steps of an argument are told. */
 const stepsMax = 12;
 
 export interface ViewToExplain {
   readonly readsFrom: ReadsFrom;
-  readonly readers: Lists;
+  readonly readers: Groups;
   readonly view: View;
   /** Whether it counts what other sessions have read (causal memory), or only what this one has (PRAM). */
   readonly countsOthersReads: boolean;
@@ -39,9 +39,9 @@ export function explainView({ readsFrom, readers, view, countsOthersReads }: Vie
     const end = `${waySentence(explainer, write, way, read)}, as if ${explainer.value(write)} had never been written`;
     return [explainer.anomaly('WriteHBInitRead', [...steps, end].join('; '), read)];
   }
-  const circle = circleThrough(web, contradiction.write);
-  const steps = stepsFor(web, explainer, circle);
-  const parts = partsBetween(circle, ({ edge }) => edge !== none).filter(
+  const cycle = cycleThrough(web, contradiction.write);
+  const steps = stepsFor(web, explainer, cycle);
+  const parts = partsBetween(cycle, ({ edge }) => edge !== none).filter(
     ({ leap, start }) => leap.from !== start,
   );
   const ways = parts.map(
@@ -51,8 +51,8 @@ export function explainView({ readsFrom, readers, view, countsOthersReads }: Vie
   return [explainer.anomaly('CyclicHB', `${[...steps, ...ways].join('; ')}: ${whose}`, contradiction.write)];
 }
 
-/** The shortest circle that leads through an edge to this write. */
-function circleThrough(web: Web, write: number): Way {
+/** The shortest cycle that leads through an edge to this write. */
+function cycleThrough(web: Web, write: number): Way {
   const { edges } = web;
   let shortest: Way = [];
   let compared = 0;

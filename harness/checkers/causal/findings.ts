@@ -8,9 +8,10 @@
  * there is no WriteCORead either, since w1 co w2 and the conflict w2 before w1 are such a cycle.
  */
 import type { Budget } from '../checker.ts';
+import { groupBy, type Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
 import { blocksOf, clocksOf, type Clocks } from './clocks.ts';
-import { Edges, listsBy, type Lists } from './edges.ts';
+import { Edges } from '../graph/edges.ts';
 import { KeyWrites } from './keyWrites.ts';
 import { orderOf, type Order } from './order.ts';
 import { OverwritingSearch, type Overwriting } from './overwritten.ts';
@@ -18,7 +19,7 @@ import { OverwritingSearch, type Overwriting } from './overwritten.ts';
 export interface Findings extends Overwriting {
   readonly readsFrom: ReadsFrom;
   /** The reads of every write. */
-  readonly readers: Lists;
+  readonly readers: Groups;
   readonly keyWrites: KeyWrites;
   /** The operations in an order of co, as far as there is one. */
   readonly order: Order;
@@ -51,7 +52,7 @@ export function sharedFindingsOf(readsFrom: ReadsFrom, budget: Budget): Findings
 export function findingsOf(readsFrom: ReadsFrom, budget: Budget, width?: number): Findings | undefined {
   const order = orderOf(readsFrom, undefined, budget);
   if (!order) return undefined;
-  const readers = listsBy(readsFrom.from, readsFrom.length);
+  const readers = groupBy(readsFrom.from, readsFrom.length);
   const keyWrites = new KeyWrites(readsFrom);
   const search = new OverwritingSearch(readsFrom, keyWrites, readers);
   const blocks = blocksOf(readsFrom, width);

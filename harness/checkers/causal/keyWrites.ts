@@ -1,16 +1,16 @@
 /** The writes of every key, in the order of sessions: finds the last write of a key that a clock covers. */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
+import { groupBy, type Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
-import { listsBy, type Lists } from './edges.ts';
 
 export class KeyWrites {
-  private readonly lists: Lists;
+  private readonly lists: Groups;
 
   /** O(operations). */
   constructor({ length, key, keyCount, writes }: ReadsFrom) {
     const owner = new Int32Array(length);
     for (let id = 0; id < length; id++) owner[id] = writes[id] === 1 ? (key[id] ?? 0) : none;
-    this.lists = listsBy(owner, keyCount);
+    this.lists = groupBy(owner, keyCount);
   }
 
   /** The greatest write of a key that is at least `from` and less than `to`, or `none`. O(log writes of the key). */

@@ -6,8 +6,9 @@
  * together in it, and in memory.
  */
 import type { Budget } from '../checker.ts';
+import { groupBy, type Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
-import { listsBy, type Edges, type Lists } from './edges.ts';
+import type { Edges } from '../graph/edges.ts';
 
 /** How many operations are looked at between two questions to the budget. */
 export const stepsPerSpend = 4_096;
@@ -38,7 +39,7 @@ class Ordering {
   private readonly readsFrom: ReadsFrom;
   private readonly edges: Edges | undefined;
   /** The edges that lead to each operation. */
-  private readonly incoming: Lists | undefined;
+  private readonly incoming: Groups | undefined;
   /** By session: how many of those of its next operation are satisfied. */
   private readonly satisfied: Int32Array;
   private readonly isDone: Uint8Array;
@@ -55,7 +56,7 @@ class Ordering {
     const { length, sessionCount, sessionStart, byStart } = readsFrom;
     this.readsFrom = readsFrom;
     this.edges = edges;
-    this.incoming = edges && listsBy(edges.after.filled(), length);
+    this.incoming = edges && groupBy(edges.after.filled(), length);
     this.sequence = new Int32Array(length);
     this.reached = sessionStart.slice(0, sessionCount);
     this.satisfied = new Int32Array(sessionCount);

@@ -4,9 +4,10 @@
  * earlier ones come before it. A read of the initial value may depend on no write of x at all.
  */
 import type { Budget } from '../checker.ts';
+import type { Groups } from '../graph/groups.ts';
 import { fromInitial, none, type ReadsFrom } from '../readsFrom.ts';
 import type { Clocks } from './clocks.ts';
-import { Edges, type Lists } from './edges.ts';
+import { Edges } from '../graph/edges.ts';
 import type { KeyWrites } from './keyWrites.ts';
 import { stepsPerSpend } from './order.ts';
 
@@ -23,9 +24,9 @@ export class OverwritingSearch implements Overwriting {
   private readonly readsFrom: ReadsFrom;
   private readonly keyWrites: KeyWrites;
   /** The reads of every write. */
-  private readonly readers: Lists;
+  private readonly readers: Groups;
 
-  constructor(readsFrom: ReadsFrom, keyWrites: KeyWrites, readers: Lists) {
+  constructor(readsFrom: ReadsFrom, keyWrites: KeyWrites, readers: Groups) {
     this.readsFrom = readsFrom;
     this.keyWrites = keyWrites;
     this.readers = readers;

@@ -2,8 +2,9 @@
  * Shortest ways from an operation to another: along sessions, which cost nothing, and along edges between them. Breadth
  * first, by edges; in every session all that follows the earliest operation that was reached is reached too.
  */
+import { groupBy, type Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
-import { listsBy, type Edges, type Lists } from './edges.ts';
+import type { Edges } from '../graph/edges.ts';
 
 /** What leads from one session to another: a write and its reader, or an edge of a list. */
 export interface Leap {
@@ -16,7 +17,7 @@ export interface Leap {
 /** Which leaps there are. */
 export interface Web {
   readonly readsFrom: ReadsFrom;
-  readonly readers: Lists;
+  readonly readers: Groups;
   /** Whether a read may be used as a leap from what it read; all by default. */
   readonly sees?: (read: number) => boolean;
   readonly edges?: Edges;
@@ -57,7 +58,7 @@ class WaySearch {
   private readonly web: Web;
   private readonly starts: ReadonlySet<number>;
   private readonly isGoal: (id: number) => boolean;
-  private readonly outgoing: Lists | undefined;
+  private readonly outgoing: Groups | undefined;
   /** By session: its operations from here on were looked at. */
   private readonly explored: Int32Array;
   /** By operation that a leap reached: that leap. */
@@ -69,7 +70,7 @@ class WaySearch {
     this.web = web;
     this.starts = new Set(starts);
     this.isGoal = isGoal;
-    this.outgoing = web.edges && listsBy(web.edges.before.filled(), length);
+    this.outgoing = web.edges && groupBy(web.edges.before.filled(), length);
     this.explored = sessionStart.slice(1);
   }
 

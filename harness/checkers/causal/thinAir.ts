@@ -1,9 +1,6 @@
 /** Reads of values that were never written (ThinAirRead), which no causal level allows. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
-import { describeValue } from '../../specs/describe.ts';
-import { explainNeverWritten } from '../explain.ts';
-import { failedWriteOf } from '../failedWrites.ts';
-import { atNode, indicesOf, reference } from '../describe.ts';
+import { explainUnwritten, anomalyOfRows } from '../explain.ts';
+import { valueSeenBy, describeAction } from '../describe.ts';
 import type { ReadsFrom } from '../readsFrom.ts';
 import { explainedMax } from './explain.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
@@ -12,20 +9,12 @@ import type { Anomaly } from '../../contract/verdict.ts';
 export function explainThinAir({ history, thinAir }: ReadsFrom): Anomaly[] {
   return thinAir.slice(0, explainedMax).map((row) => {
     const operation = history.operation(row);
-    const { invocation, completion } = operation;
-    const isCas = invocation.f === 'cas';
-    const seen = (isCas ? (invocation.value as readonly Json[])[0] : completion?.value) ?? null;
-    const failed = failedWriteOf(history, row, history.events.values.idOf(seen));
-    const who = `process ${invocation.process} read ${describeValue(seen)}${invocation.key === undefined ? '' : ` of ${invocation.key}`}${atNode(operation)} (${reference(operation)})`;
-    const writer = failed === undefined ? undefined : history.operation(failed);
-    const ops = [row, ...(failed === undefined ? [] : [failed])].flatMap((at) =>
-      indicesOf(history.operation(at)),
+    const { words, rows } = explainUnwritten(
+      history,
+      row,
+      history.events.values.idOf(valueSeenBy(operation)),
     );
-    return {
-      kind: 'ThinAirRead',
-      ops: ops.sort((a, b) => a - b),
-      explanation: `${who}, but ${explainNeverWritten(seen, writer)}`,
-      ...(invocation.key === undefined ? {} : { key: invocation.key }),
-    };
+    const read = `process ${operation.invocation.process} ${describeAction(operation, { isRead: true })}`;
+    return anomalyOfRows(history, 'ThinAirRead', [row, ...rows], `${read}, but ${words}`);
   });
 }

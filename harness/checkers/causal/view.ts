@@ -13,7 +13,7 @@
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
 import { fromInitial, none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
-import { Edges } from './edges.ts';
+import { Edges } from '../graph/edges.ts';
 import type { KeyWrites } from './keyWrites.ts';
 import { Implications, raise } from './implications.ts';
 

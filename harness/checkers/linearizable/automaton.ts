@@ -9,7 +9,7 @@ import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
 import { CodeTable } from './codeTable.ts';
 import { PairMap } from './pairMap.ts';
 import { SpecFault } from './specFault.ts';
-import { lengthened, zeros } from './arrays.ts';
+import { lengthened, zeros } from '../graph/arrays.ts';
 
 /** Not a state: the operation cannot have answered that. */
 export const inconsistent = -1;

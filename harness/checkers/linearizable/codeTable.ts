@@ -1,5 +1,5 @@
 /** Numbers from 0 for triples of integers, in the order of first sight: open addressing, load at most one half. */
-import { lengthened, zeros } from './arrays.ts';
+import { lengthened, zeros } from '../graph/arrays.ts';
 
 export class CodeTable {
   size = 0;

@@ -14,17 +14,17 @@ import type { Values } from '../../specs/spec.ts';
 import { inconsistent, type Automaton } from './automaton.ts';
 import { coreOf } from './core.ts';
 import type { Effort } from './effort.ts';
-import { failedWriteOf } from '../failedWrites.ts';
-import { describeOutcome, indicesOf, listed, describeWithAnswer } from '../describe.ts';
+import { describeOutcome, listed, describeWithAnswer } from '../describe.ts';
 import type { Furthest } from './furthest.ts';
 import type { Order } from './order.ts';
 import type { Problem } from './problem.ts';
 import {
   newOldInversion,
   explainKnown,
-  explainNeverWritten,
   explainNotAgain,
   explainWrittenLater,
+  explainUnwritten,
+  eventsOfRows,
 } from '../explain.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
@@ -43,7 +43,7 @@ export interface Violation {
 /** A reason, and the operations that it names. */
 interface Reason {
   readonly sentence: string;
-  readonly operations: readonly Operation[];
+  readonly rows: readonly number[];
 }
 
 /** A core of more operations than this is not spelled out; of more than the second number, not even listed. */
@@ -63,8 +63,10 @@ export function explain(violation: Violation): Anomaly {
   const reason = reasonByValue(violation, core) ?? reasonByStates(violation, core);
   // Where values repeat, every write of the value that was read may be in the core: a list that nobody can read.
   const proof = core.length > listedMax ? [blocked] : core;
-  const operations = [...proof.map((place) => operationAt(violation, place)), ...reason.operations];
-  const ops = [...new Set(operations.flatMap(indicesOf))].sort((a, b) => a - b);
+  const ops = eventsOfRows(violation.history, [
+    ...proof.map((place) => problem.row[place] as number),
+    ...reason.rows,
+  ]);
   return {
     kind: 'non-linearizable',
     ops,
@@ -133,19 +135,21 @@ function valuesByCode({ problem, automaton }: Violation): readonly (Values | und
   return values;
 }
 
-function neverWritten(violation: Violation, seen: Json, later: number | undefined): Reason {
+function neverWritten(
+  { history, problem, furthest }: Violation,
+  seen: Json,
+  later: number | undefined,
+): Reason {
   if (later !== undefined) {
-    const operation = operationAt(violation, later);
-    return { sentence: explainWrittenLater(seen, operation), operations: [operation] };
+    const row = problem.row[later] as number;
+    return { sentence: explainWrittenLater(seen, history.operation(row)), rows: [row] };
   }
-  const { history, problem, furthest } = violation;
-  const row = failedWriteOf(
+  const { words, rows } = explainUnwritten(
     history,
     problem.row[furthest.blocked] as number,
     history.events.values.idOf(seen),
   );
-  const failed = row === undefined ? undefined : history.operation(row);
-  return { sentence: explainNeverWritten(seen, failed), operations: failed ? [failed] : [] };
+  return { sentence: words, rows };
 }
 
 /** The last operation that began after all writers of `seen` and ended before `blocked` began, and had another value. */
@@ -178,12 +182,11 @@ function replaced(
 ): Reason {
   const operation = operationAt(violation, replacing);
   const known = explainKnown(operation, left ?? saw ?? null, left === undefined);
-  const named = [...writers.slice(-writersMax), replacing].map((place) => operationAt(violation, place));
+  const rows = [...writers.slice(-writersMax), replacing].map(
+    (place) => violation.problem.row[place] as number,
+  );
   const isInversion = left === undefined && violation.automaton.spec.observers.includes(blockedOf(violation));
-  return {
-    sentence: `${known} and ${explainNotAgain(seen)}${isInversion ? newOldInversion : ''}`,
-    operations: named,
-  };
+  return { sentence: `${known} and ${explainNotAgain(seen)}${isInversion ? newOldInversion : ''}`, rows };
 }
 
 function blockedOf(violation: Violation): string {
@@ -204,7 +207,7 @@ function reasonByStates(violation: Violation, core: readonly number[]): Reason {
   const others = core.filter((place) => place !== blocked);
   if (others.length > 0) clauses.push(`it contradicts ${describeAll(violation, others)}`);
   if (clauses.length === 0) clauses.push('no order of the operations allows it');
-  return { sentence: clauses.join('; '), operations: [] };
+  return { sentence: clauses.join('; '), rows: [] };
 }
 
 function describeAll(violation: Violation, places: readonly number[]): string {

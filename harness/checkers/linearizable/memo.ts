@@ -7,7 +7,7 @@
  *   other can, because open operations need not happen. So whatever uses at least what a stored one used is not new.
  */
 import type { MemoryAllowance } from './automaton.ts';
-import { lengthened, zeros } from './arrays.ts';
+import { lengthened, zeros } from '../graph/arrays.ts';
 
 /** Of an entry: the next one with the same key but other counts (or -1), its hash, r, the state; mask and counts follow. */
 const nextWord = 0;

@@ -7,7 +7,7 @@
  * their fields at once.
  */
 import { never } from '../../history/columns/operations.ts';
-import { arrayOf, lengthened, zeros } from './arrays.ts';
+import { arrayOf, lengthened, zeros } from '../graph/arrays.ts';
 import type { Problem } from './problem.ts';
 
 export class OpenGroups {

@@ -1,5 +1,5 @@
 /** A map from two non-negative integers to one, in flat arrays: open addressing, load at most one half. */
-import { zeros } from './arrays.ts';
+import { zeros } from '../graph/arrays.ts';
 
 const none = new Int32Array(0);
 const lengthMin = 64;

@@ -2,9 +2,8 @@
  * What a search is asked to order: operations in columns, as codes of an automaton with the intervals in which they
  * take effect. The whole of a key is a problem, and so is whatever of it an explanation looks at.
  */
-import type { Operations } from '../../history/columns/operations.ts';
-import { never, okOutcome } from '../../history/columns/operations.ts';
-import { zeros } from './arrays.ts';
+import { type Operations, never, okOutcome } from '../../history/columns/operations.ts';
+import { zeros } from '../graph/arrays.ts';
 import { unknownOutput, type Automaton } from './automaton.ts';
 
 /** Columns, by start. */

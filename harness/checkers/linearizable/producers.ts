@@ -1,7 +1,8 @@
 /**
  * Who can make a state that is asked for: the operations that leave it, or one that it can grow from.
  */
-import { zeros } from './arrays.ts';
+import { zeros } from '../graph/arrays.ts';
+import { groupBy } from '../graph/groups.ts';
 import { none, type Automaton } from './automaton.ts';
 import type { OpenGroups } from './openGroups.ts';
 import type { Targets } from './targets.ts';
@@ -69,23 +70,9 @@ function byState(
   { leaves }: Automaton,
   states: number,
 ): [at: Int32Array, operations: Int32Array] {
-  const at = zeros(states + 2);
-  let listed = 0;
-  for (let operation = 0; operation < count; operation++) {
-    const left = leaves[codes[operation] as number] as number;
-    if (left < 0) continue;
-    at[left + 2] = (at[left + 2] as number) + 1;
-    listed++;
-  }
-  for (let state = 2; state < at.length; state++)
-    at[state] = (at[state] as number) + (at[state - 1] as number);
-  const operations = zeros(listed);
-  for (let operation = 0; operation < count; operation++) {
-    const left = leaves[codes[operation] as number] as number;
-    if (left < 0) continue;
-    const to = at[left + 1] as number;
-    operations[to] = operation;
-    at[left + 1] = to + 1;
-  }
-  return [at.subarray(0, states + 1), operations];
+  const left = zeros(count);
+  for (let operation = 0; operation < count; operation++)
+    left[operation] = leaves[codes[operation] as number] as number;
+  const { start, items } = groupBy(left, states);
+  return [start, items];
 }

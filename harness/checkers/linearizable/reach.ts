@@ -6,7 +6,7 @@
  * ahead sees that long before that operation is due.
  */
 import { never } from '../../history/columns/operations.ts';
-import { zeros } from './arrays.ts';
+import { zeros } from '../graph/arrays.ts';
 import { dead, grown, none, unchanged, type Automaton } from './automaton.ts';
 import { OpenGroups } from './openGroups.ts';
 import type { Problem } from './problem.ts';

@@ -21,7 +21,7 @@
  * 6. A configuration in which something needs what cannot be there in time leads nowhere (lookAhead.ts).
  */
 import { dead, inconsistent, none, unchanged, type Automaton, type MemoryAllowance } from './automaton.ts';
-import { lengthened, zeros } from './arrays.ts';
+import { lengthened, zeros } from '../graph/arrays.ts';
 import { LookAhead } from './lookAhead.ts';
 import { known, maskWord, Memo, numberWord, stateWord } from './memo.ts';
 import { OpenGroups } from './openGroups.ts';

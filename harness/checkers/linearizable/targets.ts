@@ -5,8 +5,9 @@
  * leads to nothing but itself. Where some build on it, a state leads to all whose path begins with its own: with the
  * paths in order those stand side by side, so a state is a range, and who asks last is the maximum over it.
  */
+import { firstWhere } from '../../history/columns/sorted.ts';
 import { dead, none, type Automaton } from './automaton.ts';
-import { lengthened, zeros } from './arrays.ts';
+import { lengthened, zeros } from '../graph/arrays.ts';
 
 /** Nobody asks. */
 export const nobody = -1;
@@ -117,13 +118,6 @@ export class Targets {
 
   /** The first place whose path holds; those that hold stand at the end. */
   private firstPath(holds: (path: string) => boolean): number {
-    let low = 0;
-    let high = this.paths.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (holds(this.paths[middle] as string)) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+    return firstWhere(this.paths.length, (at) => holds(this.paths[at] as string));
   }
 }

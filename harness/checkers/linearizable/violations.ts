@@ -7,8 +7,8 @@ import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget } from '../checker.ts';
+import { eventsOfRows } from '../explain.ts';
 import type { Part, SpecialCase } from './fast/specialCase.ts';
-import { indicesOf } from '../describe.ts';
 import { explanationWordsMax } from './attempt.ts';
 import { earliestRefusal, type Refused } from './earliest.ts';
 import { Effort } from './effort.ts';
@@ -82,23 +82,18 @@ export class Violations {
       return this.decidedAnomaly(key, told, effort);
     });
     if (this.located.length >= locatedMax) this.unlocated.push(anomaly);
-    else this.located.push({ at: this.eventsOf(refusal.rows).at(-1) ?? 0, anomaly });
+    else this.located.push({ at: eventsOfRows(this.history, refusal.rows).at(-1) ?? 0, anomaly });
   }
 
   /** Rows that admit no order, and why. */
   private decidedAnomaly(key: string | undefined, { rows, sentence }: Refused, effort: Effort): Anomaly {
     return {
       kind: 'non-linearizable',
-      ops: this.eventsOf(rows),
+      ops: eventsOfRows(this.history, rows),
       explanation: `${sentence}${caveat(effort)}`,
       prefix: this.prefixOfRows(rows, effort),
       ...(key === undefined ? {} : { key }),
     };
-  }
-
-  private eventsOf(rows: readonly number[]): number[] {
-    const operations = rows.map((row) => this.history.operation(row));
-    return [...new Set(operations.flatMap(indicesOf))].sort((a, b) => a - b);
   }
 
   /** The longest legal prefix of these rows alone. */

@@ -7,7 +7,7 @@
  */
 import { never } from '../../history/columns/operations.ts';
 import type { MemoryAllowance } from './automaton.ts';
-import { lengthened, zeros } from './arrays.ts';
+import { lengthened, zeros } from '../graph/arrays.ts';
 import type { Problem } from './problem.ts';
 
 /** So many are in flight at each completion; the list grows where there are more. */

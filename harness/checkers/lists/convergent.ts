@@ -4,14 +4,15 @@
  * values).
  *
  * Causality is the order of sessions with "appended, then seen". A read has to show what is in its causal past; what it
- * shows is in its past anyhow. Then the order exists if causality and the orders of the lists have no circle together.
+ * shows is in its past anyhow. Then the order exists if causality and the orders of the lists have no cycle together.
  */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
+import { Digraph } from '../graph/cycles.ts';
+import { Edges } from '../graph/edges.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { findingOfCycle, reasons } from './cycles.ts';
 import { act, element, strangeness, type Finding } from './finding.ts';
-import { Graph } from './graph.ts';
 import { none, type Lists } from './lists.ts';
 import { ordersOf } from './orders.ts';
 
@@ -27,24 +28,23 @@ export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefi
   const strange = strangeness(lists, orders);
   if (strange) return strange;
   const causality = causalityOf(lists);
-  const sorted = causality.sorted();
-  if (sorted.length < lists.length) return findingOfCycle(lists, causality, 'CyclicCO');
+  const co = new Digraph(causality, lists.length);
+  if (co.unordered.length > 0) return findingOfCycle(lists, co, 'CyclicCO');
   const entries = lists.length * lists.sessionCount;
   if (entries > clockEntriesMax) return 'there are too many sessions to track what each operation depends on';
   if (!budget.spend(entries)) return budgetUsedUp;
-  const incomplete = firstIncomplete(lists, clocksOf(lists, sorted));
+  const incomplete = firstIncomplete(lists, clocksOf(lists, co.order));
   if (incomplete) return incomplete;
   for (const order of orders.distinct)
     for (let at = 1; at < order.length; at++)
       causality.add(order[at - 1] ?? 0, order[at] ?? 0, reasons.listOrder);
-  return causality.sorted().length === lists.length
-    ? undefined
-    : findingOfCycle(lists, causality, 'CyclicCF');
+  const withOrders = new Digraph(causality, lists.length);
+  return withOrders.unordered.length === 0 ? undefined : findingOfCycle(lists, withOrders, 'CyclicCF');
 }
 
 /** The order of sessions, and from every append to the first read of each session that shows it. */
-function causalityOf({ length, session, next, elements }: Lists): Graph {
-  const graph = new Graph(length);
+function causalityOf({ length, session, next, elements }: Lists): Edges {
+  const graph = new Edges();
   /** The last session whose read has shown an append, and all of them once there are several. */
   const known = new Set<number>();
   for (let node = 0; node < length; node++) {

@@ -1,7 +1,7 @@
-/** A circle of operations of which each has to be before the next, as sentences. */
+/** A cycle of operations of which each has to be before the next, as sentences. */
+import { Digraph } from '../graph/cycles.ts';
 import { act, deed, element, type Finding } from './finding.ts';
-import type { Graph } from './graph.ts';
-import { type Lists } from './lists.ts';
+import type { Lists } from './lists.ts';
 
 /** Why one operation is before another. */
 export const reasons = {
@@ -16,10 +16,11 @@ export const reasons = {
 } as const;
 
 /** The finding that a short cycle of the graph makes. Nodes beyond those of the history only stand between others. */
-export function findingOfCycle(lists: Lists, graph: Graph, kind: string): Finding {
-  const cycle = graph.cycle();
-  const steps = cycle.nodes
-    .map((node, at) => ({ node, reason: cycle.reasons[at] ?? 0 }))
+export function findingOfCycle(lists: Lists, graph: Digraph, kind: string): Finding {
+  const { before, because } = graph.edges;
+  const steps = graph
+    .firstCycle()
+    .map((edge) => ({ node: before.at(edge) ?? 0, reason: because.at(edge) ?? 0 }))
     .filter(({ node }) => node < lists.length);
   const nodes = steps.map(({ node }) => node);
   const clauses = steps.map(({ node, reason }, at) => {

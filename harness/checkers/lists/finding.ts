@@ -1,8 +1,8 @@
 /** What refutes a level, and operations on lists in words. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { describeValue } from '../../specs/describe.ts';
-import { garbageRead } from '../explain.ts';
-import { atNode, indicesOf, reference } from '../describe.ts';
+import { garbageRead, anomalyOfRows } from '../explain.ts';
+import { describeAction } from '../describe.ts';
 import { none, type Lists } from './lists.ts';
 import type { Orders } from './orders.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
@@ -15,25 +15,14 @@ export interface Finding {
 }
 
 export function anomalyOf({ history, row }: Lists, { kind, nodes, sentence }: Finding): Anomaly {
-  const operations = [...new Set(nodes)].map((node) => history.operation(row[node] ?? 0));
-  const keys = new Set(operations.map(({ invocation }) => invocation.key));
-  const [key] = keys;
-  return {
-    kind,
-    ops: [...new Set(operations.flatMap(indicesOf))].sort((a, b) => a - b),
-    explanation: `${sentence}.`,
-    ...(keys.size === 1 && key !== undefined && { key }),
-  };
+  const rows = nodes.map((node) => row[node] ?? 0);
+  const keys = new Set(rows.map((each) => history.operations.key[each]));
+  return anomalyOfRows(history, kind, rows, `${sentence}.`, keys.size === 1 ? rows[0] : -1);
 }
 
 /** `appended 3 to x at n1 (ops 0–1)`, `read [1,3] of x (ops 2–3)`. */
 export function deed({ history, row }: Lists, node: number): string {
-  const operation = history.operation(row[node] ?? 0);
-  const { invocation, completion } = operation;
-  const { f, key, value } = invocation;
-  const where = `${atNode(operation)} (${reference(operation)})`;
-  if (f !== 'read') return `appended ${describeValue(value)}${key === undefined ? '' : ` to ${key}`}${where}`;
-  return `read ${describeValue(completion?.value ?? [])}${key === undefined ? '' : ` of ${key}`}${where}`;
+  return describeAction(history.operation(row[node] ?? 0), { empty: [] });
 }
 
 /** `process 1 appended 3 to x (ops 0–1)`. */

@@ -7,6 +7,7 @@
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
+import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { Budget } from '../checker.ts';
 import { sessionNumbers } from '../sessionNumbers.ts';
@@ -118,7 +119,8 @@ class Reader {
 }
 
 function columnsOf(history: History, row: Int32Array, shown: readonly (Int32Array | undefined)[]): Lists {
-  const keys = numbered(row.map((of) => history.operations.key[of] ?? 0));
+  const keys = new Numbers();
+  const key = row.map((of) => keys.ordinalOf(history.operations.key[of] ?? 0));
   const { session, count: sessionCount } = sessionNumbers(history, row);
   const next = new Int32Array(row.length).fill(none);
   const last = new Int32Array(sessionCount).fill(none);
@@ -141,23 +143,13 @@ function columnsOf(history: History, row: Int32Array, shown: readonly (Int32Arra
     history,
     length: row.length,
     row,
-    key: keys.ids,
-    keyCount: keys.count,
+    key,
+    keyCount: keys.size,
     session,
     sessionCount,
     next,
     elements,
   };
-}
-
-function numbered(names: Int32Array): { ids: Int32Array; count: number } {
-  const numbers = new Map<number, number>();
-  const ids = names.map((name) => {
-    const number = numbers.get(name) ?? numbers.size;
-    numbers.set(name, number);
-    return number;
-  });
-  return { ids, count: numbers.size };
 }
 
 function nameOf({ operations, events }: History, row: number): string {

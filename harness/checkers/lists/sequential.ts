@@ -6,9 +6,9 @@
  * before the append of the next one. Where a read shows all that was ever read, the appends that nobody read come after
  * it; they may have any order.
  */
-import type { Finding } from './finding.ts';
-import { incompatibility, strangeness } from './finding.ts';
-import { Graph } from './graph.ts';
+import { Digraph } from '../graph/cycles.ts';
+import { Edges } from '../graph/edges.ts';
+import { type Finding, incompatibility, strangeness } from './finding.ts';
 import { findingOfCycle, reasons } from './cycles.ts';
 import { none, type Lists } from './lists.ts';
 import { ordersOf, type Orders } from './orders.ts';
@@ -18,14 +18,14 @@ export function refuteSequential(lists: Lists): Finding | undefined {
   const orders = ordersOf(lists);
   const impossible = strangeness(lists, orders) ?? incompatibility(lists, orders);
   if (impossible) return impossible;
-  const graph = precedence(lists, orders);
-  return graph.sorted().length === graph.size ? undefined : findingOfCycle(lists, graph, 'CyclicOrder');
+  const graph = new Digraph(precedence(lists, orders), lists.length + lists.keyCount);
+  return graph.unordered.length === 0 ? undefined : findingOfCycle(lists, graph, 'CyclicOrder');
 }
 
 /** The nodes, and for each key one more that stands between the reads of everything and the appends that nobody read. */
-function precedence(lists: Lists, { longest }: Orders): Graph {
-  const { length, keyCount, next, key, elements } = lists;
-  const graph = new Graph(length + keyCount);
+function precedence(lists: Lists, { longest }: Orders): Edges {
+  const { length, next, key, elements } = lists;
+  const graph = new Edges();
   const wasRead = new Uint8Array(length);
   for (const order of longest)
     for (let at = 0; at < order.length; at++) {

@@ -3,6 +3,7 @@
  * surely moved by an index, and how much can have been.
  */
 import { Growing } from '../../history/columns/growing.ts';
+import { firstWhere } from '../../history/columns/sorted.ts';
 
 /** Amounts by the index of the event from which on they count, added in ascending order of index. */
 export class Amounts {
@@ -21,13 +22,7 @@ export class Amounts {
 
   /** The sum of what counted before this index. O(log n). */
   before(index: number): number {
-    let low = 0;
-    let high = this.indices.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.indices.at(middle) ?? 0) < index) low = middle + 1;
-      else high = middle;
-    }
-    return low === 0 ? 0 : (this.sums.at(low - 1) ?? 0);
+    const count = firstWhere(this.indices.length, (at) => (this.indices.at(at) ?? 0) >= index);
+    return count === 0 ? 0 : (this.sums.at(count - 1) ?? 0);
   }
 }

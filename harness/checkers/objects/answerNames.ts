@@ -66,6 +66,11 @@ const readWhole = [
   'inventory',
 ];
 
+/** The ids of the siblings in a value, or its own id if it has none. */
+export function siblingIds({ events: { values } }: History, value: number): readonly number[] {
+  return siblingsIn(values.get(value))?.map((sibling) => values.idOf(sibling)) ?? [value];
+}
+
 /** Values between which a replica did not decide: `{values: […]}`. */
 export function siblingsIn(answer: Json): readonly Json[] | undefined {
   if (typeof answer !== 'object' || answer === null || Array.isArray(answer)) return undefined;

@@ -3,10 +3,10 @@
  * store looks like; but replicas may lag behind where nobody forbids it. So a violation counts only if it also is one
  * when every operation is answered by a replica of its own.
  */
+import { undecided } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import { Names, noName } from '../../history/columns/interner.ts';
 import type { Checker } from '../checker.ts';
-import { undecidable } from './findings.ts';
 
 /** The same checker, which blames nobody for what a second replica explains. */
 export function anyReplica(checker: Checker): Checker {
@@ -18,7 +18,7 @@ export function anyReplica(checker: Checker): Checker {
       const apart = checker.check(withReplicas(history), budget);
       if (apart.valid === false) return verdict;
       const [anomaly] = verdict.anomalies;
-      return undecidable(
+      return undecided(
         `the history does not name the node of each answer, and replicas that lag behind would explain this: ${anomaly?.explanation ?? ''}`,
       );
     },

@@ -7,30 +7,25 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { failOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { describeOperation } from '../describe.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { answersOf, described } from './answers.ts';
 import { Elements } from './elements.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
 import { elementsRead } from './listReads.ts';
-import { rowsByKey, strangeOperation } from './rows.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { objectChecker } from './objectChecker.ts';
+import { rowsByKey } from './rows.ts';
 
 /** Judges lists that are appended to. O(elements read). */
 export function appliedOnce(spec: SequentialSpec, options: { readonly initial?: Json } = {}): Checker {
-  return {
-    name: 'applied-once',
-    meaning: 'no operation was applied twice',
-    check: (history, budget) => check(history, budget, spec, options.initial ?? null),
-  };
-}
-
-function check(history: History, budget: Budget, spec: SequentialSpec, initial: Json): Verdict {
-  const strange = strangeOperation(history, spec);
-  if (strange !== undefined) return undecidable(`a list has no operation ${strange}`);
-  const findings = new Findings(history);
-  for (const rows of rowsByKey(history, spec))
-    if (!checkList(history, rows, budget, initial, findings)) findings.leaveOpen(budgetReason);
-  return findings.verdict({ appliedTwice: findings.count('applied-twice') });
+  return objectChecker(
+    { name: 'applied-once', meaning: 'no operation was applied twice', requires: spec },
+    (history, findings, budget) => {
+      for (const rows of rowsByKey(history, spec))
+        if (!checkList(history, rows, budget, options.initial ?? null, findings))
+          findings.leaveOpen(budgetUsedUp);
+      return { appliedTwice: findings.count('applied-twice') };
+    },
+  );
 }
 
 /** Whether the budget was enough. Of each element only the first read that shows it too often is told. */
@@ -54,7 +49,7 @@ function checkList(
   for (const row of rows)
     if (operations.f[row] === append && operations.outcome[row] !== failOutcome)
       allow(events.values.get(operations.input[row] ?? 0));
-  if (!budget.spend(rows.length)) return false;
+
   const reported = new Set<number>();
   for (const { id: answer, firstRow } of answersOf(history, rows, false).reverse()) {
     const list = elementsRead(events.values.get(answer));
@@ -68,12 +63,9 @@ function checkList(
 
 /** The elements that stand more often than allowed; what was never appended is no repetition the first time. */
 function tooOften(list: readonly Json[], elements: Elements, allowed: readonly number[]): number[] {
-  const counts = new Map<number, number>();
-  for (const element of list) {
-    const id = elements.idOf(element);
-    counts.set(id, (counts.get(id) ?? 0) + 1);
-  }
-  return [...counts].flatMap(([id, count]) => (count > Math.max(1, allowed[id] ?? 0) ? [id] : []));
+  return [...elements.countsIn(list)].flatMap(([id, count]) =>
+    count > Math.max(1, allowed[id] ?? 0) ? [id] : [],
+  );
 }
 
 function report(
@@ -93,7 +85,7 @@ function report(
     'applied-twice',
     [row],
     (read) =>
-      `${describeOperation(given(read))} shows ${described(elements.get(first))} more than ${times === 1 ? 'once' : `${times} times`}${more}, ` +
+      `${read} shows ${described(elements.get(first))} more than ${times === 1 ? 'once' : `${times} times`}${more}, ` +
       `but only ${times === 1 ? 'one operation' : `${times} operations`} appended it`,
   );
 }

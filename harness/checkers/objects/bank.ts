@@ -9,10 +9,11 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { bank as bankSpec } from '../../specs/bank.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { describeOperation } from '../describe.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { answersOf, described, type Answer } from './answers.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
-import { rowsByKey, strangeOperation } from './rows.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { Findings } from './findings.ts';
+import { objectChecker, type Stats } from './objectChecker.ts';
+import { rowsByKey } from './rows.ts';
 
 export interface BankOptions {
   /** The balances before the first operation, by account. */
@@ -25,11 +26,10 @@ export interface BankOptions {
 
 /** Judges the balances that reads show. O(balances read). */
 export function bank(options: BankOptions = {}): Checker {
-  return {
-    name: 'bank',
-    meaning: 'transfers move money, and none appears or vanishes',
-    check: (history, budget) => check(history, budget, options),
-  };
+  return objectChecker(
+    { name: 'bank', meaning: 'transfers move money, and none appears or vanishes', requires: bankSpec },
+    (history, findings, budget) => check(history, findings, budget, options),
+  );
 }
 
 /** What every read must show. */
@@ -41,13 +41,10 @@ interface Books {
   readonly accounts?: ReadonlySet<string>;
 }
 
-function check(history: History, budget: Budget, options: BankOptions): Verdict {
-  const strange = strangeOperation(history, bankSpec);
-  if (strange !== undefined) return undecidable(`a bank has no operation ${strange}`);
+function check(history: History, findings: Findings, budget: Budget, options: BankOptions): Stats | string {
   const { values } = history.events;
   const [rows = new Int32Array()] = rowsByKey(history, bankSpec);
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const findings = new Findings(history);
+
   const opened = options.initial === undefined ? openedIn(history, rows) : undefined;
   let books = booksOf(history, rows, options.initial ?? opened?.balances);
   /** Before accounts are open for sure, a read may show that they are not. */
@@ -60,7 +57,7 @@ function check(history: History, budget: Budget, options: BankOptions): Verdict 
   const answers = answersOf(history, rows, false).sort((a, b) => a.firstRow - b.firstRow);
   for (const answer of answers) {
     const balances = balancesIn(values.get(answer.id));
-    if (!budget.spend(balances?.length ?? 0)) return undecidable(budgetReason);
+    if (!budget.spend(balances?.length ?? 0)) return budgetUsedUp;
     if (!balances)
       findings.leaveOpen(
         `${describeOperation(history.operation(answer.firstRow))} answered ${described(values.get(answer.id))}, which are not whole-number balances`,
@@ -74,13 +71,13 @@ function check(history: History, budget: Budget, options: BankOptions): Verdict 
     }
   }
   if (answers.length === 0) findings.leaveOpen('there is nothing to judge: no balances were read');
-  return findings.verdict({
+  return {
     answers: answers.length,
     wrongTotal: findings.count('wrong-total'),
     nilBalance: findings.count('nil-balance'),
     unexpectedAccount: findings.count('unexpected-account'),
     negativeBalance: findings.count('negative-balance'),
-  });
+  };
 }
 
 /** Accounts that are opened. */
@@ -145,31 +142,31 @@ function report(
   for (const [account, balance] of balances) {
     const name = described(account);
     if (balance === null)
-      findings.add(
-        'nil-balance',
-        [firstRow],
-        (read) => `${describeOperation(given(read))} shows no balance of account ${name}`,
-      );
+      findings.add('nil-balance', [firstRow], (read) => `${read} shows no balance of account ${name}`);
     else if (balance !== 0 && books.accounts?.has(account) === false)
       findings.add(
         'unexpected-account',
         [firstRow],
-        (read) =>
-          `${describeOperation(given(read))} shows ${balance} in account ${name}, which does not exist`,
+        (read) => `${read} shows ${balance} in account ${name}, which does not exist`,
       );
     else if (balance < 0 && overdraft === 'forbidden')
       findings.add(
         'negative-balance',
         [firstRow],
-        (read) =>
-          `${describeOperation(given(read))} shows ${balance} in account ${name}, which may not go below zero`,
+        (read) => `${read} shows ${balance} in account ${name}, which may not go below zero`,
       );
   }
   if (total === books.total || balances.some(([, balance]) => balance === null)) return;
-  const rows = books.from === undefined ? [firstRow] : [firstRow, books.from];
-  findings.add('wrong-total', rows, (read, first) =>
-    first === undefined
-      ? `${describeOperation(given(read))} shows ${total} in all, but there were ${books.total} at the start`
-      : `${describeOperation(given(read))} shows ${total} in all, but ${describeOperation(first)} showed ${books.total}`,
-  );
+  if (books.from === undefined)
+    findings.add(
+      'wrong-total',
+      [firstRow],
+      (read) => `${read} shows ${total} in all, but there were ${books.total} at the start`,
+    );
+  else
+    findings.add(
+      'wrong-total',
+      [firstRow, books.from],
+      (read, first) => `${read} shows ${total} in all, but ${first} showed ${books.total}`,
+    );
 }

@@ -7,8 +7,8 @@ import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import { offsetOf, type Offset } from '../../specs/offsets.ts';
 import type { Budget } from '../checker.ts';
-import { describeOperation } from '../describe.ts';
-import { budgetReason, given, type Findings } from './findings.ts';
+import { budgetUsedUp } from '../undecided.ts';
+import type { Findings } from './findings.ts';
 import { nodeOf } from './rows.ts';
 
 interface Told {
@@ -47,7 +47,7 @@ export function reportCommitted(
     }
     const before = last.get(nodeOf(history, row));
     if (before === undefined || offset >= before.offset) continue;
-    if (!budget.spend(commits.length)) return findings.leaveOpen(budgetReason);
+    if (!budget.spend(commits.length)) return findings.leaveOpen(budgetUsedUp);
     // What nobody had surely committed, a log may have answered for want of anything better.
     const since = commits.find(
       (one) => one.offset === before.offset && (end[one.row] ?? 0) < (start[row] ?? 0),
@@ -63,8 +63,7 @@ export function reportCommitted(
     findings.add(
       'nonmonotonic-commit',
       [before.row, row],
-      (one, other) =>
-        `${describeOperation(given(other))} answered ${offset}, after ${describeOperation(given(one))} had answered ${before.offset}`,
+      (one, other) => `${other} answered ${offset}, after ${one} had answered ${before.offset}`,
     );
   }
 }

@@ -11,14 +11,16 @@
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { listed, describeOperation } from '../describe.ts';
+import { listed } from '../describe.ts';
+import { appendTo } from '../graph/groups.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { AnswerNames } from './answerNames.ts';
 import { described } from './answers.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
+import { objectChecker, type Stats } from './objectChecker.ts';
 import { quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
 import { goneNodes, silenceReason } from './silence.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 
 export interface ConvergenceOptions {
   /** How many rounds without a change prove that nodes which disagree will not agree any more. */
@@ -30,26 +32,29 @@ const roundsDefault = 2;
 /** Judges whether the nodes agree in the end. O(n log n) in operations. */
 export function convergence(spec: SequentialSpec, options: ConvergenceOptions = {}): Checker {
   const rounds = Math.max(roundsDefault, options.rounds ?? roundsDefault);
-  return {
-    name: 'convergence',
-    meaning: 'after the last change, all replicas converge to the same answer',
-    check: (history, budget) => check(history, budget, spec, rounds),
-  };
+  return objectChecker(
+    { name: 'convergence', meaning: 'after the last change, all replicas converge to the same answer' },
+    (history, findings, budget) => check(history, findings, budget, spec, rounds),
+  );
 }
 
-function check(history: History, budget: Budget, spec: SequentialSpec, rounds: number): Verdict {
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const findings = new Findings(history);
+function check(
+  history: History,
+  findings: Findings,
+  budget: Budget,
+  spec: SequentialSpec,
+  rounds: number,
+): Stats | string {
   const gone = goneNodes(history);
   if (gone.length > 0) findings.leaveOpen(silenceReason(gone));
   const names = new AnswerNames(history, spec);
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
     const { finalReads, openUpdates } = quiescenceOf(history, rows, spec);
-    for (const reads of byQuestion(history, finalReads)) {
+    for (const reads of byRequest(history, finalReads)) {
       const nodes = new Set(reads.map((row) => nodeOf(history, row)));
       if (nodes.size < 2) continue;
-      if (!budget.spend(reads.length)) return undecidable(budgetReason);
+      if (!budget.spend(reads.length)) return budgetUsedUp;
       stats.compared++;
       const outcome = compare(history, names, reads, { nodes: nodes.size, openUpdates, rounds });
       if (outcome.kind === 'agreed') stats.agreed++;
@@ -63,20 +68,14 @@ function check(history: History, budget: Budget, spec: SequentialSpec, rounds: n
     findings.leaveOpen(
       'there is nothing to compare: no key was read at two nodes after its last change and the last fault',
     );
-  return findings.verdict({ ...stats, diverged: findings.count('diverged') });
+  return { ...stats, diverged: findings.count('diverged') };
 }
 
 /** The reads that asked the same, as they began; those without a node are left out. */
-function byQuestion(history: History, reads: readonly number[]): number[][] {
+function byRequest(history: History, reads: readonly number[]): number[][] {
   const { f, input } = history.operations;
   const groups = new Map<string, number[]>();
-  for (const row of reads) {
-    if (nodeOf(history, row) < 0) continue;
-    const question = `${f[row]} ${input[row]}`;
-    const group = groups.get(question);
-    if (group) group.push(row);
-    else groups.set(question, [row]);
-  }
+  for (const row of reads) if (nodeOf(history, row) >= 0) appendTo(groups, `${f[row]} ${input[row]}`, row);
   return [...groups.values()];
 }
 
@@ -163,10 +162,10 @@ function report(
 ): void {
   const [nodeA, nodeB] = reads.map((row) => history.events.nodeNames.get(nodeOf(history, row)));
   findings.add('diverged', reads, (one, other) => {
-    const [a, b] = [one, other].map((read) => described(given(read).completion?.value ?? null));
+    const [a, b] = reads.map((row) => described(history.operation(row).completion?.value ?? null));
     return (
-      `after the last change, ${nodeA} answers ${a} (${describeOperation(given(one))}) and ${nodeB} answers ${b} ` +
-      `(${describeOperation(given(other))}), and in ${rounds} rounds of reads no node changed its answer`
+      `after the last change, ${nodeA} answers ${a} (${one}) and ${nodeB} answers ${b} ` +
+      `(${other}), and in ${rounds} rounds of reads no node changed its answer`
     );
   });
 }

@@ -10,13 +10,12 @@
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import type { Budget, Checker } from '../checker.ts';
-import { describeOperation } from '../describe.ts';
+import type { Checker } from '../checker.ts';
 import { StockBounds, type Bounds } from './bounds.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
+import { objectChecker } from './objectChecker.ts';
 import { nodeOf } from './rows.ts';
 import { stocksOf, type Stock } from './stocks.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 
 export interface CounterOptions {
   readonly initial?: Json;
@@ -27,31 +26,20 @@ export interface CounterOptions {
 /** Judges counters and inventories. O(n log n) in operations. */
 export function counterBounds(spec: SequentialSpec, options: CounterOptions = {}): Checker {
   const { scope = 'replica' } = options;
-  return {
-    name: scope === 'global' ? 'counter-bounds' : 'replica-counter-bounds',
-    meaning: 'every read lies between the least and the most that acknowledged and attempted changes allow',
-    check: (history, budget) => check(history, budget, spec, scope, options.initial),
-  };
-}
-
-function check(
-  history: History,
-  budget: Budget,
-  spec: SequentialSpec,
-  scope: 'replica' | 'global',
-  initial?: Json,
-): Verdict {
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const stocks = stocksOf(history, spec, initial);
-  if (typeof stocks === 'string') return undecidable(stocks);
-  const findings = new Findings(history);
-  let reads = 0;
-  for (const stock of stocks) {
-    reads += stock.reads.length;
-    checkStock(history, stock, scope, findings);
-  }
-  if (reads === 0) findings.leaveOpen('there is nothing to judge: nothing was read');
-  return findings.verdict({ reads, outOfBounds: findings.count('out-of-bounds') });
+  const name = scope === 'global' ? 'counter-bounds' : 'replica-counter-bounds';
+  const meaning =
+    'every read lies between the least and the most that acknowledged and attempted changes allow';
+  return objectChecker({ name, meaning }, (history, findings) => {
+    const stocks = stocksOf(history, spec, options.initial);
+    if (typeof stocks === 'string') return stocks;
+    let reads = 0;
+    for (const stock of stocks) {
+      reads += stock.reads.length;
+      checkStock(history, stock, scope, findings);
+    }
+    if (reads === 0) findings.leaveOpen('there is nothing to judge: nothing was read');
+    return { reads, outOfBounds: findings.count('out-of-bounds') };
+  });
 }
 
 function checkStock(history: History, stock: Stock, scope: 'replica' | 'global', findings: Findings): void {
@@ -67,7 +55,7 @@ function checkStock(history: History, stock: Stock, scope: 'replica' | 'global',
     findings.add(
       'out-of-bounds',
       [row],
-      (read) => `${describeOperation(given(read))} answered ${value}, ${why(value, allowed, place)}`,
+      (read) => `${read} answered ${value}, ${why(value, allowed, place)}`,
     );
   });
 }

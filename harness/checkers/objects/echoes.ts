@@ -3,6 +3,7 @@ import type { Anomaly } from '../../contract/verdict.ts';
 import { describeValue, sameValue } from '../../specs/describe.ts';
 import type { Checker } from '../checker.ts';
 import { describeOperation, indicesOf } from '../describe.ts';
+import { conclude } from '../undecided.ts';
 
 export function echoes(): Checker {
   return {
@@ -17,11 +18,11 @@ export function echoes(): Checker {
           ops: indicesOf(operation),
           explanation: `${describeOperation(operation)} was answered ${describeValue(operation.completion?.value ?? null)}`,
         }));
-      const stats = { answered: answered.length };
-      if (anomalies.length > 0) return { valid: false, anomalies, stats };
-      return answered.length > 0
-        ? { valid: true, anomalies, stats }
-        : { valid: 'unknown', anomalies, reason: 'there is nothing to judge: nothing was answered', stats };
+      return conclude(
+        anomalies,
+        { answered: answered.length },
+        answered.length > 0 ? undefined : 'there is nothing to judge: nothing was answered',
+      );
     },
   };
 }

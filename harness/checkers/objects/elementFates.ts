@@ -13,13 +13,13 @@ import { failOutcome, never, okOutcome } from '../../history/columns/operations.
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget } from '../checker.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { answersOf, listAnswered, notAList } from './answers.ts';
 import { Elements } from './elements.ts';
-import { budgetReason } from './findings.ts';
 import { noRow } from './rows.ts';
 import { Sightings } from './sightings.ts';
 import { silentNodes } from './silence.ts';
-import { lastPerNode, quiescenceOf } from './quiescence.ts';
+import { lastWholeReads } from './quiescence.ts';
 import type { Fates } from './fates.ts';
 
 /** The fates of the elements of the set with these rows; or in words why they cannot be told. O(elements listed). */
@@ -30,14 +30,11 @@ export function elementFates(
   budget: Budget,
   initial: Json,
 ): Fates | string {
-  if (!budget.spend(rows.length)) return budgetReason;
   const elements = new Elements();
   const named = numbersNamed(history, rows, elements, initial);
-  const { finalReads } = quiescenceOf(history, rows, spec);
-  const read = history.events.fNames.find('read');
-  const wholeReads = finalReads.filter((row) => history.operations.f[row] === read);
+
   const isAllHeard = silentNodes(history, rows, spec).length === 0;
-  const fates = emptyFates(elements, isAllHeard ? [...lastPerNode(history, wholeReads).values()] : []);
+  const fates = emptyFates(elements, isAllHeard ? lastWholeReads(history, rows, spec) : []);
   for (let id = 0; id < named.initial; id++) {
     fates.addedFrom[id] = fates.ackedAt[id] = -1;
     fates.adds[id] = 1;
@@ -145,7 +142,7 @@ function takeAnswers(
   for (const answer of answersOf(history, rows, sightings.matter)) {
     const list = listAnswered(history.events.values.get(answer.id));
     if (list === undefined) return notAList(history, answer.lastRow);
-    if (!budget.spend(list.length + 1)) return budgetReason;
+    if (!budget.spend(list.length + 1)) return budgetUsedUp;
     turn++;
     for (const element of list) {
       const id = elements.idOf(element);
@@ -173,7 +170,7 @@ function takeFinalReads(history: History, budget: Budget, fates: Fates): string 
   const { elements, length, lastFinalRows, shownFinally } = fates;
   for (const row of lastFinalRows) {
     const list = listAnswered(history.events.values.get(history.operations.output[row] ?? 0)) ?? [];
-    if (!budget.spend(list.length)) return budgetReason;
+    if (!budget.spend(list.length)) return budgetUsedUp;
     for (const id of new Set(list.map((element) => elements.idOf(element))))
       if (id < length) shownFinally[id] = (shownFinally[id] ?? 0) + 1;
   }

@@ -34,6 +34,16 @@ export class Elements {
       : number(this.numbers, value, value, this.values);
   }
 
+  /** How often each element, by its number, occurs in a list. */
+  countsIn(list: readonly Json[]): Map<number, number> {
+    const counts = new Map<number, number>();
+    for (const element of list) {
+      const id = this.idOf(element);
+      counts.set(id, (counts.get(id) ?? 0) + 1);
+    }
+    return counts;
+  }
+
   private idOfSmall(value: number): number {
     if (value >= this.table.length) this.grow(value);
     const known = this.table[value] ?? 0;

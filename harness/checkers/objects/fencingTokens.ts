@@ -6,8 +6,7 @@
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { fencedLock, tokenOf } from '../../specs/fencedLock.ts';
-import { describeOperation } from '../describe.ts';
-import { Findings, given } from './findings.ts';
+import { Findings } from './findings.ts';
 import { inOrderOfEnd, rowsByKey } from './rows.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 
@@ -56,8 +55,7 @@ function checkLock(history: History, rows: Int32Array, findings: Findings, least
       findings.add(
         'token-reused',
         [same, row],
-        (one, other) =>
-          `${describeOperation(given(one))} and ${describeOperation(given(other))} were both given the token ${token}`,
+        (one, other) => `${one} and ${other} were both given the token ${token}`,
       );
     else if (largest !== undefined && token < (tokens[largest] ?? 0)) {
       const larger = tokens[largest] ?? 0;
@@ -65,8 +63,8 @@ function checkLock(history: History, rows: Int32Array, findings: Findings, least
         'token-regression',
         [fenced[largest] ?? 0, row],
         (earlier, later) =>
-          `${describeOperation(given(later))} was given the token ${token}, ` +
-          `though ${describeOperation(given(earlier))} had been given ${larger} before it began`,
+          `${later} was given the token ${token}, ` +
+          `though ${earlier} had been given ${larger} before it began`,
       );
     }
   });

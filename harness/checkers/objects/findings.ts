@@ -3,14 +3,17 @@
  * million lost elements needs a few explained ones and their number, not a million sentences.
  */
 import type { History } from '../../history/columns/history.ts';
-import type { Operation } from '../../contract/event.ts';
-import { indicesOf } from '../describe.ts';
+import { describeOperation } from '../describe.ts';
 import type { Anomaly, Verdict } from '../../contract/verdict.ts';
+import { anomalyOfRows } from '../explain.ts';
+import { conclude } from '../undecided.ts';
 
 /** So many anomalies of a kind are explained; the others are only counted. */
 const explainedMax = 16;
 /** So many operations of an anomaly are named at most, lest one that takes thousands fills the memory. */
 const operationsMax = 200;
+
+type Descriptions<Rows extends readonly number[]> = { -readonly [at in keyof Rows]: string };
 
 export class Findings {
   private readonly history: History;
@@ -20,11 +23,6 @@ export class Findings {
 
   constructor(history: History) {
     this.history = history;
-  }
-
-  /** Whether anything was found. */
-  get some(): boolean {
-    return this.anomalies.length > 0;
   }
 
   /** How many anomalies of a kind there are, the unexplained ones included. */
@@ -38,22 +36,22 @@ export class Findings {
   }
 
   /**
-   * An anomaly that these rows of `history.operations` prove. `explain` is given them as objects, in the order of
-   * `rows`; the key is that of the first one.
+   * An anomaly that these rows of `history.operations` prove; its key is that of the first. `explain` receives a
+   * description of each row, such as `read of x at n1 (process 0, ops 1–2)`.
    */
-  add(kind: string, rows: readonly number[], explain: (...operations: Operation[]) => string): void {
+  add<const Rows extends readonly number[]>(
+    kind: string,
+    rows: Rows,
+    explain: (...operations: Descriptions<Rows>) => string,
+  ): void {
     const isExplained = this.explains(kind);
     this.counts.set(kind, this.count(kind) + 1);
     if (!isExplained) return;
-    const operations = rows.slice(0, operationsMax).map((row) => this.history.operation(row));
-    const ops = [...new Set(operations.flatMap(indicesOf))].sort((a, b) => a - b);
-    const key = operations[0]?.invocation.key;
-    this.anomalies.push({
-      kind,
-      ops,
-      explanation: explain(...operations),
-      ...(key === undefined ? {} : { key }),
-    });
+    const shown = rows.slice(0, operationsMax);
+    const operations = shown.map((row) => describeOperation(this.history.operation(row)));
+    this.anomalies.push(
+      anomalyOfRows(this.history, kind, shown, explain(...(operations as Descriptions<Rows>))),
+    );
   }
 
   /** Something could not be decided; the first reason is told. */
@@ -63,25 +61,8 @@ export class Findings {
 
   /** False over unknown over true. */
   verdict(stats: Readonly<Record<string, number>>): Verdict {
-    const { anomalies, undecided } = this;
-    if (this.some) return { valid: false, anomalies, stats };
-    return undecided === undefined
-      ? { valid: true, anomalies, stats }
-      : { valid: 'unknown', anomalies, reason: undecided, stats };
+    return conclude(this.anomalies, stats, this.undecided);
   }
-}
-
-export const budgetReason = 'the budget is used up';
-
-/** A verdict that says nothing, and why. */
-export function undecidable(reason: string): Verdict {
-  return { valid: 'unknown', anomalies: [], reason, stats: {} };
-}
-
-/** An operation of `operations`; there are always as many as rows were given. */
-export function given(operation: Operation | undefined): Operation {
-  if (!operation) throw new RangeError('an explanation asks for an operation that it was not given');
-  return operation;
 }
 
 /** How many keys were judged by final reads; or in words why nothing can be said. */

@@ -11,14 +11,13 @@ import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
 import { mismatchAccess, noValue, type Accesses } from '../accesses.ts';
 import type { Budget } from '../checker.ts';
+import { Writers } from '../writers.ts';
 import { siblingsIn } from './answerNames.ts';
 import { nodeOf } from './rows.ts';
 
 const none = -1;
 /** A budget that counts time is asked this often. */
 const turnsPerSpend = 4096;
-/** The value has several writers. */
-const many = -2;
 
 export class Knowledge {
   private readonly accesses: Accesses;
@@ -42,7 +41,7 @@ export class Knowledge {
     this.reachedIn = new Int32Array(length);
     if (showsSiblings(history, accesses)) this.linkAnswers(history);
     else this.linkProcesses(history);
-    this.linkReaders(history, initial);
+    this.linkReaders(initial);
   }
 
   /**
@@ -103,23 +102,15 @@ export class Knowledge {
     }
   }
 
-  private linkReaders({ events }: History, initial: number): void {
-    const { length, kind, key, left, seen, start, end } = this.accesses;
-    const valueCount = events.values.size;
-    const nameOf = (at: number, value: number): number => (key[at] ?? 0) * valueCount + value;
-    const writer = new Map<number, number>();
-    for (let at = 0; at < length; at++) {
-      const value = left[at] ?? noValue;
-      if (value === noValue || value === initial) continue;
-      const name = nameOf(at, value);
-      writer.set(name, writer.has(name) ? many : at);
-    }
+  private linkReaders(initial: number): void {
+    const { length, kind, key, seen, start, end } = this.accesses;
+    const writers = new Writers(this.accesses);
     // Backwards, so that each list of readers is in the order in which they began.
     for (let at = length - 1; at >= 0; at--) {
       const value = seen[at] ?? noValue;
       // A cas that did not match saw another value than the one it names.
-      if (value === noValue || kind[at] === mismatchAccess) continue;
-      const from = writer.get(nameOf(at, value)) ?? none;
+      if (value === noValue || value === initial || kind[at] === mismatchAccess) continue;
+      const from = writers.onlyOf(key[at] ?? 0, value);
       if (from < 0 || from === at || (end[at] ?? 0) < (start[from] ?? 0)) continue;
       this.nextReader[at] = this.firstReader[from] ?? none;
       this.firstReader[from] = at;

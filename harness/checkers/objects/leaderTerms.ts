@@ -4,25 +4,19 @@ import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { leader as leaderSpec, sightingOf } from '../../specs/leader.ts';
-import type { Operation } from '../../contract/event.ts';
-import type { Budget, Checker } from '../checker.ts';
-import { reference } from '../describe.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
+import type { Checker } from '../checker.ts';
+import { Findings } from './findings.ts';
+import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 
 /** Judges operations `leader` that answer `{leader, term}`; a null leader says nothing. O(operations). */
 export function leaderTerms(): Checker {
-  return { name: 'leader-terms', meaning: 'no term has two leaders', check };
-}
-
-function check(history: History, budget: Budget): Verdict {
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const findings = new Findings(history);
-  let terms = 0;
-  for (const rows of rowsByKey(history, leaderSpec)) terms += checkGroup(history, rows, findings);
-  if (terms === 0) findings.leaveOpen('there is nothing to judge: no answer named a leader');
-  return findings.verdict({ terms, violated: findings.count('two-leaders') });
+  return objectChecker({ name: 'leader-terms', meaning: 'no term has two leaders' }, (history, findings) => {
+    let terms = 0;
+    for (const rows of rowsByKey(history, leaderSpec)) terms += checkGroup(history, rows, findings);
+    if (terms === 0) findings.leaveOpen('there is nothing to judge: no answer named a leader');
+    return { terms, violated: findings.count('two-leaders') };
+  });
 }
 
 /** The number of terms in which a leader was seen. */
@@ -51,14 +45,10 @@ function checkGroup(history: History, rows: Int32Array, findings: Findings): num
         'two-leaders',
         [first, row],
         (earlier, later) =>
-          `term ${describeValue(sighting.term)} has two leaders: ${one} in the answer to ${asker(given(earlier))}, ` +
-          `${other} in the answer to ${asker(given(later))}`,
+          `term ${describeValue(sighting.term)} has two leaders: ${one} in the answer to ${earlier}, ` +
+          `${other} in the answer to ${later}`,
       );
     }
   }
   return firstRow.size;
-}
-
-function asker(operation: Operation): string {
-  return `process ${operation.invocation.process} (${reference(operation)})`;
 }

@@ -5,39 +5,32 @@
  * What stands at an offset is known from acknowledged sends and from all polls. If a poll shows a greater offset than
  * that of a message, and not the message, its consumer never will: it was skipped, or lost if no poll ever shows it.
  */
-import type { Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { log as logSpec } from '../../specs/log.ts';
 import type { Offset } from '../../specs/offsets.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { describeOperation } from '../describe.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { reportCommitted } from './committedOffsets.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
 import { ascending, logOf, positionOf, type Log, type Poll } from './logs.ts';
-import { rowsByKey, strangeOperation } from './rows.ts';
+import { objectChecker, type Stats } from './objectChecker.ts';
+import { rowsByKey } from './rows.ts';
 
 /** Judges logs whose messages may be equal. O(n log n) in operations and in messages that polls show. */
 export function logOffsets(): Checker {
-  return {
-    name: 'log-offsets',
-    meaning: 'every message has an offset of its own, and polls show all of them in their order',
-    check,
-  };
+  const meaning = 'every message has an offset of its own, and polls show all of them in their order';
+  return objectChecker({ name: 'log-offsets', meaning, requires: logSpec }, check);
 }
 
-function check(history: History, budget: Budget): Verdict {
-  const strange = strangeOperation(history, logSpec);
-  if (strange !== undefined) return undecidable(`a log has no operation ${strange}`);
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const findings = new Findings(history);
+function check(history: History, findings: Findings, budget: Budget): Stats | string {
   let [messages, shown] = [0, 0];
   for (const rows of rowsByKey(history, logSpec)) {
     const log = logOf(history, rows);
-    if (typeof log === 'string') return undecidable(log);
+    if (typeof log === 'string') return log;
     const listed = log.polls.reduce((sum, { page }) => sum + page.length, 0);
-    if (!budget.spend(listed)) return undecidable(budgetReason);
+    if (!budget.spend(listed)) return budgetUsedUp;
     shown += listed;
     const places = placesOf(history, log, findings);
     messages += places.size;
@@ -47,7 +40,7 @@ function check(history: History, budget: Budget): Verdict {
     reportCommitted(history, rows, budget, findings);
   }
   if (shown === 0) findings.leaveOpen('there is nothing to judge: no poll showed a message');
-  return findings.verdict({ messages, shown });
+  return { messages, shown };
 }
 
 /** What stands at an offset, and the first operation that told so. */
@@ -72,7 +65,7 @@ function placesOf(history: History, { sends, polls }: Log, findings: Findings): 
     else
       findings.add('inconsistent-offsets', [place.row, row], (one, other) => {
         const before = describeValue(values.get(place.message));
-        return `offset ${offset} holds two messages: ${before} in the answer to ${describeOperation(given(one))}, ${name} in that to ${describeOperation(given(other))}`;
+        return `offset ${offset} holds two messages: ${before} in the answer to ${one}, ${name} in that to ${other}`;
       });
     const [first] = known;
     if (first !== undefined && known.size >= (times.get(message) ?? 1))
@@ -80,7 +73,7 @@ function placesOf(history: History, { sends, polls }: Log, findings: Findings): 
         'duplicate',
         [first[1], row],
         (one, other) =>
-          `message ${name} stands at two offsets: ${first[0]} in the answer to ${describeOperation(given(one))}, ${offset} in that to ${describeOperation(given(other))}`,
+          `message ${name} stands at two offsets: ${first[0]} in the answer to ${one}, ${offset} in that to ${other}`,
       );
     offsetsOf.set(message, known.set(offset, row));
   };
@@ -103,17 +96,12 @@ function reportUnsent(history: History, { sends, failed, polls }: Log, findings:
       const name = describeValue(events.values.get(message));
       const refused = failed.get(message);
       if (refused === undefined)
-        findings.add(
-          'invented-value',
-          [row],
-          (poll) => `${describeOperation(given(poll))} showed ${name}, which nobody had sent`,
-        );
+        findings.add('invented-value', [row], (poll) => `${poll} showed ${name}, which nobody had sent`);
       else
         findings.add(
           'aborted-read',
           [row, refused],
-          (poll, send) =>
-            `${describeOperation(given(poll))} showed ${name}, but ${describeOperation(given(send))} had failed`,
+          (poll, send) => `${poll} showed ${name}, but ${send} had failed`,
         );
     }
 }
@@ -130,7 +118,7 @@ function reportSends(history: History, { sends }: Log, findings: Findings): void
         'nonmonotonic-send',
         [before.row, row],
         (one, other) =>
-          `${describeOperation(given(other))} was given offset ${offset}, after ${describeOperation(given(one))} by the same process had got ${before.offset}`,
+          `${other} was given offset ${offset}, after ${one} by the same process had got ${before.offset}`,
       );
     last.set(process, { offset, row });
   }
@@ -158,8 +146,7 @@ function reportPolls(
       findings.add(
         'nonmonotonic-poll',
         [row],
-        (operation) =>
-          `${describeOperation(given(operation))} showed offset ${page[back]?.[0]} after ${before}`,
+        (operation) => `${operation} showed offset ${page[back]?.[0]} after ${before}`,
       );
       continue;
     }
@@ -189,6 +176,6 @@ function reportSkipped(
   const message = describeValue(events.values.get(place.message));
   findings.add(kind, [row, place.row], (poll, source) => {
     const ending = kind === 'lost-write' ? ', and no poll ever shows it' : '';
-    return `${describeOperation(given(poll))} showed offset ${shown} and not ${skipped}, where ${message} stands by the answer to ${describeOperation(given(source))}${ending}`;
+    return `${poll} showed offset ${shown} and not ${skipped}, where ${message} stands by the answer to ${source}${ending}`;
   });
 }

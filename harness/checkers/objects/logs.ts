@@ -1,6 +1,7 @@
 /** Logs as histories tell of them, key by key: what was sent, and what polls showed. */
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
+import { firstWhere } from '../../history/columns/sorted.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { offsetOf, pageOf, type Offset } from '../../specs/offsets.ts';
 import { describeOperation } from '../describe.ts';
@@ -64,13 +65,7 @@ export function logOf(history: History, rows: Int32Array): Log | string {
 
 /** The position of the first offset that is not below this one, in an ascending list. O(log n). */
 export function positionOf(offsets: readonly Offset[], offset: Offset): number {
-  let [low, high] = [0, offsets.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((offsets[middle] ?? 0) < offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(offsets.length, (at) => (offsets[at] ?? 0) >= offset);
 }
 
 export const ascending = (one: Offset, other: Offset): number => (one < other ? -1 : Number(one > other));

@@ -1,12 +1,10 @@
 /** Amounts that a counter or an inventory lost: in the end it shows less, or more, than what was acknowledged leaves. */
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { noEvent } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { describeOperation } from '../describe.ts';
 import { type Bounds, StockBounds } from './bounds.ts';
-import { type Findings, given, type Judged } from './findings.ts';
-import { lastPerNode } from './quiescence.ts';
+import type { Findings, Judged } from './findings.ts';
+import { lastPerNode, lastChangeBy } from './quiescence.ts';
 import { Silence, silenceReason } from './silence.ts';
 import { stocksOf, type Stock } from './stocks.ts';
 
@@ -27,11 +25,8 @@ export function findLostAmounts(
 
 /** Whether there was a final read. */
 function judgeStock(history: History, stock: Stock, findings: Findings, silence: Silence): boolean {
-  const { start, end, completion } = history.operations;
-  const lastChange = stock.moves.reduce(
-    (latest, row) => Math.max(latest, start[row] ?? 0, completion[row] ?? noEvent),
-    history.lastNemesisEvent,
-  );
+  const { start, end } = history.operations;
+  const lastChange = lastChangeBy(history, stock.moves);
   const seenAt = new Map(stock.reads.map((row, at) => [row, stock.seen[at] ?? 0]));
   const finalReads = stock.reads.filter((row) => (start[row] ?? 0) > lastChange);
   const last = [...lastPerNode(history, finalReads).values()];
@@ -54,7 +49,7 @@ function judgeStock(history: History, stock: Stock, findings: Findings, silence:
     'lost-write',
     [row],
     (read) =>
-      `after the last change, ${describeOperation(given(read))} answered ${seenAt.get(row) ?? 0}, ` +
+      `after the last change, ${read} answered ${seenAt.get(row) ?? 0}, ` +
       `but the acknowledged changes, with or without the unclear ones, come to ${range}`,
   );
   return true;

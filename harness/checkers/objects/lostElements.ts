@@ -2,8 +2,8 @@
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never, okOutcome } from '../../history/columns/operations.ts';
-import { listed, describeOperation } from '../describe.ts';
-import { given, type Findings } from './findings.ts';
+import { listed } from '../describe.ts';
+import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
 /**
@@ -79,7 +79,7 @@ function report(findings: Findings, missing: readonly Missing[], { empty, open, 
         'lost',
         [row, empty],
         (enqueue, found) =>
-          `${describeOperation(given(enqueue))} was acknowledged, and ${describeOperation(given(found))} found the queue empty after that, ` +
+          `${enqueue} was acknowledged, and ${found} found the queue empty after that, ` +
           'yet the element was never dequeued',
       );
   const isToldOneByOne = open === 0 && rows.length === missing.length;
@@ -90,10 +90,10 @@ function report(findings: Findings, missing: readonly Missing[], { empty, open, 
       ? ''
       : `, and the ${open === 1 ? 'dequeue' : `${open} dequeues`} without an answer can have taken only ${open}`;
   findings.add('lost', [empty, ...shown], (found, ...enqueues) => {
-    const names = shown.length > 0 ? ` (${listed(enqueues.map(describeOperation), 'and')})` : '';
+    const names = shown.length > 0 ? ` (${listed(enqueues, 'and')})` : '';
     const count = open === 0 ? lost - rows.length : missing.length;
     return (
-      `${describeOperation(given(found))} found the queue empty, yet ${count} of the elements that were in it before` +
+      `${found} found the queue empty, yet ${count} of the elements that were in it before` +
       `${names} never came out${excuse}`
     );
   });

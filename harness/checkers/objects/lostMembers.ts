@@ -3,11 +3,11 @@ import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget } from '../checker.ts';
-import { describeOperation } from '../describe.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { described, listAnswered, notAList } from './answers.ts';
 import { Elements } from './elements.ts';
-import { budgetReason, type Findings, given, type Judged } from './findings.ts';
-import { lastPerNode, quiescenceOf } from './quiescence.ts';
+import type { Findings, Judged } from './findings.ts';
+import { lastWholeReads } from './quiescence.ts';
 import { judgeEachKey } from './rows.ts';
 import { silenceReason, silentNodes } from './silence.ts';
 
@@ -42,24 +42,17 @@ function judgeKey(
   findings: Findings,
 ): boolean | string {
   const { operations, events } = history;
-  const read = events.fNames.find('read');
-  const { finalReads } = quiescenceOf(history, rows, spec);
-  const wholeReads = finalReads.filter((row) => operations.f[row] === read);
-  const last = [...lastPerNode(history, wholeReads).values()];
-  if (last.length === 0) return false;
+  const last = lastWholeReads(history, rows, spec);
+  const [first, ...rest] = last;
+  if (first === undefined) return false;
   const elements = new Elements();
   /** By element: how often the read shows it that shows it most often. */
   const shown: number[] = [];
   for (const row of last) {
     const list = listAnswered(events.values.get(operations.output[row] ?? 0));
     if (!list) return notAList(history, row);
-    if (!budget.spend(list.length)) return budgetReason;
-    const counts = new Map<number, number>();
-    for (const element of list) {
-      const id = elements.idOf(element);
-      counts.set(id, (counts.get(id) ?? 0) + 1);
-    }
-    for (const [id, count] of counts) shown[id] = Math.max(shown[id] ?? 0, count);
+    if (!budget.spend(list.length)) return budgetUsedUp;
+    for (const [id, count] of elements.countsIn(list)) shown[id] = Math.max(shown[id] ?? 0, count);
   }
   const missing = unshown(history, rows, spec, elements, shown);
   const silent = missing.length === 0 ? [] : silentNodes(history, rows, spec);
@@ -68,10 +61,10 @@ function judgeKey(
     return true;
   }
   for (const row of missing)
-    findings.add('lost-write', [row, ...last], (added, final, ...others) => {
+    findings.add('lost-write', [row, first, ...rest], (added, final, ...others) => {
       const all = others.length === 0 ? '' : `, and no last read of another node shows it either`;
-      const name = described(given(added).invocation.value);
-      return `${describeOperation(given(added))} was acknowledged, but after the last change ${describeOperation(given(final))} misses ${name}${all}`;
+      const name = described(events.values.get(operations.input[row] ?? 0));
+      return `${added} was acknowledged, but after the last change ${final} misses ${name}${all}`;
     });
   return true;
 }

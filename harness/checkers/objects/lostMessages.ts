@@ -9,7 +9,8 @@ import type { Offset } from '../../specs/offsets.ts';
 import { describeValue } from '../../specs/describe.ts';
 import type { Budget } from '../checker.ts';
 import { describeOperation } from '../describe.ts';
-import { budgetReason, type Findings, given, type Judged } from './findings.ts';
+import { budgetUsedUp } from '../undecided.ts';
+import type { Findings, Judged } from './findings.ts';
 import { ascending, logOf, positionOf, type Poll, type Send } from './logs.ts';
 import { quiescenceOf } from './quiescence.ts';
 import { judgeEachKey, nodeOf } from './rows.ts';
@@ -34,7 +35,7 @@ function judgeLog(
 ): boolean | string {
   const log = logOf(history, rows);
   if (typeof log === 'string') return log;
-  if (!budget.spend(log.polls.reduce((sum, { page }) => sum + page.length, 0))) return budgetReason;
+  if (!budget.spend(log.polls.reduce((sum, { page }) => sum + page.length, 0))) return budgetUsedUp;
   const isFinal = new Set(quiescenceOf(history, rows, spec).finalReads);
   const final = log.polls.filter(({ row }) => isFinal.has(row));
   const seen = messagesIn(log.polls);
@@ -54,16 +55,17 @@ function judgeLog(
   missing.forEach((send, at) => {
     const tellers = told.map((of) => of[at]).filter((poll) => poll !== undefined);
     const name = describeValue(history.events.values.get(send.message));
-    if (tellers.length === 0 || tellers.length < told.length) {
+    const [first, ...rest] = tellers.map(({ row }) => row);
+    if (first === undefined || tellers.length < told.length) {
       if (tellers.length > 0 || !seen.has(send.message))
         findings.leaveOpen(
           `${describeOperation(history.operation(send.row))} was acknowledged, and the last polls did not come to offset ${send.offset}: poll until nothing new comes`,
         );
     } else if (silent.length > 0) findings.leaveOpen(silenceReason(silent));
     else
-      findings.add('lost-write', [send.row, ...tellers.map(({ row }) => row)], (sent, poll, ...others) => {
+      findings.add('lost-write', [send.row, first, ...rest], (sent, poll, ...others) => {
         const all = others.length === 0 ? '' : ', and no last poll of another node shows it either';
-        return `${describeOperation(given(sent))} was acknowledged with offset ${send.offset}, but after the last change ${describeOperation(given(poll))} misses ${name}${all}`;
+        return `${sent} was acknowledged with offset ${send.offset}, but after the last change ${poll} misses ${name}${all}`;
       });
   });
   return final.length > 0;

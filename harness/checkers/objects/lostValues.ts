@@ -15,15 +15,17 @@ import { garbageRead } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { nullId } from '../../history/columns/interner.ts';
-import { never, noEvent } from '../../history/columns/operations.ts';
+import { never } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, readAccess, updateAccess, writeAccess, type Accesses } from '../accesses.ts';
 import type { Budget } from '../checker.ts';
-import { describeOperation } from '../describe.ts';
+import { groupBy, membersOfGroup } from '../graph/groups.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { siblingsIn } from './answerNames.ts';
-import { budgetReason, type Findings, given, type Judged } from './findings.ts';
+import type { Findings, Judged } from './findings.ts';
 import { Knowledge } from './knowledge.ts';
+import { lastChangeBy } from './quiescence.ts';
 import { nodeOf } from './rows.ts';
 import { Silence, silenceReason } from './silence.ts';
 
@@ -40,16 +42,11 @@ export function findLostValues(
     return `this check needs reads and writes of whole values, and the history has other operations`;
   const silence = new Silence(history, spec);
   const finder = new Finder(history, accesses, initialId(history, spec, initial), budget, findings, silence);
+  const byKey = groupBy(accesses.key, accesses.keyCount);
   let judged = 0;
-  for (const own of byKey(accesses)) if (finder.judge(own)) judged++;
-  return finder.ranOut ? budgetReason : judged;
-}
-
-/** The accesses of each key, as they began. O(n). */
-function byKey({ length, key, keyCount }: Accesses): number[][] {
-  const keys = Array.from({ length: keyCount }, (): number[] => []);
-  for (let at = 0; at < length; at++) keys[key[at] ?? 0]?.push(at);
-  return keys;
+  for (let key = 0; key < accesses.keyCount; key++)
+    if (finder.judge([...membersOfGroup(byKey, key)])) judged++;
+  return finder.ranOut ? budgetUsedUp : judged;
 }
 
 /** So many keys that lost a write are looked for. */
@@ -112,10 +109,9 @@ class Finder {
   /** The last final read at each node. */
   private lastReads(own: readonly number[], updates: readonly number[]): number[] {
     const { kind, row, start } = this.accesses;
-    const { completion } = this.history.operations;
-    const lastChange = updates.reduce(
-      (latest, at) => Math.max(latest, start[at] ?? 0, completion[row[at] ?? 0] ?? noEvent),
-      this.history.lastNemesisEvent,
+    const lastChange = lastChangeBy(
+      this.history,
+      updates.map((at) => row[at] ?? 0),
     );
     const reads = own.filter((at) => kind[at] === readAccess && (start[at] ?? 0) > lastChange);
     return [...new Map(reads.map((at) => [nodeOf(this.history, row[at] ?? 0), at])).values()];
@@ -174,8 +170,7 @@ class Finder {
     this.findings.add(
       'never-written',
       [row[read] ?? 0],
-      (final) =>
-        `after the last change, ${describeOperation(given(final))} answered ${value}, but ${garbageRead('written', value)}`,
+      (final) => `after the last change, ${final} answered ${value}, but ${garbageRead('written', value)}`,
     );
   }
 
@@ -185,13 +180,17 @@ class Finder {
     if (silent.length > 0) return this.findings.leaveOpen(silenceReason(silent));
     const value = describeValue(this.history.events.values.get(seen[read] ?? 0));
     const writer = writers.at(-1);
-    const rows = [row[read] ?? 0, row[replacing] ?? 0, ...(writer === undefined ? [] : [row[writer] ?? 0])];
+    const rows = [
+      row[read] ?? 0,
+      row[replacing] ?? 0,
+      ...(writer === undefined ? [] : [row[writer] ?? 0]),
+    ] as const;
     const isBack = writer !== undefined && left[replacing] === nullId;
-    this.findings.add(isBack ? 'resurrected' : 'lost-write', rows, (final, write, replaced) => {
-      const answer = `after the last change, ${describeOperation(given(final))} answered ${value}`;
+    this.findings.add(isBack ? 'resurrected' : 'lost-write', rows, (final, write, ...[replaced]) => {
+      const answer = `after the last change, ${final} answered ${value}`;
       return replaced === undefined
-        ? `${answer}, as at the start, but ${describeOperation(given(write))} was acknowledged`
-        : `${answer}, but ${describeOperation(given(write))} was acknowledged and had replaced ${describeOperation(replaced)}`;
+        ? `${answer}, as at the start, but ${write} was acknowledged`
+        : `${answer}, but ${write} was acknowledged and had replaced ${replaced}`;
     });
   }
 }

@@ -15,12 +15,13 @@ import { lock } from '../../specs/lock.ts';
 import { ownerIn, ownerLock, reentrantLock } from '../../specs/ownerLock.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { describeOperation, reference } from '../describe.ts';
+import { reference } from '../describe.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { checkTokens } from './fencingTokens.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
 import { Releases } from './releases.ts';
-import { rowsByKey, strangeOperation } from './rows.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { rowsByKey, unsupportedOperation } from './rows.ts';
+import { type Verdict, undecided } from '../../contract/verdict.ts';
 
 /** Locks whose acquisitions are held until somebody releases them. */
 const heldLocks: readonly string[] = [lock.name, ownerLock.name, reentrantLock.name];
@@ -42,10 +43,10 @@ export function mutualExclusion(
 
 function check(history: History, budget: Budget, spec: SequentialSpec, initial: Json): Verdict {
   const isFenced = spec.name === fencedLock.name;
-  if (!isFenced && !heldLocks.includes(spec.name)) return undecidable(`${spec.name} histories have no locks`);
-  const strange = strangeOperation(history, spec);
-  if (strange !== undefined) return undecidable(`a lock has no operation ${strange}`);
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
+  if (!isFenced && !heldLocks.includes(spec.name)) return undecided(`${spec.name} histories have no locks`);
+  const unsupported = unsupportedOperation(history, spec);
+  if (unsupported !== undefined) return undecided(unsupported);
+  if (!budget.spend(history.operations.length)) return undecided(budgetUsedUp);
   if (isFenced) return checkTokens(history);
   const holders = checkHolders(history, spec, initial);
   // Who reads tokens relies on them, however well the lock is held.
@@ -151,29 +152,37 @@ function holdsOf(
  * Sweeps over the holds and keeps the last one to end. That is enough: if a hold overlaps an earlier one of another
  * holder that ends sooner, then either it overlaps the last one to end as well, or those two overlapped already.
  */
-function reportOverlaps({ operations }: History, holds: readonly Hold[], findings: Findings): void {
-  const { process } = operations;
+function reportOverlaps(history: History, holds: readonly Hold[], findings: Findings): void {
+  const { process } = history.operations;
   /** Owners without a name are told apart by their processes. */
   const isSameHolder = (a: Hold, b: Hold): boolean =>
     a.owner === b.owner && (a.owner !== nullId || process[a.row] === process[b.row]);
   let last: Hold | undefined;
   for (const hold of holds) {
-    if (last && last.to > hold.from && !isSameHolder(last, hold)) report(findings, last, hold);
+    if (last && last.to > hold.from && !isSameHolder(last, hold)) report(history, findings, last, hold);
     if (!last || hold.to > last.to) last = hold;
   }
 }
 
-function report(findings: Findings, { row: first, to }: Hold, { row: second, from }: Hold): void {
+function report(
+  history: History,
+  findings: Findings,
+  { row: first, to }: Hold,
+  { row: second, from }: Hold,
+): void {
   const until =
     to === Infinity ? 'no release was ever attempted' : `no release was attempted before event ${to}`;
   if (first === noRow)
-    findings.add('two-holders', [second], (acquired) => {
-      const what = describeOperation(given(acquired));
-      return `${what} was acknowledged at event ${from}, while the lock was held from the start, and ${until}`;
-    });
+    findings.add(
+      'two-holders',
+      [second],
+      (acquired) =>
+        `${acquired} was acknowledged at event ${from}, while the lock was held from the start, and ${until}`,
+    );
   else
-    findings.add('two-holders', [first, second], (held, acquired) => {
-      const holder = `process ${given(held).invocation.process} held the lock (${reference(given(held))})`;
-      return `${describeOperation(given(acquired))} was acknowledged at event ${from}, while ${holder}, and ${until}`;
+    findings.add('two-holders', [first, second], (_, acquired) => {
+      const held = history.operation(first);
+      const holder = `process ${held.invocation.process} held the lock (${reference(held)})`;
+      return `${acquired} was acknowledged at event ${from}, while ${holder}, and ${until}`;
     });
 }

@@ -8,14 +8,13 @@ import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import type { Budget, Checker } from '../checker.ts';
-import { describeOperation } from '../describe.ts';
+import type { Checker } from '../checker.ts';
 import { Amounts } from './amounts.ts';
 import { described } from './answers.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
+import { objectChecker } from './objectChecker.ts';
 import { inOrderOfEnd } from './rows.ts';
 import { hasStocks, stocksOf, type Stock } from './stocks.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 
 export interface StockOptions {
   /** What is there before the first operation. */
@@ -24,27 +23,18 @@ export interface StockOptions {
 
 /** Judges inventories, by product, and bounded counters. O(n log n) in operations. */
 export function neverOversold(spec: SequentialSpec, options: StockOptions = {}): Checker {
-  return {
-    name: 'never-oversold',
-    meaning: 'no more is sold than is in stock',
-    check: (history, budget) => check(history, budget, spec, options.initial),
-  };
-}
-
-function check(history: History, budget: Budget, spec: SequentialSpec, initial?: Json): Verdict {
-  if (!hasStocks(spec) || spec.name === 'counter') return undecidable(`${spec.name} histories have no sales`);
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const stocks = stocksOf(history, spec, initial);
-  if (typeof stocks === 'string') return undecidable(stocks);
-  const findings = new Findings(history);
-  const stats = { stocks: stocks.length, sold: 0 };
-  for (const stock of stocks) stats.sold += checkStock(history, stock, findings);
-  if (stocks.length === 0) findings.leaveOpen('there is nothing to judge: nothing was sold');
-  return findings.verdict({
-    ...stats,
-    oversold: findings.count('oversold'),
-    negative: findings.count('negative-stock'),
-  });
+  return objectChecker(
+    { name: 'never-oversold', meaning: 'no more is sold than is in stock' },
+    (history, findings) => {
+      if (!hasStocks(spec) || spec.name === 'counter') return `${spec.name} histories have no sales`;
+      const stocks = stocksOf(history, spec, options.initial);
+      if (typeof stocks === 'string') return stocks;
+      const stats = { stocks: stocks.length, sold: 0 };
+      for (const stock of stocks) stats.sold += checkStock(history, stock, findings);
+      if (stocks.length === 0) findings.leaveOpen('there is nothing to judge: nothing was sold');
+      return { ...stats, oversold: findings.count('oversold'), negative: findings.count('negative-stock') };
+    },
+  );
 }
 
 /** How much was sold. The first sale that cannot have been is told; those that follow from it are not. */
@@ -71,7 +61,7 @@ function checkStock(history: History, stock: Stock, findings: Findings): number 
       'oversold',
       [row],
       (sale) =>
-        `when ${describeOperation(given(sale))} was acknowledged, ${sold} had been sold${of(stock)}, ` +
+        `when ${sale} was acknowledged, ${sold} had been sold${of(stock)}, ` +
         `but at most ${available} can have been in stock by then`,
     );
   }
@@ -80,8 +70,7 @@ function checkStock(history: History, stock: Stock, findings: Findings): number 
     findings.add(
       'negative-stock',
       [stock.reads[below] ?? 0],
-      (read) =>
-        `${describeOperation(given(read))} answered ${stock.seen[below] ?? 0}, a negative stock${of(stock)}`,
+      (read) => `${read} answered ${stock.seen[below] ?? 0}, a negative stock${of(stock)}`,
     );
   return sold;
 }

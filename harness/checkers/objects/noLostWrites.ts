@@ -15,16 +15,17 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { log as logSpec } from '../../specs/log.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetReason, Findings, type Judged, undecidable } from './findings.ts';
+import { budgetUsedUp } from '../undecided.ts';
+import { Findings, type Judged } from './findings.ts';
 import { findLostAmounts } from './lostAmounts.ts';
 import { findLostMembers, holdsMembers } from './lostMembers.ts';
 import { findLostMessages } from './lostMessages.ts';
 import { findLostValues, lostIn } from './lostValues.ts';
 import { hasStocks } from './stocks.ts';
 import { goneNodes, silenceReason } from './silence.ts';
-import { isQueue, lostElements } from './totalQueue.ts';
+import { isQueue, queueChecker } from './totalQueue.ts';
 import { reportUnread } from './unreadKeys.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { type Verdict, undecided } from '../../contract/verdict.ts';
 
 export interface LostOptions {
   /** The state of every key before the first operation. */
@@ -42,7 +43,7 @@ export function noLostWrites(spec: SequentialSpec, options: LostOptions = {}): C
 
 function check(history: History, budget: Budget, spec: SequentialSpec, options: LostOptions): Verdict {
   if (isQueue(spec)) return checkQueue(history, budget, spec, options);
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
+  if (!budget.spend(history.operations.length)) return undecided(budgetUsedUp);
   const findings = new Findings(history);
   const judged = find(history, budget, spec, options, findings);
   const unread = reportUnread(history, spec, findings);
@@ -74,8 +75,8 @@ function find(
 
 /** A queue loses elements that were acknowledged, never came out, and were not there when it was found empty. */
 function checkQueue(history: History, budget: Budget, spec: SequentialSpec, options: LostOptions): Verdict {
-  const { anomalies, ...verdict } = lostElements(history, budget, spec, options);
+  const { anomalies, ...verdict } = queueChecker(spec, options).check(history, budget);
   const gone = anomalies.length === 0 ? [] : goneNodes(history);
-  if (gone.length > 0) return undecidable(silenceReason(gone));
+  if (gone.length > 0) return undecided(silenceReason(gone));
   return { ...verdict, anomalies: anomalies.map((anomaly) => ({ ...anomaly, kind: 'lost-write' })) };
 }

@@ -1,8 +1,7 @@
 /** First in, first out: of two elements that went in one after the other, the later one came out for sure first. */
 import type { History } from '../../history/columns/history.ts';
-import { describeOperation } from '../describe.ts';
 import { described } from './answers.ts';
-import { given, type Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
 /** An element that went in once and came out once. */
@@ -36,8 +35,8 @@ export function reportOvertaking(history: History, queue: QueueRows, findings: F
       'overtaking',
       [last.enqueue, passage.enqueue, passage.dequeue, last.dequeue],
       (enqueued, after, dequeued, later) =>
-        `${describeOperation(given(enqueued))} was acknowledged before ${describeOperation(given(after))} began, yet ${second} came out ` +
-        `(${describeOperation(given(dequeued))}) before any dequeue of ${first} began (${describeOperation(given(later))})`,
+        `${enqueued} was acknowledged before ${after} began, yet ${second} came out ` +
+        `(${dequeued}) before any dequeue of ${first} began (${later})`,
     );
   }
 }

@@ -20,24 +20,43 @@ export interface Quiescence {
 
 /** The final phase of the key with these rows. O(rows). */
 export function quiescenceOf(history: History, rows: Int32Array, spec: SequentialSpec): Quiescence {
-  const { operations, events } = history;
-  const { f, outcome, start, completion } = operations;
-  const isObserver = Array.from({ length: events.fNames.size }, (_, id) =>
-    spec.observers.includes(events.fNames.get(id)),
-  );
-  let lastChange = history.lastNemesisEvent;
+  const { f, outcome, start } = history.operations;
+  const { fNames } = history.events;
+  const isObserver = Array.from({ length: fNames.size }, (_, id) => spec.observers.includes(fNames.get(id)));
+  const reads: number[] = [];
+  const updates: number[] = [];
   let openUpdates = 0;
   for (const row of rows) {
-    if (isObserver[f[row] ?? 0] === true || outcome[row] === failOutcome) continue;
-    if (outcome[row] === openOutcome) openUpdates++;
-    lastChange = Math.max(lastChange, completion[row] ?? noEvent, start[row] ?? 0);
+    if (isObserver[f[row] ?? 0] === true) reads.push(row);
+    else if (outcome[row] !== failOutcome) {
+      updates.push(row);
+      if (outcome[row] === openOutcome) openUpdates++;
+    }
   }
-  const last = [...rows].filter((row) => isObserver[f[row] ?? 0] === true && (start[row] ?? 0) > lastChange);
+  const lastChange = lastChangeBy(history, updates);
+  const last = reads.filter((row) => (start[row] ?? 0) > lastChange);
   return {
     finalReads: last.filter((row) => outcome[row] === okOutcome),
     refusedReads: last.filter((row) => outcome[row] !== okOutcome),
     openUpdates,
   };
+}
+
+/** The event after which reads are final: the last event of these updates, or of the nemesis. */
+export function lastChangeBy({ operations, lastNemesisEvent }: History, updates: readonly number[]): number {
+  let last = lastNemesisEvent;
+  for (const row of updates)
+    last = Math.max(last, operations.start[row] ?? 0, operations.completion[row] ?? noEvent);
+  return last;
+}
+
+/** The last final `read` at each node, for the key with these rows. */
+export function lastWholeReads(history: History, rows: Int32Array, spec: SequentialSpec): number[] {
+  const read = history.events.fNames.find('read');
+  const reads = quiescenceOf(history, rows, spec).finalReads.filter(
+    (row) => history.operations.f[row] === read,
+  );
+  return [...lastPerNode(history, reads).values()];
 }
 
 /** Of these reads, the last one to begin at each node; those without a node are taken as one node's. */

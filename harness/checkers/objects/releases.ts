@@ -1,4 +1,6 @@
 /** When a lock can have been released, by who may release it. */
+import { firstWhere } from '../../history/columns/sorted.ts';
+import { appendTo } from '../graph/groups.ts';
 
 interface Interval {
   readonly start: number;
@@ -12,22 +14,13 @@ export class Releases {
   private readonly sorted = new Map<number, readonly Interval[]>();
 
   add(owner: number, start: number, end: number): void {
-    const releases = this.of.get(owner);
-    if (releases) releases.push({ start, end });
-    else this.of.set(owner, [{ start, end }]);
+    appendTo(this.of, owner, { start, end });
   }
 
   /** The earliest start of a release that ends after `index`; Infinity if there is none. O(log n). */
   firstAfter(owner: number, index: number): number {
     const releases = this.sorted.get(owner) ?? this.sort(owner);
-    let low = 0;
-    let high = releases.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((releases[middle]?.end ?? 0) > index) high = middle;
-      else low = middle + 1;
-    }
-    return releases[low]?.start ?? Infinity;
+    return releases[firstWhere(releases.length, (at) => (releases[at]?.end ?? 0) > index)]?.start ?? Infinity;
   }
 
   private sort(owner: number): readonly Interval[] {

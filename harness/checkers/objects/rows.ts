@@ -1,8 +1,10 @@
 /** Rows of `history.operations`: by key, by operation, and the node that answered each. */
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
+import { Numbers } from '../../history/columns/numbers.ts';
 import { noEvent, type Operations } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
+import { groupBy, membersOfGroup } from '../graph/groups.ts';
 import type { Judged } from './findings.ts';
 
 /** No row. */
@@ -12,29 +14,12 @@ export const noRow = -1;
 export function rowsByKey(history: History, spec: SequentialSpec): Int32Array[] {
   const { length, key } = history.operations;
   if (length === 0) return [];
-  const partOf = new Map<number, number>();
+  if (!spec.byKey) return [key.map((_, row) => row)];
+  const keys = new Numbers();
   const parts = new Int32Array(length);
-  const sizes: number[] = [];
-  for (let row = 0; row < length; row++) {
-    const name = spec.byKey ? (key[row] ?? noName) : noName;
-    let part = partOf.get(name);
-    if (part === undefined) {
-      partOf.set(name, (part = sizes.length));
-      sizes.push(0);
-    }
-    parts[row] = part;
-    sizes[part] = (sizes[part] ?? 0) + 1;
-  }
-  const rows = sizes.map((size) => new Int32Array(size));
-  const filled = new Int32Array(sizes.length);
-  for (let row = 0; row < length; row++) {
-    const part = parts[row] ?? 0;
-    const at = filled[part] ?? 0;
-    const own = rows[part];
-    if (own) own[at] = row;
-    filled[part] = at + 1;
-  }
-  return rows;
+  for (let row = 0; row < length; row++) parts[row] = keys.ordinalOf((key[row] ?? noName) - noName);
+  const groups = groupBy(parts, keys.size);
+  return Array.from({ length: keys.size }, (_, part) => membersOfGroup(groups, part));
 }
 
 /** The ids of these operations, such as the observers of a spec. */
@@ -49,8 +34,8 @@ export function nodeOf({ operations, events }: History, row: number): number {
   return answered === noName ? (events.node[operations.start[row] ?? 0] ?? noName) : answered;
 }
 
-/** The name of the first operation that a spec does not have, or undefined: a history of another object is not judged. */
-export function strangeOperation(
+/** A reason for `unknown` if the history has an operation that the spec lacks. */
+export function unsupportedOperation(
   { events: { fNames }, operations }: History,
   spec: SequentialSpec,
 ): string | undefined {
@@ -58,7 +43,7 @@ export function strangeOperation(
     spec.operations.some(({ f }) => f === fNames.get(id)),
   );
   const row = operations.f.findIndex((f) => known[f] !== true);
-  return row === -1 ? undefined : fNames.get(operations.f[row] ?? 0);
+  return row === -1 ? undefined : `${spec.name} has no operation ${fNames.get(operations.f[row] ?? 0)}`;
 }
 
 /** The positions of these rows by the ends of their operations; open ones last. O(n log n). */
@@ -90,8 +75,8 @@ export function judgeEachKey(
   spec: SequentialSpec,
   judge: (rows: Int32Array) => boolean | string,
 ): Judged {
-  const strange = strangeOperation(history, spec);
-  if (strange !== undefined) return `${spec.name} has no operation ${strange}`;
+  const unsupported = unsupportedOperation(history, spec);
+  if (unsupported !== undefined) return unsupported;
   let judged = 0;
   for (const rows of rowsByKey(history, spec)) {
     const outcome = judge(rows);

@@ -15,11 +15,11 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { elementFates } from './elementFates.ts';
-import { Findings, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
 import { Latencies } from './latencies.ts';
-import { rowsByKey, strangeOperation } from './rows.ts';
+import { objectChecker, type Stats } from './objectChecker.ts';
+import { rowsByKey } from './rows.ts';
 import { reportElements, type Tally } from './setReport.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 import type { Fates } from './fates.ts';
 
 export interface SetOptions {
@@ -31,17 +31,19 @@ export interface SetOptions {
 
 /** Judges sets that are added to, removed from and read. O(elements read), near enough. */
 export function setFull(spec: SequentialSpec, options: SetOptions = {}): Checker {
-  return {
-    name: 'set-full',
-    meaning: 'a set keeps what was added to it, and holds nothing else',
-    check: (history, budget) => check(history, budget, spec, options),
-  };
+  return objectChecker(
+    { name: 'set-full', meaning: 'a set keeps what was added to it, and holds nothing else', requires: spec },
+    (history, findings, budget) => check(history, findings, budget, spec, options),
+  );
 }
 
-function check(history: History, budget: Budget, spec: SequentialSpec, options: SetOptions): Verdict {
-  const strange = strangeOperation(history, spec);
-  if (strange !== undefined) return undecidable(`a set has no operation ${strange}`);
-  const findings = new Findings(history);
+function check(
+  history: History,
+  findings: Findings,
+  budget: Budget,
+  spec: SequentialSpec,
+  options: SetOptions,
+): Stats {
   const tally: Tally = {
     attempts: 0,
     stable: 0,
@@ -60,7 +62,7 @@ function check(history: History, budget: Budget, spec: SequentialSpec, options: 
   if (tally.missing > 0) findings.leaveOpen(missingReason(tally.missing));
   if (tally.stable + tally.removed === 0)
     findings.leaveOpen('there is nothing to judge: no read shows an element that was added');
-  return findings.verdict({
+  return {
     attempts: tally.attempts,
     stable: tally.stable,
     stale: tally.stale,
@@ -74,7 +76,7 @@ function check(history: History, budget: Budget, spec: SequentialSpec, options: 
     abortedReads: findings.count('aborted-read'),
     ...tally.stableLatencies.stats('stableLatencyMs'),
     ...tally.lostLatencies.stats('lostLatencyMs'),
-  });
+  };
 }
 
 const missingReason = (count: number): string =>

@@ -2,10 +2,9 @@
 import { garbageRead } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
-import { describeOperation, reference } from '../describe.ts';
 import { described } from './answers.ts';
 import { noRow } from './rows.ts';
-import { given, type Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import type { Latencies } from './latencies.ts';
 import type { Fates } from './fates.ts';
 
@@ -49,19 +48,14 @@ export function reportElements(
 const nameOf = ({ elements }: Fates, id: number): string => described(elements.get(id));
 
 function reportTwice(fates: Fates, findings: Findings, row: number, id: number): void {
-  findings.add(
-    'duplicate',
-    [row],
-    (read) => `${describeOperation(given(read))} lists ${nameOf(fates, id)} more than once`,
-  );
+  findings.add('duplicate', [row], (read) => `${read} lists ${nameOf(fates, id)} more than once`);
 }
 
 function reportPhantom(fates: Fates, findings: Findings, row: number, id: number): void {
   findings.add(
     'phantom',
     [row],
-    (read) =>
-      `${describeOperation(given(read))} shows ${nameOf(fates, id)}, but ${garbageRead('added', nameOf(fates, id))}`,
+    (read) => `${read} shows ${nameOf(fates, id)}, but ${garbageRead('added', nameOf(fates, id))}`,
   );
 }
 
@@ -77,9 +71,7 @@ function reportUnadded({ operations }: History, fates: Fates, findings: Findings
     findings.add(
       'aborted-read',
       [shown, failed],
-      (read, add) =>
-        `${describeOperation(given(read))} shows ${nameOf(fates, id)}, but ${describeOperation(given(add))} failed, ` +
-        'so it never took effect',
+      (read, add) => `${read} shows ${nameOf(fates, id)}, but ${add} failed, ` + 'so it never took effect',
     );
   return true;
 }
@@ -103,8 +95,8 @@ function reportResurrected(
     'resurrected',
     [removed, shown],
     (remove, read) =>
-      `${describeOperation(given(remove))} removed ${nameOf(fates, id)}, which was added only once, ` +
-      `yet ${describeOperation(given(read))} shows it, and no later read misses it`,
+      `${remove} removed ${nameOf(fates, id)}, which was added only once, ` +
+      `yet ${read} shows it, and no later read misses it`,
   );
 }
 
@@ -153,19 +145,19 @@ function reportMissed(
   const name = nameOf(fates, id);
   const end = kind === 'lost' ? ', and no later read shows it' : '';
   if (knownAt === -1) {
-    findings.add(
-      kind,
-      [missed],
-      (read) => `${name} was there from the start, yet ${describeOperation(given(read))} misses it${end}`,
-    );
+    findings.add(kind, [missed], (read) => `${name} was there from the start, yet ${read} misses it${end}`);
     return;
   }
-  const rows =
-    fates.ackedAt[id] === knownAt ? [fates.ackedRow[id] ?? noRow] : [fates.addRow[id] ?? noRow, first];
-  findings.add(kind, [missed, ...rows], (read, adding, showing) =>
-    showing === undefined
-      ? `${describeOperation(given(adding))} was acknowledged, yet ${describeOperation(given(read))} misses ${name}${end}`
-      : `${describeOperation(given(showing))} showed ${name}, which process ${given(adding).invocation.process} added ` +
-        `(${reference(given(adding))}), yet ${describeOperation(given(read))} misses it${end}`,
-  );
+  if (fates.ackedAt[id] === knownAt)
+    findings.add(
+      kind,
+      [missed, fates.ackedRow[id] ?? noRow],
+      (read, add) => `${add} was acknowledged, yet ${read} misses ${name}${end}`,
+    );
+  else
+    findings.add(
+      kind,
+      [missed, fates.addRow[id] ?? noRow, first],
+      (read, add, earlier) => `${earlier} showed ${name}, from ${add}, yet ${read} misses it${end}`,
+    );
 }

@@ -12,7 +12,7 @@ import { lotOf, unitsRead } from '../../specs/inventory.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { describeOperation } from '../describe.ts';
 import { described } from './answers.ts';
-import { rowsByKey, strangeOperation } from './rows.ts';
+import { rowsByKey, unsupportedOperation } from './rows.ts';
 
 /** A stock, and what was done to it. Rows are of `history.operations`, by start. */
 export interface Stock {
@@ -46,8 +46,8 @@ export function hasStocks({ name }: SequentialSpec): boolean {
 
 /** The stocks of a history, or in words why it cannot be counted. O(operations). */
 export function stocksOf(history: History, spec: SequentialSpec, initial?: Json): Stock[] | string {
-  const strange = strangeOperation(history, spec);
-  if (strange !== undefined) return `${spec.name} has no operation ${strange}`;
+  const unsupported = unsupportedOperation(history, spec);
+  if (unsupported !== undefined) return unsupported;
   const { operations, events } = history;
   const stocks: Growing<Stock>[] = [];
   let moved = 0;

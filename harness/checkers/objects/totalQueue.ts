@@ -17,14 +17,14 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { queue as queueSpec } from '../../specs/queue.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { atLeastOnceQueue, unorderedQueue } from '../../specs/unorderedQueue.ts';
-import type { Budget, Checker } from '../checker.ts';
+import type { Checker } from '../checker.ts';
 import { listAnswered } from './answers.ts';
-import { budgetReason, Findings, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
 import { reportLost } from './lostElements.ts';
+import { objectChecker } from './objectChecker.ts';
 import { reportOvertaking } from './overtaking.ts';
 import { reportUnmatched } from './unmatchedDequeues.ts';
-import { type QueueRows, rowsByKey, strangeOperation } from './rows.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { type QueueRows, rowsByKey } from './rows.ts';
 
 export interface QueueOptions {
   /** The elements before the first operation, first out first. */
@@ -40,101 +40,66 @@ export function isQueue({ name }: SequentialSpec): boolean {
 
 /** Judges queues whose elements are not null. O(n log n) in operations. */
 export function totalQueue(spec: SequentialSpec, options: QueueOptions = {}): Checker {
-  return {
-    name: 'total-queue',
-    meaning: 'every enqueued element comes out, and nothing else does',
-    check: (history, budget) => check(history, budget, spec, options),
-  };
-}
-
-/** What is judged of each queue. */
-type Judge = (queue: QueueRows, findings: Findings, stats: QueueStats) => void;
-
-interface QueueStats {
-  enqueued: number;
-  dequeued: number;
-  openDequeues: number;
-  /** Acknowledged elements that never came out. */
-  missing: number;
-  /** How many of them are surely lost. */
-  lost: number;
-}
-
-function check(history: History, budget: Budget, spec: SequentialSpec, options: QueueOptions): Verdict {
-  return judgeQueues(history, budget, spec, options, (queue, findings, stats) => {
+  return queueChecker(spec, options, (history, queue, findings) => {
     reportUnmatched(history, queue, findings, spec.name === atLeastOnceQueue.name);
     if (options.isOrdered ?? true) reportOvertaking(history, queue, findings);
-    countLost(history, queue, findings, stats);
   });
 }
 
-/** Whether elements were lost, and nothing else: the anomalies of kind `lost` that total-queue finds. */
-export function lostElements(
-  history: History,
-  budget: Budget,
+/** Checks for lost elements, after `checkMore`. Without it, this is what `no-lost-writes` requires of a queue. */
+export function queueChecker(
   spec: SequentialSpec,
   options: QueueOptions,
-): Verdict {
-  return judgeQueues(history, budget, spec, options, (queue, findings, stats) =>
-    countLost(history, queue, findings, stats),
-  );
-}
-
-function countLost(history: History, queue: QueueRows, findings: Findings, stats: QueueStats): void {
-  const { missing, lost } = reportLost(history, queue, findings);
-  stats.missing += missing;
-  stats.lost += lost;
-}
-
-function judgeQueues(
-  history: History,
-  budget: Budget,
-  spec: SequentialSpec,
-  options: QueueOptions,
-  judge: Judge,
-): Verdict {
-  const strange = strangeOperation(history, spec);
-  if (strange !== undefined) return undecidable(`a queue has no operation ${strange}`);
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const { values } = history.events;
-  const initial = (listAnswered(options.initial ?? null) ?? []).map((element) => values.idOf(element));
-  const findings = new Findings(history);
-  const stats: QueueStats = { enqueued: 0, dequeued: 0, openDequeues: 0, missing: 0, lost: 0 };
-  for (const rows of rowsByKey(history, spec)) {
-    const queue = queueRows(history, rows, initial);
-    stats.enqueued += queue.enqueues.length;
-    stats.dequeued += queue.dequeues.length;
-    stats.openDequeues += queue.open.length;
-    const holdsNull =
-      initial.includes(nullId) || queue.enqueues.some((row) => history.operations.input[row] === nullId);
-    if (holdsNull) findings.leaveOpen('null was enqueued, and dequeuing it looks the same as an empty queue');
-    else judge(queue, findings, stats);
-  }
-  if (stats.enqueued + stats.dequeued === 0)
-    findings.leaveOpen('there is nothing to judge: nothing was enqueued');
-  return findings.verdict({
-    ...stats,
-    unexpected: findings.count('unexpected'),
-    duplicated: findings.count('duplicated'),
-    overtaking: findings.count('overtaking'),
+  checkMore?: (history: History, queue: QueueRows, findings: Findings) => void,
+): Checker {
+  const meaning = 'every enqueued element comes out, and nothing else does';
+  return objectChecker({ name: 'total-queue', meaning, requires: spec }, (history, findings) => {
+    const { values } = history.events;
+    const initial = (listAnswered(options.initial ?? null) ?? []).map((element) => values.idOf(element));
+    // `missing` counts acknowledged elements that were never dequeued, `lost` those of them that are provably lost.
+    const stats = { enqueued: 0, dequeued: 0, openDequeues: 0, missing: 0, lost: 0 };
+    for (const rows of rowsByKey(history, spec)) {
+      const queue = queueRows(history, rows, initial);
+      stats.enqueued += queue.enqueues.length;
+      stats.dequeued += queue.dequeues.length;
+      stats.openDequeues += queue.open.length;
+      const holdsNull =
+        initial.includes(nullId) || queue.enqueues.some((row) => history.operations.input[row] === nullId);
+      if (holdsNull) {
+        findings.leaveOpen('null was enqueued, and dequeuing it looks the same as an empty queue');
+        continue;
+      }
+      checkMore?.(history, queue, findings);
+      const { missing, lost } = reportLost(history, queue, findings);
+      stats.missing += missing;
+      stats.lost += lost;
+    }
+    if (stats.enqueued + stats.dequeued === 0)
+      findings.leaveOpen('there is nothing to judge: nothing was enqueued');
+    return {
+      ...stats,
+      unexpected: findings.count('unexpected'),
+      duplicated: findings.count('duplicated'),
+      overtaking: findings.count('overtaking'),
+    };
   });
 }
 
 function queueRows({ operations, events }: History, rows: Int32Array, initial: readonly number[]): QueueRows {
   const enqueue = events.fNames.find('enqueue');
-  const [enqueues, dequeues, empties, open]: number[][] = [[], [], [], []];
+  const queue: Record<Exclude<keyof QueueRows, 'initial'>, number[]> = {
+    enqueues: [],
+    dequeues: [],
+    empties: [],
+    open: [],
+  };
   for (const row of rows) {
     const outcome = operations.outcome[row];
     if (outcome === failOutcome) continue;
-    if (operations.f[row] === enqueue) enqueues?.push(row);
-    else if (outcome === okOutcome) (operations.output[row] === nullId ? empties : dequeues)?.push(row);
-    else open?.push(row);
+    if (operations.f[row] === enqueue) queue.enqueues.push(row);
+    else if (outcome === okOutcome)
+      (operations.output[row] === nullId ? queue.empties : queue.dequeues).push(row);
+    else queue.open.push(row);
   }
-  return {
-    enqueues: enqueues ?? [],
-    dequeues: dequeues ?? [],
-    empties: empties ?? [],
-    open: open ?? [],
-    initial,
-  };
+  return { ...queue, initial };
 }

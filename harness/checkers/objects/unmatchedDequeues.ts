@@ -1,10 +1,10 @@
 /** Elements that came out of a queue more often than they can have gone in. */
-import { garbageRead } from '../explain.ts';
+import { explainUnwritten } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
-import { describeOperation, describeWithAnswer } from '../describe.ts';
+import { describeWithAnswer } from '../describe.ts';
+import { appendTo } from '../graph/groups.ts';
 import { described } from './answers.ts';
-import { failedWriteOf } from '../failedWrites.ts';
-import { given, type Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
 /**
@@ -20,14 +20,10 @@ export function reportUnmatched(
 ): void {
   const { input, output, start, end } = history.operations;
   const startsOf = new Map<number, number[]>();
-  const put = (id: number, from: number): void => {
-    const starts = startsOf.get(id);
-    if (starts) starts.push(from);
-    else startsOf.set(id, [from]);
-  };
-  for (const id of queue.initial) put(id, -1);
+
+  for (const id of queue.initial) appendTo(startsOf, id, -1);
   // By start, as rows are.
-  for (const row of queue.enqueues) put(input[row] ?? 0, start[row] ?? 0);
+  for (const row of queue.enqueues) appendTo(startsOf, input[row] ?? 0, start[row] ?? 0);
   const taken = new Map<number, number>();
   for (const row of [...queue.dequeues].sort((a, b) => (end[a] ?? 0) - (end[b] ?? 0))) {
     const id = output[row] ?? 0;
@@ -40,13 +36,11 @@ export function reportUnmatched(
 }
 
 function reportUnexpected(history: History, findings: Findings, row: number): void {
-  const { operations, events } = history;
-  const value = operations.output[row] ?? 0;
-  const failed = failedWriteOf(history, row, value);
-  findings.add('unexpected', failed === undefined ? [row] : [row, failed], (dequeue, enqueue) =>
-    enqueue === undefined
-      ? `${describeWithAnswer(given(dequeue))}, but ${garbageRead('enqueued', described(events.values.get(value)))}`
-      : `${describeWithAnswer(given(dequeue))}, but ${describeOperation(enqueue)} failed, so it never took effect`,
+  const { words, rows } = explainUnwritten(history, row, history.operations.output[row] ?? 0, 'enqueued');
+  findings.add(
+    'unexpected',
+    [row, ...rows],
+    () => `${describeWithAnswer(history.operation(row))}, but ${words}`,
   );
 }
 
@@ -66,9 +60,9 @@ function reportDuplicated(history: History, queue: QueueRows, findings: Findings
   const times = enqueues.length + queue.initial.filter((initial) => initial === id).length;
   findings.add('duplicated', [row, ...earlier, ...enqueues], (dequeue, ...others) => {
     const name = described(history.events.values.get(id));
-    const before = others.slice(0, earlier.length).map(describeOperation);
+    const before = others.slice(0, earlier.length);
     return (
-      `${describeOperation(given(dequeue))} answered ${name}, but ${name} had been dequeued already (${before.slice(0, 3).join(' and ')}) ` +
+      `${dequeue} answered ${name}, but ${name} had been dequeued already (${before.slice(0, 3).join(' and ')}) ` +
       `and was enqueued at most ${times === 1 ? 'once' : `${times} times`} by then`
     );
   });

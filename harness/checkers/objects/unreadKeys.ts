@@ -9,8 +9,8 @@ import { falseId } from '../../history/columns/interner.ts';
 import { failOutcome, noEvent, okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { describeOperation, listed } from '../describe.ts';
-import { type Findings, given } from './findings.ts';
+import { listed } from '../describe.ts';
+import type { Findings } from './findings.ts';
 import { lastPerNode, quiescenceOf } from './quiescence.ts';
 import { idsOf, nodeOf, rowsByKey } from './rows.ts';
 import { goneNodes } from './silence.ts';
@@ -82,9 +82,9 @@ export function reportUnread(history: History, spec: SequentialSpec, findings: F
   for (const { write, last } of unread.keys)
     // A single front may have lost sight of what stands behind it.
     if ((unread.isAnyRead || last.length > 1) && isNowhere(history, last, readers))
-      findings.add('lost-write', [write, ...last], (written, ...reads) => {
-        const nodes = reads.map(({ completion }) => completion?.node ?? 'the service');
-        return `${describeOperation(given(written))} was acknowledged, but after the last change ${listed(nodes, 'and')} answered 404`;
+      findings.add('lost-write', [write, ...last], (written) => {
+        const nodes = last.map((row) => history.operation(row).completion?.node ?? 'the service');
+        return `${written} was acknowledged, but after the last change ${listed(nodes, 'and')} answered 404`;
       });
   if (unread.keys.length > 0) findings.leaveOpen(unreadReason(unread));
   return unread.keys.length;

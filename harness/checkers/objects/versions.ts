@@ -10,35 +10,26 @@ import { falseId, noName } from '../../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { versionIn } from '../../specs/versionedRegister.ts';
-import type { Budget, Checker } from '../checker.ts';
+import type { Checker } from '../checker.ts';
 import { describeWithAnswer } from '../describe.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
+import { Findings } from './findings.ts';
+import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 
 /** Judges `versioned-register`. O(operations). */
 export function versions(spec: SequentialSpec): Checker {
-  return {
-    name: 'versions',
-    meaning: 'every version was given to one write',
-    check: (history, budget) => check(history, budget, spec),
-  };
-}
-
-function check(history: History, budget: Budget, spec: SequentialSpec): Verdict {
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const findings = new Findings(history);
-  const keys = rowsByKey(history, spec).map((rows) => versionsOf(history, rows, findings));
-  const given = keys.flatMap((key) => [...key.given]);
-  const isOfAllKeys = keys.length > 1 && new Set(given).size === given.length;
-  const skipping = isOfAllKeys ? [] : keys.filter((key) => skippedOf(key) > 0);
-  const [first] = skipping;
-  if (first) findings.leaveOpen(reasonOf(history, first));
-  return findings.verdict({
-    keys: keys.length,
-    skipping: skipping.length,
-    reused: findings.count('version-reused'),
-  });
+  return objectChecker(
+    { name: 'versions', meaning: 'every version was given to one write' },
+    (history, findings) => {
+      const keys = rowsByKey(history, spec).map((rows) => versionsOf(history, rows, findings));
+      const given = keys.flatMap((key) => [...key.given]);
+      const isOfAllKeys = keys.length > 1 && new Set(given).size === given.length;
+      const skipping = isOfAllKeys ? [] : keys.filter((key) => skippedOf(key) > 0);
+      const [first] = skipping;
+      if (first) findings.leaveOpen(reasonOf(history, first));
+      return { keys: keys.length, skipping: skipping.length, reused: findings.count('version-reused') };
+    },
+  );
 }
 
 interface Versions {
@@ -71,8 +62,8 @@ function versionsOf(history: History, rows: Int32Array, findings: Findings): Ver
       findings.add(
         'version-reused',
         [other, row],
-        (one, again) =>
-          `${describeWithAnswer(given(one))} and ${describeWithAnswer(given(again))}: one version for two writes`,
+        () =>
+          `${describeWithAnswer(history.operation(other))} and ${describeWithAnswer(history.operation(row))}: one version for two writes`,
       );
   }
   return { key: key[rows[0] ?? 0] ?? noName, given: new Set(writeWith.keys()), untold, last };

@@ -6,44 +6,37 @@
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import type { Budget, Checker } from '../checker.ts';
-import { describeOperation, reference } from '../describe.ts';
+import type { Checker } from '../checker.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { answersOf, described, listAnswered, notAList } from './answers.ts';
 import { Elements } from './elements.ts';
-import { budgetReason, Findings, given, undecidable } from './findings.ts';
-import { inOrderOfEnd, rowsByKey, strangeOperation } from './rows.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { Findings } from './findings.ts';
+import { objectChecker } from './objectChecker.ts';
+import { inOrderOfEnd, rowsByKey } from './rows.ts';
 
 /** Judges `write-order`. O(writes) for each different answer. */
 export function writeOrder(spec: SequentialSpec): Checker {
-  return {
-    name: 'write-order',
-    meaning: 'no read shows a later write and misses an earlier one',
-    check: (history, budget) => check(history, budget, spec),
-  };
-}
-
-function check(history: History, budget: Budget, spec: SequentialSpec): Verdict {
-  const strange = strangeOperation(history, spec);
-  if (strange !== undefined) return undecidable(`${spec.name} has no operation ${strange}`);
-  if (!budget.spend(history.operations.length)) return undecidable(budgetReason);
-  const findings = new Findings(history);
-  let answers = 0;
-  for (const rows of rowsByKey(history, spec)) {
-    const writes = writesOf(history, rows);
-    for (const { id, firstRow } of answersOf(history, rows, false)) {
-      const list = listAnswered(history.events.values.get(id));
-      if (!list) findings.leaveOpen(notAList(history, firstRow));
-      else if (!budget.spend(list.length + writes.acknowledged.length)) return undecidable(budgetReason);
-      else {
-        answers++;
-        const shown = new Set(list.map((value) => writes.values.idOf(value)));
-        reportMissing(history, findings, writes, shown, firstRow);
+  return objectChecker(
+    { name: 'write-order', meaning: 'no read shows a later write and misses an earlier one', requires: spec },
+    (history, findings, budget) => {
+      let answers = 0;
+      for (const rows of rowsByKey(history, spec)) {
+        const writes = writesOf(history, rows);
+        for (const { id, firstRow } of answersOf(history, rows, false)) {
+          const list = listAnswered(history.events.values.get(id));
+          if (!list) findings.leaveOpen(notAList(history, firstRow));
+          else if (!budget.spend(list.length + writes.acknowledged.length)) return budgetUsedUp;
+          else {
+            answers++;
+            const shown = new Set(list.map((value) => writes.values.idOf(value)));
+            reportMissing(history, findings, writes, shown, firstRow);
+          }
+        }
       }
-    }
-  }
-  if (answers === 0) findings.leaveOpen('there is nothing to judge: nothing was read');
-  return findings.verdict({ answers, missing: findings.count('missing-write') });
+      if (answers === 0) findings.leaveOpen('there is nothing to judge: nothing was read');
+      return { answers, missing: findings.count('missing-write') };
+    },
+  );
 }
 
 interface Writes {
@@ -90,12 +83,11 @@ function reportMissing(
     .slice(0, before === -1 ? undefined : before)
     .find((row) => !shown.has(valueOf(row)));
   if (missed === undefined) return;
-  findings.add('missing-write', [read, missed, latest], (reading, earlier, later) => {
-    const [missing, seen] = [given(earlier), given(later)];
-    return (
-      `${describeOperation(given(reading))} shows ${described(seen.invocation.value)} and misses ${described(missing.invocation.value)}, ` +
-      `though the write of ${described(missing.invocation.value)} was acknowledged (${reference(missing)}) ` +
-      `before that of ${described(seen.invocation.value)} began (${reference(seen)})`
-    );
-  });
+  const [missing, seen] = [missed, latest].map((row) => described(values.get(valueOf(row))));
+  findings.add(
+    'missing-write',
+    [read, missed, latest],
+    (reading, earlier, later) =>
+      `${reading} shows ${seen} and misses ${missing}, though ${earlier} was acknowledged before ${later} began`,
+  );
 }

@@ -11,6 +11,7 @@ import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { shareOf } from '../budget.ts';
 import type { Budget } from '../checker.ts';
+import { appendTo } from '../graph/groups.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { explainRefuted } from './explain.ts';
@@ -20,8 +21,8 @@ import { rowsOf, specProblem } from './specProblem.ts';
 /** The share of the budget for linearizability, which is near-linear mostly where a search in sessions is not. */
 const linearShare = 0.2;
 
-/** The last question about each history. */
-const asked = new WeakMap<History, Asked>();
+/** The latest search of each history, which a later check resumes. */
+const searches = new WeakMap<History, SpecSearch>();
 
 /** Decides whether all operations fit into one order that keeps the order of every session. */
 export function bySpec(
@@ -30,9 +31,9 @@ export function bySpec(
   initial: Json | undefined,
   budget: Budget,
 ): Verdict {
-  const question = askedBefore(history, spec, initial) ?? new Asked(history, spec, initial);
-  asked.set(history, question);
-  return question.verdict(budget);
+  const search = earlierSearch(history, spec, initial) ?? new SpecSearch(history, spec, initial);
+  searches.set(history, search);
+  return search.verdict(budget);
 }
 
 /** The verdict of somebody who asked the same before, if an order was found. */
@@ -41,16 +42,20 @@ export function heldBefore(
   spec: SequentialSpec,
   initial: Json | undefined,
 ): Verdict | undefined {
-  return askedBefore(history, spec, initial)?.held;
+  return earlierSearch(history, spec, initial)?.held;
 }
 
-function askedBefore(history: History, spec: SequentialSpec, initial: Json | undefined): Asked | undefined {
-  const last = asked.get(history);
+function earlierSearch(
+  history: History,
+  spec: SequentialSpec,
+  initial: Json | undefined,
+): SpecSearch | undefined {
+  const last = searches.get(history);
   return last?.spec === spec && last.initial === initial ? last : undefined;
 }
 
-/** A question about a history, and what was found out so far. */
-class Asked {
+/** A resumable search of one history. */
+class SpecSearch {
   readonly spec: SequentialSpec;
   readonly initial: Json | undefined;
   held: Verdict | undefined;
@@ -110,12 +115,7 @@ class Asked {
 
 function rowsByKey({ operations }: History, rows: Int32Array): readonly Int32Array[] {
   const byKey = new Map<number, number[]>();
-  for (const row of rows) {
-    const key = operations.key[row] ?? 0;
-    const list = byKey.get(key);
-    if (list) list.push(row);
-    else byKey.set(key, [row]);
-  }
+  for (const row of rows) appendTo(byKey, operations.key[row] ?? 0, row);
   return Array.from(byKey.values(), (list) => Int32Array.from(list));
 }
 

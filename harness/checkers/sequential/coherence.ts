@@ -1,21 +1,21 @@
 /**
  * Sequential consistency of each key alone ("coherence"), for values that were written once, in linear time. The order
  * of each session says which block of values comes before which. There is an order of a key's operations exactly if
- * that is no circle, nothing comes before the initial value, no two cas saw the same value, and inside each block no
+ * that is no cycle, nothing comes before the initial value, no two cas saw the same value, and inside each block no
  * session goes back.
  */
-import { Edges } from '../causal/edges.ts';
+import { Digraph } from '../graph/cycles.ts';
+import { Edges } from '../graph/edges.ts';
 import { Explainer } from '../causal/explainer.ts';
 import { none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
 import { Blocks } from './blocks.ts';
-import { Circles } from './circles.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
 /** So many violations are explained. */
 const explainedMax = 8;
 const kind = 'non-coherent';
 
-/** What is wrong with single keys, in a history without circles of co. O(operations). */
+/** What is wrong with single keys, in a history without cycles of co. O(operations). */
 export function incoherences(readsFrom: ReadsFrom): Anomaly[] {
   const blocks = new Blocks(readsFrom);
   const forked = blocks.forks.slice(0, explainedMax).map(([first, second]) => {
@@ -31,7 +31,7 @@ export function incoherences(readsFrom: ReadsFrom): Anomaly[] {
   const wrong = backward
     .slice(0, explainedMax)
     .map(([id, next]) => explainBackward(readsFrom, blocks, id, next));
-  return wrong.length > 0 ? wrong : circlesAmong(readsFrom, blocks, between);
+  return wrong.length > 0 ? wrong : cyclesAmong(readsFrom, blocks, between);
 }
 
 interface Steps {
@@ -82,32 +82,32 @@ function explainBackward(readsFrom: ReadsFrom, blocks: Blocks, id: number, next:
   );
 }
 
-/** Circles of blocks: one for each key that has some, up to a number. */
-function circlesAmong(readsFrom: ReadsFrom, blocks: Blocks, between: Edges): Anomaly[] {
-  const circles = new Circles(between, readsFrom.length + readsFrom.keyCount);
+/** Cycles of blocks: one for each key that has some, up to a number. */
+function cyclesAmong(readsFrom: ReadsFrom, blocks: Blocks, between: Edges): Anomaly[] {
+  const cycles = new Digraph(between, readsFrom.length + readsFrom.keyCount);
   const keys = new Set<number>();
   const anomalies: Anomaly[] = [];
-  for (const node of circles.unordered) {
+  for (const node of cycles.unordered) {
     const key = blocks.isInitial(node) ? node - readsFrom.length : (readsFrom.key[node] ?? 0);
     if (keys.has(key)) continue;
     keys.add(key);
-    anomalies.push(explainCircle(readsFrom, blocks, between, circles.behind(node)));
+    anomalies.push(explainCycle(readsFrom, blocks, between, cycles.cycleReaching(node)));
     if (anomalies.length === explainedMax) break;
   }
   return anomalies;
 }
 
-function explainCircle(
+function explainCycle(
   readsFrom: ReadsFrom,
   blocks: Blocks,
   between: Edges,
-  circle: readonly number[],
+  cycle: readonly number[],
 ): Anomaly {
   const explainer = new Explainer(readsFrom);
   const laterOf = (edge: number): number => between.because.at(edge) ?? 0;
-  const parts = circle.map((edge, at) => {
+  const parts = cycle.map((edge, at) => {
     const later = laterOf(edge);
-    const next = laterOf(circle[(at + 1) % circle.length] ?? 0);
+    const next = laterOf(cycle[(at + 1) % cycle.length] ?? 0);
     const found = readsFrom.from[later] === readsNothing ? later : blocks.seenNode(later);
     const left = blocks.leftNode(previousOnKey(readsFrom, next));
     const [low, high] =
@@ -115,7 +115,7 @@ function explainCircle(
     const changes = blocks.changesBetween(low, high).map((cas) => `; ${explainer.act(cas)}`);
     return `${explainer.chain([previousOnKey(readsFrom, later), later])}${changes.join('')}`;
   });
-  const first = laterOf(circle[0] ?? 0);
+  const first = laterOf(cycle[0] ?? 0);
   return explainer.anomaly(
     kind,
     `${parts.join('; ')}: no order of the values of ${explainer.key(first)} explains all of these`,

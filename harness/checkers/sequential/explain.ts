@@ -1,5 +1,6 @@
 /** Why a search found no order: how far one got, and why no session could go on. */
-import { indicesOf, describeOperation, describeWithAnswer } from '../describe.ts';
+import { describeOperation, describeWithAnswer } from '../describe.ts';
+import { eventsOfRows } from '../explain.ts';
 import { none } from '../readsFrom.ts';
 import { impossible, type Problem } from './problem.ts';
 import type { Search } from './search.ts';
@@ -74,8 +75,7 @@ class End {
 
   /** The events of all operations that were named. */
   named(): number[] {
-    const ops = [...this.rows].flatMap((row) => indicesOf(this.problem.history.operation(row)));
-    return ops.sort((a, b) => a - b);
+    return eventsOfRows(this.problem.history, this.rows);
   }
 
   private name(id: number): number {

@@ -6,7 +6,7 @@
  * states from which there is no way on are remembered, whole, so that no two are ever confused.
  */
 import type { Budget } from '../checker.ts';
-import { listsBy, type Lists } from '../causal/edges.ts';
+import { groupBy, type Groups } from '../graph/groups.ts';
 import { none } from '../readsFrom.ts';
 import { DeadEnds } from './deadEnds.ts';
 import { impossible, type Problem } from './problem.ts';
@@ -34,7 +34,7 @@ export class Search {
   private readonly seenLeft: Int32Array | undefined;
   /** By operation: how many must still be done before it, and the edges to those after it. */
   private readonly awaited: Int32Array;
-  private readonly outgoing: Lists | undefined;
+  private readonly outgoing: Groups | undefined;
   /** By depth: the length of the trail before the choice, and the session chosen last. */
   private readonly marks: Int32Array;
   private readonly chosen: Int32Array;
@@ -56,7 +56,7 @@ export class Search {
     for (const value of problem.sees ?? []) this.countSeen(value, 1);
     this.awaited = new Int32Array(length);
     for (const id of problem.after ?? []) this.awaited[id] = (this.awaited[id] ?? 0) + 1;
-    this.outgoing = problem.before && listsBy(problem.before, length);
+    this.outgoing = problem.before && groupBy(problem.before, length);
     this.marks = new Int32Array(length + 1);
     this.chosen = new Int32Array(length + 1);
     this.deadEnds = new DeadEnds(sessionCount + keyCount);

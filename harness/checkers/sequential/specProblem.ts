@@ -1,9 +1,10 @@
 /** The problem for any sequential spec: states are those of the spec, numbered when they are first reached. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
+import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
-import { listsBy } from '../causal/edges.ts';
+import { groupBy } from '../graph/groups.ts';
 import { sessionNumbers } from '../sessionNumbers.ts';
 import { impossible, type Problem } from './problem.ts';
 
@@ -15,16 +16,11 @@ export function specProblem(
   rows: Int32Array = rowsOf(history, spec),
 ): Problem {
   const { session, count: sessionCount } = sessionNumbers(history, rows);
-  const { start, items } = listsBy(session, sessionCount);
+  const { start, items } = groupBy(session, sessionCount);
   const { operations } = history;
   const row = items.map((at) => rows[at] ?? 0);
-  const keys = new Map<number, number>();
-  const keyOf = (at: number): number => {
-    const name = spec.byKey ? (operations.key[at] ?? 0) : 0;
-    const known = keys.get(name) ?? keys.size;
-    keys.set(name, known);
-    return known;
-  };
+  const keys = new Numbers();
+  const keyOf = (at: number): number => keys.ordinalOf(spec.byKey ? (operations.key[at] ?? 0) : 0);
   const isOk = (at: number): boolean => operations.outcome[at] === okOutcome;
   const fOf = (at: number): string => history.events.fNames.get(operations.f[at] ?? 0);
   const key = row.map(keyOf);

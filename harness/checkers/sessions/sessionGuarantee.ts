@@ -3,21 +3,20 @@
  * files of their names, and README.md says how they relate to the literature.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { explainCyclicOrder } from '../causal/explain.ts';
 import { sharedFindingsOf } from '../causal/findings.ts';
 import { KeyWrites } from '../causal/keyWrites.ts';
 import { Explainer } from '../causal/explainer.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp, doubtOf, notAccesses } from '../undecided.ts';
+import { budgetUsedUp, checkReadsFrom } from '../undecided.ts';
 import { readsFromOf, type ReadsFrom } from '../readsFrom.ts';
 import type { Breach } from './breach.ts';
 import { monotonicReads } from './monotonicReads.ts';
 import { monotonicWrites } from './monotonicWrites.ts';
 import { readYourWrites } from './readYourWrites.ts';
 import { writesFollowReads } from './writesFollowReads.ts';
-import { type Anomaly, undecided, type Verdict } from '../../contract/verdict.ts';
+import type { Anomaly } from '../../contract/verdict.ts';
 
 export interface SessionOptions {
   /** The value of every key before the first operation; null by default. */
@@ -42,25 +41,12 @@ export function sessionGuarantee(
   return {
     name: level,
     meaning: meanings[level],
-    check: (history, budget) => check(level, history, spec, options, budget),
+    check: (history, budget) =>
+      checkReadsFrom(
+        readsFromOf(history, spec, options.initial),
+        (readsFrom) => anomaliesOf(level, readsFrom, budget) ?? budgetUsedUp,
+      ),
   };
-}
-
-function check(
-  level: SessionLevel,
-  history: History,
-  spec: SequentialSpec,
-  { initial }: SessionOptions,
-  budget: Budget,
-): Verdict {
-  const readsFrom = readsFromOf(history, spec, initial);
-  if (!readsFrom) return undecided(notAccesses);
-  const stats = { operations: readsFrom.length, sessions: readsFrom.sessionCount, keys: readsFrom.keyCount };
-  const anomalies = anomaliesOf(level, readsFrom, budget);
-  if (!anomalies) return { ...undecided(budgetUsedUp), stats };
-  if (anomalies.length > 0) return { valid: false, anomalies, stats };
-  const doubt = doubtOf(readsFrom);
-  return { valid: doubt === undefined ? true : 'unknown', anomalies, stats, ...(doubt && { reason: doubt }) };
 }
 
 function anomaliesOf(level: SessionLevel, readsFrom: ReadsFrom, budget: Budget): Anomaly[] | undefined {

@@ -1,7 +1,7 @@
 /**
  * Writes follow reads: a write comes after every write that its session had read before. This order passes on; a
  * session that has read a write has seen all that comes before it, and no read of x returns the initial value after
- * that, if x is among it, nor a write of x that comes before another one of x among it. Nor may the order be a circle.
+ * that, if x is among it, nor a write of x that comes before another one of x among it. Nor may the order be a cycle.
  *
  * Written with co, the order of sessions with reads-from: w1 comes before w2 exactly if some read of w1 is w2 (a cas) or
  * co-before it, and a session has seen w exactly if some read of w is not co-after its own read. So a breach is a
@@ -12,10 +12,11 @@ import type { Budget } from '../checker.ts';
 import type { Findings } from '../causal/findings.ts';
 import { journeyBetween, type Journey, type Web } from '../causal/paths.ts';
 import { stationsOf } from '../causal/explainer.ts';
+import { membersOfGroup } from '../graph/groups.ts';
 import { fromInitial, none } from '../readsFrom.ts';
 import { breachesMax, type Breach } from './breach.ts';
 
-/** The breaches in a history without circles; undefined when the budget is used up. */
+/** The breaches in a history without cycles; undefined when the budget is used up. */
 export function writesFollowReads(findings: Findings, budget: Budget): Breach[] | undefined {
   const search = new BreachSearch(findings, budget);
   for (const key of distinct(findings.initial.because.filled(), findings.readsFrom.key))
@@ -120,7 +121,6 @@ class BreachSearch {
   }
 
   private readersOf(write: number): number[] {
-    const { start, items } = this.findings.readers;
-    return Array.from(items.subarray(start[write] ?? 0, start[write + 1] ?? 0));
+    return Array.from(membersOfGroup(this.findings.readers, write));
   }
 }

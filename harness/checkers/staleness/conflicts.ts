@@ -7,6 +7,7 @@
  * operation begin Γ earlier and end Γ later, for two operations the same as beginning 2Γ earlier.
  */
 import { never } from '../../history/columns/operations.ts';
+import { firstWhere } from '../../history/columns/sorted.ts';
 import { initialVersion, type Versions } from './versions.ts';
 
 /** How much earlier operations begin, in nanoseconds; 0 is not at all, even where clocks show no difference. */
@@ -120,13 +121,7 @@ function suffixMinima(items: Int32Array, of: (item: number) => number): Int32Arr
 
 /** How many items, which are sorted, are below a bound. */
 function countBelow(items: Int32Array, of: (item: number) => number, bound: number): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (of(items[middle] ?? 0) < bound) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(items.length, (at) => of(items[at] ?? 0) >= bound);
 }
 
 /**

@@ -9,18 +9,18 @@ import { nsPerMs } from '../../contract/event.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { accessesOf, initialId, type Accesses } from '../accesses.ts';
+import { accessesOf, initialId } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp, notAccesses } from '../undecided.ts';
+import { budgetUsedUp, notAccesses, conclude } from '../undecided.ts';
 import { scratchOf } from '../linearizable/fast/scratch.ts';
-import { noWriter, Writers } from '../writers.ts';
+import { noWriter } from '../writers.ts';
 import { clockOf } from './clock.ts';
-import { conflictOf, zonesOf, type Slack } from './conflicts.ts';
+import { conflictOf, zonesOf } from './conflicts.ts';
 import { tooStale } from './deltaWitness.ts';
 import { anomalyOf } from './regularWitness.ts';
 import { timelineOf } from './timeline.ts';
-import { byKey, versionsOf, type Versions } from './versions.ts';
-import { type Anomaly, type Validity, type Verdict, worst } from '../../contract/verdict.ts';
+import { versionsByKey } from './versions.ts';
+import { type Anomaly, type Verdict, undecided } from '../../contract/verdict.ts';
 
 export interface DeltaAtomicOptions {
   /** The value of every key before the first operation. */
@@ -49,78 +49,31 @@ function check(
   { initial, deltaMs }: { readonly initial: Json; readonly deltaMs: number },
 ): Verdict {
   const accesses = accessesOf(history, spec);
-  if (!accesses) return { valid: 'unknown', anomalies: [], reason: notAccesses, stats: {} };
+  if (!accesses) return undecided(notAccesses);
   const slack = { readsNs: deltaMs * nsPerMs, writesNs: 0 };
-  const judge = new Judge(history, accesses, slack);
-  const initialValue = initialId(history, spec, initial);
-  const writers = new Writers(accesses);
-  const versionOf = new Int32Array(accesses.length);
-  for (const key of byKey(accesses)) {
-    judge.add(versionsOf(key, writers, initialValue, versionOf));
-    if (!budget.spend(0)) return { ...judge.verdict(), ...judge.stopped() };
-  }
-  return judge.verdict();
-}
-
-/** Judges key after key. */
-class Judge {
-  private readonly history: History;
-  private readonly accesses: Accesses;
-  private readonly slack: Slack;
-  private readonly clock: Float64Array;
-  private readonly timeline: Int32Array;
-  private readonly anomalies: Anomaly[] = [];
-  private keys = 0;
-  private violated = 0;
-  private undecided = 0;
-
-  constructor(history: History, accesses: Accesses, slack: Slack) {
-    this.history = history;
-    this.accesses = accesses;
-    this.slack = slack;
-    this.clock = clockOf(history.events);
-    this.timeline = timelineOf(accesses, history.length);
-  }
-
-  add(versions: Versions): void {
-    this.keys++;
+  const clock = clockOf(history.events);
+  const timeline = timelineOf(accesses, history.length);
+  const anomalies: Anomaly[] = [];
+  const stats = { keys: 0, violatedKeys: 0, undecidedKeys: 0 };
+  const report = (explain: () => Anomaly): void => {
+    if (stats.violatedKeys++ < explainedMax) anomalies.push(explain());
+  };
+  for (const [, versions] of versionsByKey(accesses, initialId(history, spec, initial))) {
+    stats.keys++;
     const [unexplained] = versions.unexplained;
-    if (unexplained) {
-      const { read, writer } = unexplained;
-      this.refuse(() => anomalyOf(this.history, this.accesses, { read, source: writer, replaced: noWriter }));
-      return;
+    if (unexplained)
+      report(() =>
+        anomalyOf(accesses, { read: unexplained.read, source: unexplained.writer, replaced: noWriter }),
+      );
+    else if (versions.doubt !== undefined) stats.undecidedKeys++;
+    else {
+      const zones = zonesOf(versions, clock, scratchOf(history.events).atEvent);
+      const conflict = conflictOf(zones, slack);
+      if (conflict) report(() => tooStale({ accesses, timeline, zones }, conflict, slack));
     }
-    if (versions.doubt !== undefined) {
-      this.undecided++;
-      return;
-    }
-    const { history, accesses, clock, timeline, slack } = this;
-    const zones = zonesOf(versions, clock, scratchOf(history.events).atEvent);
-    const conflict = conflictOf(zones, slack);
-    if (conflict) this.refuse(() => tooStale({ history, accesses, timeline, zones }, conflict, slack));
+    if (!budget.spend(0)) return conclude(anomalies, stats, budgetUsedUp);
   }
-
-  verdict(): Verdict {
-    const { anomalies, keys, violated, undecided } = this;
-    const validities: Validity[] = [];
-    if (violated > 0) validities.push(false);
-    if (undecided > 0) validities.push('unknown');
-    return {
-      valid: worst(validities),
-      anomalies,
-      ...(undecided > 0 && violated === 0 ? { reason: reasonOf(undecided) } : {}),
-      stats: { keys, violatedKeys: violated, undecidedKeys: undecided },
-    };
-  }
-
-  /** What changes in the verdict when not all keys were judged. */
-  stopped(): Partial<Verdict> {
-    return this.violated > 0 ? {} : { valid: 'unknown', reason: budgetUsedUp };
-  }
-
-  private refuse(explain: () => Anomaly): void {
-    if (this.violated++ < explainedMax) this.anomalies.push(explain());
-  }
+  return conclude(anomalies, stats, stats.undecidedKeys > 0 ? reasonOf(stats.undecidedKeys) : undefined);
 }
 
 function reasonOf(undecided: number): string {

@@ -1,15 +1,13 @@
 /** Why a read was staler than allowed, in words. */
 import { nsPerMs } from '../../contract/event.ts';
-import type { History } from '../../history/columns/history.ts';
 import type { Accesses } from '../accesses.ts';
-import { known, notAgain } from '../linearizable/fast/facts.ts';
+import { type Fact, known, notAgain, factOf } from '../linearizable/fast/facts.ts';
 import type { Conflict, Slack, Zones } from './conflicts.ts';
-import { anomaly, factAt } from './regularWitness.ts';
+import { anomaly } from './regularWitness.ts';
 import { initialVersion } from './versions.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
 export interface Scene {
-  readonly history: History;
   readonly accesses: Accesses;
   readonly timeline: Int32Array;
   readonly zones: Zones;
@@ -20,7 +18,7 @@ const elapsedNs = (clock: Float64Array, from: number, to: number): number =>
 
 /** Two versions each of which was there before something of the other began, by more than the slack. */
 export function tooStale(scene: Scene, { outer, inner }: Conflict, { readsNs }: Slack): Anomaly {
-  const { history, accesses, timeline, zones } = scene;
+  const { accesses, timeline, zones } = scene;
   const { firstEnd, lastRead, writeStart } = zones.versions;
   const lastStart = (version: number): number => Math.max(lastRead[version] ?? 0, writeStart[version] ?? 0);
   const agoNs = (old: number, newer: number): number => {
@@ -34,7 +32,7 @@ export function tooStale(scene: Scene, { outer, inner }: Conflict, { readsNs }: 
     !isTooLate(outer, inner) || (isTooLate(inner, outer) && (lastRead[inner] ?? 0) > (lastRead[outer] ?? 0));
   const [old, newer] = isSwapped ? [inner, outer] : [outer, inner];
   const at = (event: number): number => Math.abs(timeline[event] ?? 0) - 1;
-  const fact = (event: number): ReturnType<typeof factAt> => factAt(history, accesses, at(event));
+  const fact = (event: number): Fact => factOf(accesses, at(event));
   const read = fact(lastRead[old] ?? 0);
   const replacing = fact(firstEnd[newer] ?? 0);
   const others = [fact(lastStart(newer)), ...(old === initialVersion ? [] : [fact(firstEnd[old] ?? 0)])];
@@ -42,6 +40,6 @@ export function tooStale(scene: Scene, { outer, inner }: Conflict, { readsNs }: 
     readsNs === 0
       ? ''
       : `, ${agoNs(old, newer) / nsPerMs} ms earlier (at most ${readsNs / nsPerMs} ms are allowed),`;
-  const why = `${known(replacing)}${late} and ${notAgain(history, read.seen)}`;
+  const why = `${known(replacing)}${late} and ${notAgain(accesses.history, read.seen)}`;
   return anomaly('staler-than-delta', [read, replacing, ...others], why);
 }

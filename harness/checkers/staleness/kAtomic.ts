@@ -17,15 +17,14 @@ import { notAccesses } from '../undecided.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
 import { partsOf } from '../linearizable/parts.ts';
 import { listed } from '../describe.ts';
-import { describeFact } from '../linearizable/fast/facts.ts';
+import { describeFact, factOf } from '../linearizable/fast/facts.ts';
 import { registers } from '../linearizable/fast/registers.ts';
-import { Writers } from '../writers.ts';
 import { clockOf } from './clock.ts';
 import { lastValuesOf } from './lastValues.ts';
 import { measureReads } from './reads.ts';
-import { anomaly, factAt } from './regularWitness.ts';
-import { byKey, initialVersion, versionsOf, type KeyAccesses, type Versions } from './versions.ts';
-import type { Anomaly, Verdict } from '../../contract/verdict.ts';
+import { anomaly } from './regularWitness.ts';
+import { initialVersion, type KeyAccesses, type Versions, versionsByKey } from './versions.ts';
+import { type Anomaly, type Verdict, undecided } from '../../contract/verdict.ts';
 
 export interface KAtomicOptions {
   /** The value of every key before the first operation. */
@@ -42,18 +41,19 @@ export function kAtomic(k: number, spec: SequentialSpec, options: KAtomicOptions
   return {
     name: `${k}-atomic`,
     meaning: `every read returns one of the last ${k} values (${spec.name})`,
-    check: (history, budget) => check(history, budget, spec, { k, initial: options.initial }),
+    check: (history, budget) => check(history, budget, spec, k, options.initial),
   };
 }
 
-interface Question {
-  readonly k: number;
-  readonly initial: Json | undefined;
-}
-
-function check(history: History, budget: Budget, spec: SequentialSpec, { k, initial }: Question): Verdict {
+function check(
+  history: History,
+  budget: Budget,
+  spec: SequentialSpec,
+  k: number,
+  initial: Json | undefined,
+): Verdict {
   const accesses = accessesOf(history, spec);
-  if (!accesses) return { valid: 'unknown', anomalies: [], reason: notAccesses, stats: {} };
+  if (!accesses) return undecided(notAccesses);
   const separated = k === 1 ? [] : separatedReads(history, accesses, initialId(history, spec, initial), k);
   if (separated.length > 0)
     return { valid: false, anomalies: separated, stats: { separatedReads: separated.length } };
@@ -86,15 +86,12 @@ function unsettledRows(history: History, spec: SequentialSpec, initial: Json | u
 
 /** Reads that at least k writes separate from the write of their value, whatever the order. */
 function separatedReads(history: History, accesses: Accesses, initial: number, k: number): Anomaly[] {
-  const writers = new Writers(accesses);
-  const versionOf = new Int32Array(accesses.length);
   const clock = clockOf(history.events);
   const found: Anomaly[] = [];
-  for (const key of byKey(accesses)) {
-    const versions = versionsOf(key, writers, initial, versionOf);
+  for (const [key, versions] of versionsByKey(accesses, initial)) {
     measureReads(key, versions, clock, (access, { lag }) => {
       if (lag < k || found.length >= explainedMax) return;
-      found.push(separatedRead(key, versions, access, k, history));
+      found.push(separatedRead(key, versions, access, k));
     });
   }
   return found;
@@ -106,7 +103,6 @@ function separatedRead(
   { readOf, firstEnd }: Versions,
   read: number,
   k: number,
-  history: History,
 ): Anomaly {
   const { start, end, left } = accesses;
   const present = firstEnd[readOf[at.indexOf(read)] ?? initialVersion] ?? never;
@@ -117,8 +113,8 @@ function separatedRead(
   const shown = at.filter(
     (access) => end[access] === present || (left[access] !== noValue && left[access] === accesses.seen[read]),
   );
-  const facts = [...between.subarray(0, k), ...shown].map((access) => factAt(history, accesses, access));
+  const facts = [...between.subarray(0, k), ...shown].map((access) => factOf(accesses, access));
   const newer = facts.slice(0, Math.min(k, between.length)).map(describeFact);
   const why = `${listed(newer, 'and')} came after what it saw and had ended before it began`;
-  return anomaly(kindOf(k), [factAt(history, accesses, read), ...facts], why);
+  return anomaly(kindOf(k), [factOf(accesses, read), ...facts], why);
 }

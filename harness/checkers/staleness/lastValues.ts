@@ -1,8 +1,8 @@
 /** A register that remembers its last k values and may return any of them: the sequential spec of k-atomicity. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { nameOfValue, sameValue } from '../../specs/describe.ts';
-import { casOf, casRefused } from '../../specs/register.ts';
-import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
+import { casOf } from '../../specs/register.ts';
+import { type Input, type Output, type SequentialSpec, isRefusal } from '../../specs/spec.ts';
 
 /** The last k values, the newest last. */
 type LastValues = readonly Json[];
@@ -16,7 +16,7 @@ export function lastValuesOf(k: number, spec: SequentialSpec): SequentialSpec<La
 
   const stepCas = (state: LastValues, { value }: Input, output: Output): LastValues | 'inconsistent' => {
     const [from, to] = casOf(value);
-    if (casRefused(output))
+    if (isRefusal(output))
       return state.every((known) => sameValue(known, meant(from))) ? 'inconsistent' : state;
     if (!has(state, from)) return 'inconsistent';
     // From a value to itself it is a read, as everywhere: it leaves nothing that was not there.

@@ -22,7 +22,7 @@ import { budgetUsedUp, notAccesses } from '../undecided.ts';
 import { noWriter, Writers } from '../writers.ts';
 import { anomalyOf, type IrregularRead } from './regularWitness.ts';
 import { timelineOf } from './timeline.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { type Verdict, undecided } from '../../contract/verdict.ts';
 
 export interface RegularOptions {
   /** The value of every key before the first operation. */
@@ -44,18 +44,17 @@ export function regular(spec: SequentialSpec, options: RegularOptions = {}): Che
 
 function check(history: History, budget: Budget, spec: SequentialSpec, initial: Json | undefined): Verdict {
   const accesses = accessesOf(history, spec);
-  if (!accesses) return { valid: 'unknown', anomalies: [], reason: notAccesses, stats: {} };
+  if (!accesses) return undecided(notAccesses);
   const sweep = new Sweep(accesses, initialId(history, spec, initial));
   const timeline = timelineOf(accesses, history.length);
   for (let index = 0; index < timeline.length; index++) {
     sweep.step(timeline[index] ?? 0);
-    if (index % eventsPerSpend === 0 && !budget.spend(0))
-      return { valid: 'unknown', anomalies: [], reason: budgetUsedUp, stats: {} };
+    if (index % eventsPerSpend === 0 && !budget.spend(0)) return undecided(budgetUsedUp);
   }
   const { irregular, reads } = sweep;
   return {
     valid: irregular.length === 0,
-    anomalies: irregular.slice(0, explainedMax).map((found) => anomalyOf(history, accesses, found)),
+    anomalies: irregular.slice(0, explainedMax).map((found) => anomalyOf(accesses, found)),
     stats: { reads, irregularReads: irregular.length },
   };
 }

@@ -1,33 +1,18 @@
 /** Why a regular register cannot have given a value, in words. */
-import type { History } from '../../history/columns/history.ts';
-import { noValue, type Accesses } from '../accesses.ts';
-import { explainWrittenLater } from '../explain.ts';
-import { describeOutcome, indicesOf } from '../describe.ts';
-import { known, neverWritten, notAgain, operationOf, type Fact } from '../linearizable/fast/facts.ts';
+import type { Accesses } from '../accesses.ts';
+import { explainWrittenLater, explainUnwritten, anomalyOfRows } from '../explain.ts';
+import { describeOutcome } from '../describe.ts';
+import { known, notAgain, operationOf, type Fact, factOf } from '../linearizable/fast/facts.ts';
 import { noWriter } from '../writers.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-export function factAt(history: History, { row, seen, left, start, end }: Accesses, at: number): Fact {
-  return {
-    history,
-    row: row[at] ?? 0,
-    seen: seen[at] ?? noValue,
-    left: left[at] ?? noValue,
-    start: start[at] ?? 0,
-    end: end[at] ?? 0,
-  };
-}
-
 /** `stale-read`, `future-read` or `garbage-read` (nobody wrote it), with the operations that prove it. */
-export function anomalyOf(
-  history: History,
-  accesses: Accesses,
-  { read, source, replaced }: IrregularRead,
-): Anomaly {
-  const fact = factAt(history, accesses, read);
-  const sources = source === noWriter ? [] : [factAt(history, accesses, source)];
+export function anomalyOf(accesses: Accesses, { read, source, replaced }: IrregularRead): Anomaly {
+  const { history } = accesses;
+  const fact = factOf(accesses, read);
+  const sources = source === noWriter ? [] : [factOf(accesses, source)];
   if (replaced !== noWriter) {
-    const newer = factAt(history, accesses, replaced);
+    const newer = factOf(accesses, replaced);
     const why = `${known(newer)} and ${notAgain(history, fact.seen)}`;
     return anomaly('stale-read', [fact, newer, ...sources], why);
   }
@@ -36,7 +21,7 @@ export function anomalyOf(
     const why = explainWrittenLater(history.events.values.get(fact.seen), operationOf(later));
     return anomaly('future-read', [fact, later], why);
   }
-  const nothing = neverWritten(history, fact.row, fact.seen);
+  const nothing = explainUnwritten(history, fact.row, fact.seen);
   return anomaly('garbage-read', [fact], nothing.words, nothing.rows);
 }
 
@@ -46,16 +31,8 @@ export function anomaly(
   why: string,
   moreRows: readonly number[] = [],
 ): Anomaly {
-  const operation = operationOf(read);
   const rows = [read, ...others].map(({ row }) => row).concat(moreRows);
-  const ops = [...new Set(rows.flatMap((row) => indicesOf(read.history.operation(row))))];
-  const { key } = operation.invocation;
-  return {
-    kind,
-    ops: ops.sort((a, b) => a - b),
-    explanation: `${describeOutcome(operation)}, but ${why}.`,
-    ...(key === undefined ? {} : { key }),
-  };
+  return anomalyOfRows(read.history, kind, rows, `${describeOutcome(operationOf(read))}, but ${why}.`);
 }
 
 /** A read that a regular register cannot have given; indices of accesses. */

@@ -6,7 +6,7 @@ import type { Budget, Checker } from '../checker.ts';
 import { notAccesses } from '../undecided.ts';
 import { kAtomic } from './kAtomic.ts';
 import { stalenessOf, type StalenessOptions, type StalenessReport } from './stalenessOf.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { type Verdict, undecided } from '../../contract/verdict.ts';
 
 /** Measures how stale reads were; its stats say what `stalenessOf` reports. */
 export function staleness(spec: SequentialSpec, options: Omit<StalenessOptions, 'budget'> = {}): Checker {
@@ -24,7 +24,7 @@ function check(
   options: Omit<StalenessOptions, 'budget'>,
 ): Verdict {
   const report = stalenessOf(history, spec, { ...options, budget });
-  if (!report) return { valid: 'unknown', anomalies: [], reason: notAccesses, stats: {} };
+  if (!report) return undecided(notAccesses);
   const least = leastK(history, budget, spec, options);
   return {
     valid: true,

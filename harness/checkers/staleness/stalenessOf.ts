@@ -6,12 +6,11 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId } from '../accesses.ts';
 import { unlimited } from '../budget.ts';
 import type { Budget } from '../checker.ts';
-import { Writers } from '../writers.ts';
 import { scratchOf } from '../linearizable/fast/scratch.ts';
 import { clockOf } from './clock.ts';
 import { measureReads, unjudgedReads, type MeasuredRead } from './reads.ts';
 import { SlackNeeded } from './slackNeeded.ts';
-import { byKey, versionsOf } from './versions.ts';
+import { versionsByKey } from './versions.ts';
 
 export interface StalenessOptions {
   /** The value of every key before the first operation. */
@@ -76,13 +75,11 @@ export function stalenessOf(
   const accesses = accessesOf(history, spec);
   if (!accesses) return undefined;
   const initial = initialId(history, spec, options.initial);
-  const writers = new Writers(accesses);
-  const versionOf = new Int32Array(accesses.length);
+
   const clock = clockOf(history.events);
   const tally = new Tally();
   const slack = new SlackNeeded(clock, scratchOf(history.events).atEvent, options.budget ?? unlimited);
-  for (const key of byKey(accesses)) {
-    const versions = versionsOf(key, writers, initial, versionOf);
+  for (const [key, versions] of versionsByKey(accesses, initial)) {
     tally.unjudged += unjudgedReads(key, versions);
     measureReads(key, versions, clock, (_, read) => {
       tally.add(read);

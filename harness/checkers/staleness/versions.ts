@@ -5,7 +5,8 @@
  */
 import { never } from '../../history/columns/operations.ts';
 import { mismatchAccess, noValue, readAccess, updateAccess, type Accesses } from '../accesses.ts';
-import { noWriter, type Writers } from '../writers.ts';
+import { groupBy, membersOfGroup } from '../graph/groups.ts';
+import { noWriter, Writers } from '../writers.ts';
 
 /** The initial version. */
 export const initialVersion = 0;
@@ -43,29 +44,22 @@ export interface KeyAccesses {
   readonly key: number;
 }
 
-/** The accesses of every key. O(accesses). */
-export function byKey(accesses: Accesses): KeyAccesses[] {
-  const { length, key, keyCount } = accesses;
-  const from = new Int32Array(keyCount + 1);
-  for (let at = 0; at < length; at++) from[(key[at] ?? 0) + 1] = (from[(key[at] ?? 0) + 1] ?? 0) + 1;
-  for (let own = 0; own < keyCount; own++) from[own + 1] = (from[own + 1] ?? 0) + (from[own] ?? 0);
-  const next = from.slice();
-  const order = new Int32Array(length);
-  for (let at = 0; at < length; at++) {
-    const own = key[at] ?? 0;
-    const to = next[own] ?? 0;
-    order[to] = at;
-    next[own] = to + 1;
+/** The accesses of each key with its versions, one key at a time. O(accesses). */
+export function* versionsByKey(
+  accesses: Accesses,
+  initial: number,
+): Iterable<readonly [KeyAccesses, Versions]> {
+  const writers = new Writers(accesses);
+  const versionOf = new Int32Array(accesses.length);
+  const groups = groupBy(accesses.key, accesses.keyCount);
+  for (let key = 0; key < accesses.keyCount; key++) {
+    const own = { accesses, at: membersOfGroup(groups, key), key };
+    yield [own, versionsOf(own, writers, initial, versionOf)];
   }
-  return Array.from({ length: keyCount }, (_, own) => ({
-    accesses,
-    at: order.subarray(from[own], from[own + 1]),
-    key: own,
-  }));
 }
 
-/** The versions of a key; `versionOf` is room by access, shared by all keys. O(accesses of the key). */
-export function versionsOf(
+/** `versionOf` is scratch space by access, shared by all keys. */
+function versionsOf(
   { accesses, at, key }: KeyAccesses,
   writers: Writers,
   initial: number,

@@ -1,6 +1,6 @@
 /** Findings and cycles as anomalies of a verdict. */
 import { readMicro } from '../../history/columns/microScanner.ts';
-import { noEvent } from '../../history/columns/operations.ts';
+import { eventsOfRows } from '../explain.ts';
 import type { Cycle } from './cycles.ts';
 import type { Finding } from './findings.ts';
 import { unknownSource } from './inference.ts';
@@ -34,7 +34,7 @@ const sourcesMax = 64;
  * registers of long transactions that would soon be half of the history, and then they are shown alone.
  */
 export function provenBy(analysis: Analysis, txns: readonly number[]): Pick<Anomaly, 'ops' | 'minimal'> {
-  const ops = eventsOf(analysis, txns);
+  const ops = eventsOfRows(analysis.txns.history, txns);
   return hasManySources(analysis, txns) ? { ops, minimal: ops } : { ops };
 }
 
@@ -49,11 +49,4 @@ function hasManySources({ txns, found }: Analysis, from: readonly number[]): boo
     }
   }
   return false;
-}
-
-/** The events of transactions, ascending. */
-export function eventsOf({ txns: { history } }: Analysis, txns: readonly number[]): number[] {
-  const { start, completion } = history.operations;
-  const events = new Set(txns.flatMap((txn) => [start[txn] ?? 0, completion[txn] ?? noEvent]));
-  return [...events].filter((event) => event !== noEvent).sort((a, b) => a - b);
 }

@@ -4,7 +4,7 @@ import type { Budget } from '../checker.ts';
 import { kindOfCycle } from './cycleKind.ts';
 import { ComponentFinder, componentsOf, type Components } from './components.ts';
 import { meetingEdge, rwEdge, wrEdge, wwEdge, type Graph } from './edges.ts';
-import type { CycleClass, CycleKind } from './findings.ts';
+import { type CycleClass, type CycleKind, splitKind } from './findings.ts';
 import type { Order } from './order.ts';
 import { CycleSearch, orderStep, type Region, type Step } from './shortestCycle.ts';
 import { NonAdjacentSuccessors, PlainSuccessors, type OrderKind } from './successors.ts';
@@ -137,7 +137,7 @@ export class Cycles {
   }
 
   private add(component: number, cycle: Cycle): void {
-    const [, base = 'G2-item'] = /^(.*?)(-process|-realtime)?$/.exec(cycle.kind) ?? [];
+    const [base] = splitKind(cycle.kind);
     const settled = this.settled.get(component) ?? new Set();
     for (const of of implied[base as CycleClass]) settled.add(of);
     this.settled.set(component, settled);

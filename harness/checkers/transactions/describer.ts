@@ -22,6 +22,11 @@ export class Describer {
     return `process ${this.process(txn)}'s ${this.noun(txn)} (${this.where(txn)})`;
   }
 
+  /** `process 3's transaction (ops 10–11) read x as [1,2]`. */
+  readBy(read: number): string {
+    return `${this.who(this.txns.owner[read] ?? 0)} read ${this.key(read)} as ${this.read(read)}`;
+  }
+
   /** `[append x 1, r y → [2]] by process 3 (ops 10–11)`. */
   what(txn: number): string {
     return `[${this.micros(txn)}] by process ${this.process(txn)} (${this.where(txn)})`;

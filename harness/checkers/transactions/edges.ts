@@ -1,5 +1,6 @@
 /** What orders two transactions: a list of edges while they are found, and then by the transaction they lead from. */
 import { Growing } from '../../history/columns/growing.ts';
+import { groupBy } from '../graph/groups.ts';
 
 /** The first wrote what the second overwrote. */
 export const wwEdge = 1;
@@ -55,30 +56,16 @@ export interface Graph {
 
 /** O(nodes + edges). */
 export function graphOf(edges: Edges, transactions: number): Graph {
-  const from = edges.from.filled();
-  const to = edges.to.filled();
-  const kind = edges.kind.filled();
-  const micro = edges.micro.filled();
-  const offset = new Int32Array(edges.nodes + 1);
-  for (const node of from) offset[node + 1] = (offset[node + 1] ?? 0) + 1;
-  for (let node = 0; node < edges.nodes; node++)
-    offset[node + 1] = (offset[node + 1] ?? 0) + (offset[node] ?? 0);
-  const next = offset.slice();
-  const graph = {
-    transactions,
-    nodes: edges.nodes,
-    offset,
-    to: new Int32Array(from.length),
-    kind: new Uint8Array(from.length),
-    micro: new Int32Array(from.length),
-  };
-  for (let edge = 0; edge < from.length; edge++) {
-    const node = from[edge] ?? 0;
-    const at = next[node] ?? 0;
-    next[node] = at + 1;
-    graph.to[at] = to[edge] ?? 0;
-    graph.kind[at] = kind[edge] ?? 0;
-    graph.micro[at] = micro[edge] ?? 0;
+  const { start: offset, items } = groupBy(edges.from.filled(), edges.nodes);
+  const [to, kind, micro] = [edges.to.filled(), edges.kind.filled(), edges.micro.filled()];
+  const kinds = new Uint8Array(items.length);
+  const micros = new Int32Array(items.length);
+  for (let at = 0; at < items.length; at++) {
+    const edge = items[at] ?? 0;
+    kinds[at] = kind[edge] ?? 0;
+    micros[at] = micro[edge] ?? 0;
+    // The permutation is no longer needed, so its array takes the targets.
+    items[at] = to[edge] ?? 0;
   }
-  return graph;
+  return { transactions, nodes: edges.nodes, offset, to: items, kind: kinds, micro: micros };
 }

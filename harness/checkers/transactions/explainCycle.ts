@@ -15,7 +15,7 @@ export function explainCycle(analysis: Analysis, found: readonly Step[]): string
   const shown = steps.length <= stepsMax ? steps : [...steps.slice(0, stepsMax - 1), ...steps.slice(-1)];
   const { who, name } = named(analysis, [...new Set(shown.flatMap(({ from, to }) => [from, to]))]);
   const left = shown.length < steps.length ? [`… (${steps.length} steps in all)`] : [];
-  return `${who} Then ${circle(analysis, shown, name, left)}: a contradiction.`;
+  return `${who} Then ${cycle(analysis, shown, name, left)}: a contradiction.`;
 }
 
 /** What comes of it when transactions come one before the other of which nobody knows. */
@@ -45,16 +45,16 @@ export function explainMany({ describer }: Analysis, txns: readonly number[]): s
   return `No order of these ${txns.length} transactions explains what they saw: ${shown.join(', ')}${more}.`;
 }
 
-/** A circle without what is assumed: that was said before. */
+/** A cycle without what is assumed: that was said before. */
 function consequence(analysis: Analysis, steps: readonly Step[], name: (txn: number) => string): string {
   const isAssumed = ({ edge }: Step): boolean =>
     edge !== orderStep && analysis.graph.kind[edge] === assumedEdge;
   const last = steps.findLastIndex(isAssumed);
-  if (last < 0) return circle(analysis, rotated(steps), name);
+  if (last < 0) return cycle(analysis, rotated(steps), name);
   const others = [...steps.slice(last + 1), ...steps.slice(0, last)].filter((step) => !isAssumed(step));
   const [only] = others;
-  if (!only) return 'they go round in a circle';
-  if (others.length > 1) return circle(analysis, others, name);
+  if (!only) return 'they go round in a cycle';
+  if (others.length > 1) return cycle(analysis, others, name);
   return `${name(only.from)} < ${name(only.to)}, too, because ${reason(analysis, only, name)}`;
 }
 
@@ -66,7 +66,7 @@ function named(analysis: Analysis, txns: readonly number[]) {
 }
 
 /** Why each comes before the next, and the last one before the first. */
-function circle(
+function cycle(
   analysis: Analysis,
   steps: readonly Step[],
   name: (txn: number) => string,

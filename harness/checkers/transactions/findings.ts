@@ -22,6 +22,12 @@ export type CycleClass = (typeof cycleClasses)[number];
 export type OrderSuffix = '' | '-process' | '-realtime';
 export type CycleKind = `${CycleClass}${OrderSuffix}`;
 
+/** `G1c-process` → `G1c`, `-process`. */
+export function splitKind(kind: string): readonly [base: string, suffix: OrderSuffix] {
+  const suffix = (['-process', '-realtime'] as const).find((each) => kind.endsWith(each)) ?? '';
+  return [kind.slice(0, kind.length - suffix.length), suffix];
+}
+
 export interface Finding {
   readonly kind: AnomalyKind;
   /** The transactions that prove it. */

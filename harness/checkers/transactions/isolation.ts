@@ -12,7 +12,7 @@ import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { corruption, dependent, dirt, judge, orUndecided, phenomenaIn, type Phenomena } from './phenomena.ts';
-import type { AnomalyKind, CycleClass } from './findings.ts';
+import { type AnomalyKind, type CycleClass, splitKind } from './findings.ts';
 import { leavesOpen, searched } from './search/index.ts';
 import type { Promised } from './search/points.ts';
 import type { OrderKind } from './successors.ts';
@@ -112,7 +112,7 @@ export function isTransactional(spec: SequentialSpec): boolean {
 
 /** The levels that a history with such an anomaly does not hold, the weakest first. */
 export function levelsRefutedBy(kind: AnomalyKind): IsolationLevel[] {
-  const [, base = kind, suffix = ''] = /^(.*?)(-process|-realtime)?$/.exec(kind) ?? [];
+  const [base, suffix] = splitKind(kind);
   return isolationLevels.filter((name) => {
     const { anomalies, classes, order } = levels[name];
     const counts = suffix === '' || order === 'realtime' || (order === 'process' && suffix === '-process');
@@ -165,6 +165,6 @@ function timedVerdict(
     analysisOf(history, 'registers', budget, keys),
     budget,
   );
-  const named = (kind: string): string => `${kind.replace(/-(process|realtime)$/, '')}-${order}`;
+  const named = (kind: string): string => `${splitKind(kind)[0]}-${order}`;
   return { ...verdict, anomalies: anomalies.map((anomaly) => ({ ...anomaly, kind: named(anomaly.kind) })) };
 }

@@ -5,6 +5,7 @@
  */
 import { never } from '../../history/columns/operations.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
+import { appendTo } from '../graph/groups.ts';
 import { committed, type Transactions } from './transactions.ts';
 
 /** What is assumed of every key by itself. */
@@ -98,9 +99,7 @@ function accessesByKey(txns: Transactions, versionOf: (micro: number) => number)
       found: versionOf(kind[micro] === readMicro ? micro : last),
       left: versionOf(last),
     };
-    const known = byKey.get(key[micro] ?? 0);
-    if (known) known.push(access);
-    else byKey.set(key[micro] ?? 0, [access]);
+    appendTo(byKey, key[micro] ?? 0, access);
   }
   return byKey;
 }

@@ -1,4 +1,6 @@
 /** What an assumption about keys tells about the order of versions, as far as it does not contradict itself. */
+import { shortestCycleThrough } from '../graph/cycles.ts';
+import { appendTo } from '../graph/groups.ts';
 import { componentsOf } from './components.ts';
 import { Edges, graphOf, noMicro, wwEdge } from './edges.ts';
 import type { Findings } from './findings.ts';
@@ -27,18 +29,12 @@ export function assumedPairs(
   const { of } = componentsOf(versionGraph(txns, previous, pairs));
   const cyclic = new Map<number, VersionPair[]>();
   const isCyclic = ({ from, to }: VersionPair): boolean => of[from] !== alone && of[from] === of[to];
-  for (const pair of pairs) {
-    if (!isCyclic(pair)) continue;
-    const component = of[pair.from] ?? alone;
-    const known = cyclic.get(component);
-    if (known) known.push(pair);
-    else cyclic.set(component, [pair]);
-  }
+  for (const pair of pairs) if (isCyclic(pair)) appendTo(cyclic, of[pair.from] ?? alone, pair);
   for (const inside of cyclic.values()) report(txns, previous, inside, assumption, findings, describer);
   return pairs.filter((pair) => !isCyclic(pair));
 }
 
-/** A circle of versions, as short as any through the first pair: who shows each step. */
+/** A cycle of versions, as short as any through the first pair: who shows each step. */
 function report(
   txns: Transactions,
   previous: Int32Array,
@@ -48,8 +44,8 @@ function report(
   describer: Describer,
 ): void {
   const { kind, key, owner } = txns;
-  const circle = circleOf(txns, previous, pairs);
-  const micro = circle.find(({ to }) => to < kind.length)?.to ?? 0;
+  const cycle = cycleOf(txns, previous, pairs);
+  const micro = cycle.find(({ to }) => to < kind.length)?.to ?? 0;
   const name = (version: number): string => (version < kind.length ? describer.element(version) : 'null');
   const step = ({ from, to, before, after }: VersionPair): string => {
     if (before >= 0)
@@ -57,34 +53,30 @@ function report(
     if (from >= kind.length) return `null was there before ${name(to)} was written`;
     return `${describer.who(owner[to] ?? 0)} had read ${name(from)} when it wrote ${name(to)}`;
   };
-  const shown = circle.flatMap(({ from, to, before, after }) => {
+  const shown = cycle.flatMap(({ from, to, before, after }) => {
     if (before >= 0) return [before, after];
     return [from, to].filter((version) => version < kind.length).map((version) => owner[version] ?? 0);
   });
   const order = assumption === 'sequential' ? 'the order of sessions' : 'real time';
   findings.add('cyclic-versions', [...new Set(shown)], key[micro] ?? 0, () => {
-    const steps = circle.slice(0, stepsMax).map(step);
-    const more = circle.length > stepsMax ? ` (${circle.length} steps in all)` : '';
+    const steps = cycle.slice(0, stepsMax).map(step);
+    const more = cycle.length > stepsMax ? ` (${cycle.length} steps in all)` : '';
     return `${steps.join('; ')}${more}: no order of the values of ${describer.key(micro)} agrees with ${order}.`;
   });
 }
 
-/** Of longer circles only the beginning is told. */
+/** Of longer cycles only the beginning is told. */
 const stepsMax = 8;
 
 /** Steps that nobody's order shows have no `before`. */
-function circleOf(
+function cycleOf(
   { kind, key }: Transactions,
   previous: Int32Array,
   pairs: readonly VersionPair[],
 ): VersionPair[] {
   const steps = new Map<number, VersionPair[]>();
   const versions = new Set<number>();
-  const add = (step: VersionPair): void => {
-    const known = steps.get(step.from);
-    if (known) known.push(step);
-    else steps.set(step.from, [step]);
-  };
+  const add = (step: VersionPair): void => appendTo(steps, step.from, step);
   for (const pair of pairs) {
     versions.add(pair.from).add(pair.to);
     add(pair);
@@ -99,18 +91,9 @@ function circleOf(
   }
   const [begin] = pairs;
   if (!begin) return [];
-  const reached = new Map<number, VersionPair>([[begin.to, begin]]);
-  for (const at of reached.keys())
-    for (const step of steps.get(at) ?? []) if (!reached.has(step.to)) reached.set(step.to, step);
-  const back: VersionPair[] = [];
-  let at = begin.from;
-  do {
-    const step = reached.get(at);
-    if (!step) break;
-    back.push(step);
-    at = step.from;
-  } while (at !== begin.from);
-  return back.reverse();
+  const stepsFrom = (version: number): VersionPair[] =>
+    version === begin.from ? [begin] : (steps.get(version) ?? []);
+  return shortestCycleThrough(begin.from, stepsFrom, ({ to }) => to);
 }
 
 /** Whether a version is what a committed transaction left, or what was there at first. */

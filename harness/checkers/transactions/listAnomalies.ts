@@ -1,6 +1,6 @@
 /** What is wrong with lists by itself, before anybody looks for cycles (Adya §4.2; Elle §4.3 and §5). */
 import { garbageRead } from '../explain.ts';
-import type { Findings } from './findings.ts';
+import type { AnomalyKind, Findings } from './findings.ts';
 import { nowhere, type ListOrder } from './listOrder.ts';
 import { appendMicro, endOfValue, readMicro } from '../../history/columns/microScanner.ts';
 import type { Describer } from './describer.ts';
@@ -176,50 +176,64 @@ export class ListAnomalies {
   }
 
   private garbage(read: number, element: number): void {
-    const { describer, findings, txns } = this;
-    const key = txns.key[read] ?? 0;
-    this.isCorrupt[key] = 1;
-    findings.add('garbage-read', [txns.owner[read] ?? 0], key, () => {
-      const never = garbageRead('appended', describer.token(element));
-      return `${describer.who(txns.owner[read] ?? 0)} read ${describer.key(read)} as ${describer.read(read)}, but ${never}.`;
-    });
+    this.isCorrupt[this.txns.key[read] ?? 0] = 1;
+    this.report(
+      'garbage-read',
+      read,
+      [],
+      () => `, but ${garbageRead('appended', this.describer.token(element))}`,
+    );
   }
 
   private duplicate(read: number, micro: number): void {
-    const { describer, findings, txns } = this;
-    const key = txns.key[read] ?? 0;
-    this.isCorrupt[key] = 1;
-    findings.add('duplicate-elements', [txns.owner[read] ?? 0, txns.owner[micro] ?? 0], key, () => {
-      const once = `${describer.element(micro)} is in it twice, but was appended once, by ${describer.who(txns.owner[micro] ?? 0)}`;
-      return `${describer.who(txns.owner[read] ?? 0)} read ${describer.key(read)} as ${describer.read(read)}: ${once}.`;
-    });
+    const { describer, txns } = this;
+    this.isCorrupt[txns.key[read] ?? 0] = 1;
+    this.report(
+      'duplicate-elements',
+      read,
+      [micro],
+      () => `: ${describer.element(micro)} is in it twice, but was appended once, by ${this.ownerOf(micro)}`,
+    );
   }
 
   private abortedRead(read: number, micro: number): void {
-    const { describer, findings, txns } = this;
-    const writer = txns.owner[micro] ?? 0;
-    findings.add('G1a', [txns.owner[read] ?? 0, writer], txns.key[read] ?? 0, () => {
-      const failed = `${describer.element(micro)} was only appended by a transaction that failed, ${describer.who(writer)}`;
-      return `${describer.who(txns.owner[read] ?? 0)} read ${describer.key(read)} as ${describer.read(read)}, but ${failed}.`;
-    });
+    this.report(
+      'G1a',
+      read,
+      [micro],
+      () =>
+        `, but ${this.describer.element(micro)} was only appended by a transaction that failed, ${this.ownerOf(micro)}`,
+    );
   }
 
   private intermediateRead(read: number, last: number, next: number): void {
-    const { describer, findings, txns } = this;
-    const writer = txns.owner[last] ?? 0;
-    findings.add('G1b', [txns.owner[read] ?? 0, writer], txns.key[read] ?? 0, () => {
-      const half = `${describer.who(writer)} appended ${describer.element(next)} after ${describer.element(last)}: an intermediate state`;
-      return `${describer.who(txns.owner[read] ?? 0)} read ${describer.key(read)} as ${describer.read(read)}, but ${half}.`;
-    });
+    const { describer } = this;
+    this.report(
+      'G1b',
+      read,
+      [last],
+      () =>
+        `, but ${this.ownerOf(last)} appended ${describer.element(next)} after ${describer.element(last)}: an intermediate state`,
+    );
   }
 
   private dirtyUpdate(failed: number, micro: number, read: number): void {
     const { describer, findings, txns } = this;
-    const { owner } = txns;
-    const all = [owner[failed] ?? 0, owner[micro] ?? 0, owner[read] ?? 0];
+    const all = [failed, micro, read].map((each) => txns.owner[each] ?? 0);
     findings.add('dirty-update', all, txns.key[read] ?? 0, () => {
-      const onTop = `${describer.who(owner[micro] ?? 0)} appended ${describer.element(micro)} on top of it, as ${describer.who(owner[read] ?? 0)} read: ${describer.read(read)}`;
-      return `${describer.who(owner[failed] ?? 0)} failed, but its append of ${describer.element(failed)} to ${describer.key(failed)} was not undone, and ${onTop}.`;
+      const onTop = `${this.ownerOf(micro)} appended ${describer.element(micro)} on top of it, as ${this.ownerOf(read)} read: ${describer.read(read)}`;
+      return `${this.ownerOf(failed)} failed, but its append of ${describer.element(failed)} to ${describer.key(failed)} was not undone, and ${onTop}.`;
     });
+  }
+
+  /** An anomaly of one read; `why` continues the sentence that describes the read. */
+  private report(kind: AnomalyKind, read: number, others: readonly number[], why: () => string): void {
+    const { describer, findings, txns } = this;
+    const owners = [read, ...others].map((micro) => txns.owner[micro] ?? 0);
+    findings.add(kind, owners, txns.key[read] ?? 0, () => `${describer.readBy(read)}${why()}.`);
+  }
+
+  private ownerOf(micro: number): string {
+    return this.describer.who(this.txns.owner[micro] ?? 0);
   }
 }

@@ -1,4 +1,5 @@
 /** Inference for list-append: what reads of lists tell about the order of transactions (Elle §4.3). */
+import { LinkedLists } from '../graph/groups.ts';
 import { Edges, rwEdge, wrEdge, wwEdge } from './edges.ts';
 import type { Findings } from './findings.ts';
 import { findFutureReads, findInternalLists } from './internal.ts';
@@ -78,13 +79,14 @@ class ListEdges {
 
   edges(): Edges {
     for (let key = 0; key < this.txns.keyCount; key++) if (this.isCorrupt[key] === 0) this.followOrder(key);
-    const lastReads = new MicrosByKey(this.txns);
-    const unread = new MicrosByKey(this.txns);
+    const lastReads = new LinkedLists(this.txns.keyCount, this.txns.kind.length);
+    const unread = new LinkedLists(this.txns.keyCount, this.txns.kind.length);
     // Backwards, so that the lists come out in order.
     for (let micro = this.txns.kind.length - 1; micro >= 0; micro--) {
-      if (this.isCorrupt[this.txns.key[micro] ?? 0] === 1) continue;
-      if (this.isUnread(micro)) unread.prepend(micro);
-      else if (this.txns.isExternal[micro] === 1 && this.followRead(micro)) lastReads.prepend(micro);
+      const key = this.txns.key[micro] ?? 0;
+      if (this.isCorrupt[key] === 1) continue;
+      if (this.isUnread(micro)) unread.prepend(key, micro);
+      else if (this.txns.isExternal[micro] === 1 && this.followRead(micro)) lastReads.prepend(key, micro);
     }
     for (let key = 0; key < this.txns.keyCount; key++)
       if (unread.first(key) >= 0) this.followUnread(key, lastReads, unread);
@@ -144,7 +146,7 @@ class ListEdges {
   }
 
   /** What nobody read stands behind all that somebody read, in some order. */
-  private followUnread(key: number, lastReads: MicrosByKey, unread: MicrosByKey): void {
+  private followUnread(key: number, lastReads: LinkedLists, unread: LinkedLists): void {
     const { owner, nextWrite } = this.txns;
     const readers: number[] = [];
     const updaters: number[] = [];
@@ -166,32 +168,5 @@ class ListEdges {
       if (owner[micro] !== firstOwner) this.isOrderOpen = true;
     }
     addOverwrites(this.found, this.txns, readers, updaters, blind);
-  }
-}
-
-/** Linked lists of micro-operations, one a key. */
-class MicrosByKey {
-  private readonly key: Int32Array;
-  private readonly head: Int32Array;
-  private readonly behind: Int32Array;
-
-  constructor({ key, keyCount }: Transactions) {
-    this.key = key;
-    this.head = new Int32Array(keyCount).fill(-1);
-    this.behind = new Int32Array(key.length);
-  }
-
-  prepend(micro: number): void {
-    const key = this.key[micro] ?? 0;
-    this.behind[micro] = this.head[key] ?? -1;
-    this.head[key] = micro;
-  }
-
-  first(key: number): number {
-    return this.head[key] ?? -1;
-  }
-
-  next(micro: number): number {
-    return this.behind[micro] ?? -1;
   }
 }

@@ -5,7 +5,7 @@
  */
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
-import { eventsOf } from './anomalies.ts';
+import { eventsOfRows } from '../explain.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
 import { judge } from './phenomena.ts';
 import { aborted, nothing, type Transactions } from './transactions.ts';
@@ -93,7 +93,7 @@ function forkOf(analysis: Analysis, a: GroupRead, b: GroupRead): Anomaly {
     `${describer.who(by.txn)} read ${read(by, at)}, but ${read(by, not)}`;
   return {
     kind: 'long-fork',
-    ops: eventsOf(analysis, [a.txn, b.txn]),
+    ops: eventsOfRows(analysis.txns.history, [a.txn, b.txn]),
     explanation: `${saw(a, onlyA, onlyB)}; ${saw(b, onlyB, onlyA)}: they saw the two writes in opposite orders.`,
   };
 }

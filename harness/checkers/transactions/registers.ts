@@ -3,6 +3,7 @@
  * transactions that had read the key before (writes follow reads, Elle §4.4), and of what was there at first.
  */
 import { garbageRead } from '../explain.ts';
+import { appendTo, LinkedLists } from '../graph/groups.ts';
 import { Edges, wrEdge, wwEdge } from './edges.ts';
 import type { Findings } from './findings.ts';
 import { findFutureReads, findInternalRegisters } from './internal.ts';
@@ -113,7 +114,7 @@ function judgeRead(
   const write = source[read] ?? garbage;
   if (kind[read] !== readMicro || write === initially) return;
   const reader = owner[read] ?? 0;
-  const saw = (): string => `${describer.who(reader)} read ${describer.key(read)} as ${describer.read(read)}`;
+  const saw = (): string => describer.readBy(read);
   if (write === garbage) {
     findings.add(
       'garbage-read',
@@ -205,7 +206,7 @@ function ownWrite({ kind, key, firstMicro }: Transactions, write: number, txn: n
 function edgesOf({ txns, source, count, of: versionOf }: Versions, pairs: readonly VersionPair[]): Edges {
   const { kind, owner, status, isExternal } = txns;
   const edges = new Edges(txns.length);
-  const readsOf = new ByVersion(count, kind.length);
+  const readsOf = new LinkedLists(count, kind.length);
   for (let read = kind.length - 1; read >= 0; read--) {
     const write = source[read] ?? garbage;
     if (isExternal[read] === 0 || write === garbage) continue;
@@ -215,7 +216,7 @@ function edgesOf({ txns, source, count, of: versionOf }: Versions, pairs: readon
   }
   for (const { from, to } of pairs)
     if (from < kind.length) edges.add(owner[from] ?? 0, owner[to] ?? 0, wwEdge, to);
-  const pairsOf = new ByVersion(count, pairs.length);
+  const pairsOf = new LinkedLists(count, pairs.length);
   for (let pair = pairs.length - 1; pair >= 0; pair--) pairsOf.prepend(pairs[pair]?.from ?? -1, pair);
   const blind = blindWrites(txns);
   for (let version = 0; version < count; version++) {
@@ -231,7 +232,7 @@ function edgesOf({ txns, source, count, of: versionOf }: Versions, pairs: readon
 function overwrite(
   edges: Edges,
   txns: Transactions,
-  readsOf: ByVersion,
+  readsOf: LinkedLists,
   version: number,
   later: readonly number[],
 ): void {
@@ -269,34 +270,7 @@ function blindWrites({ kind, earlier, owner, status, key }: Transactions): Map<n
   for (let micro = 0; micro < kind.length; micro++) {
     if (kind[micro] === readMicro || (earlier[micro] ?? -1) >= 0) continue;
     if (status[owner[micro] ?? 0] !== committed) continue;
-    const known = blind.get(key[micro] ?? 0);
-    if (known) known.push(micro);
-    else blind.set(key[micro] ?? 0, [micro]);
+    appendTo(blind, key[micro] ?? 0, micro);
   }
   return blind;
-}
-
-/** Linked lists of numbered things, one a version. */
-class ByVersion {
-  private readonly head: Int32Array;
-  private readonly behind: Int32Array;
-
-  constructor(versions: number, things: number) {
-    this.head = new Int32Array(versions).fill(-1);
-    this.behind = new Int32Array(things);
-  }
-
-  prepend(version: number, thing: number): void {
-    if (version < 0) return;
-    this.behind[thing] = this.head[version] ?? -1;
-    this.head[version] = thing;
-  }
-
-  first(version: number): number {
-    return this.head[version] ?? -1;
-  }
-
-  next(thing: number): number {
-    return this.behind[thing] ?? -1;
-  }
 }

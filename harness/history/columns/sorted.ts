@@ -1,5 +1,17 @@
 /** Looking things up in ascending numbers. */
 
+/** The first index below `length` for which a monotone predicate holds; `length` when there is none. O(log n). */
+export function firstWhere(length: number, holds: (at: number) => boolean): number {
+  let low = 0;
+  let high = length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (holds(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
 /** The first place in `[from, to)` whose number is not below the bound; `to` when there is none. O(log n). */
 export function firstNotBelow(
   ascending: ArrayLike<number>,

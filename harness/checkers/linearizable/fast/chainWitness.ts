@@ -1,7 +1,7 @@
 /** Which operations prove that chains of cas operations are impossible, and why. */
 import { never } from '../../../history/columns/operations.ts';
 import { noValue } from '../../accesses.ts';
-import { explainWrittenLater } from '../../explain.ts';
+import { explainWrittenLater, explainUnwritten } from '../../explain.ts';
 import { describeOutcome, listed } from '../../describe.ts';
 import type { Cells } from './cells.ts';
 import type { Chains, Clusters } from './clusters.ts';
@@ -13,7 +13,6 @@ import {
   isRead,
   known,
   leftBy,
-  neverWritten,
   notAgain,
   operationOf,
   describeFact,
@@ -62,7 +61,7 @@ export function comparedWithNothing(
   const evidence = evidenceOf(cells, clusters, chains, cluster);
   const cas = factOf(cells, clusters.writer[cluster] ?? none);
   return new Refusal(() => {
-    const nothing = neverWritten(cas.history, cas.row, cas.seen);
+    const nothing = explainUnwritten(cas.history, cas.row, cas.seen);
     const head = describeOutcome(operationOf(evidence.at(-1) ?? cas));
     const needed = evidence.length > 1 ? `, which requires ${describeFact(cas)}` : '';
     return {
@@ -93,8 +92,8 @@ export function foundTwice(
   });
 }
 
-/** Values that can only have come of one another: the circle that a cluster stands in. */
-export function circle(cells: Cells, clusters: Clusters, { next }: Chains, cluster: number): Refusal {
+/** Values that can only have come of one another: the cycle that a cluster stands in. */
+export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluster: number): Refusal {
   const made: Fact[] = [];
   let read: number = none;
   let at = cluster;

@@ -14,7 +14,7 @@
 import { never } from '../../../history/columns/operations.ts';
 import { mismatchAccess, noValue, updateAccess } from '../../accesses.ts';
 import type { Cells } from './cells.ts';
-import { circle, comparedWithNothing, contradictionInChain, foundTwice } from './chainWitness.ts';
+import { cycle, comparedWithNothing, contradictionInChain, foundTwice } from './chainWitness.ts';
 import { ambiguous, type Chains, clusterOf, type Clusters, slotAfterClusters } from './clusters.ts';
 import { mismatchesFit } from './mismatches.ts';
 import type { Refusal } from './refusal.ts';
@@ -91,10 +91,10 @@ function followChains(cells: Cells, clusters: Clusters, chains: Chains): Refusal
     const wrong = followChain(cells, clusters, chains, cluster);
     if (wrong) return wrong;
   }
-  // Every cluster that counts was made of one that counts: what no head leads to runs in a circle.
+  // Every cluster that counts was made of one that counts: what no head leads to runs in a cycle.
   for (let cluster = 0; cluster < count; cluster++)
     if (counts[cluster] === 1 && chains.head[cluster] === none)
-      return circle(cells, clusters, chains, cluster);
+      return cycle(cells, clusters, chains, cluster);
   return undefined;
 }
 

@@ -1,6 +1,7 @@
 /** Which operations prove that a counter with unit increments is not linearizable, and why. */
 import { okOutcome } from '../../../history/columns/operations.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
+import { firstWhere } from '../../../history/columns/sorted.ts';
 import { describeOutcome, listed, describeOperation } from '../../describe.ts';
 import { explainSeen } from '../../explain.ts';
 import { Refusal } from './refusal.ts';
@@ -73,15 +74,8 @@ function shortestProof(part: Part, row: number): { readonly from: number; readon
     (other) => outcome[other] === okOutcome && (end[other] ?? 0) < (start[row] ?? 0),
   );
   const adds = before.filter((other) => f[other] === add);
-  const startedBefore = (time: number): number => {
-    let [low, high] = [0, adds.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((start[adds[middle] ?? 0] ?? 0) < time) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  };
+  const startedBefore = (time: number): number =>
+    firstWhere(adds.length, (at) => (start[adds[at] ?? 0] ?? 0) >= time);
   let best = { from: none as number, skipped: 0, needed: sumOf(row) - asSum(part.initial) + 1 };
   if (best.needed > adds.length) best = { ...best, needed: Infinity };
   for (const from of before) {

@@ -8,8 +8,7 @@ import type { Operation } from '../../../contract/event.ts';
 import { describeValue } from '../../../specs/describe.ts';
 import { noValue } from '../../accesses.ts';
 import { describeOperation, describeWithAnswer } from '../../describe.ts';
-import { newOldInversion, explainKnown, explainNeverWritten, explainNotAgain } from '../../explain.ts';
-import { failedWriteOf } from '../../failedWrites.ts';
+import { newOldInversion, explainKnown, explainNotAgain } from '../../explain.ts';
 import type { Cells } from './cells.ts';
 
 export interface Fact {
@@ -24,7 +23,11 @@ export interface Fact {
   readonly end: number;
 }
 
-export function factOf({ history, row, seen, left, start, end }: Cells, cell: number): Fact {
+/** `cell` indexes the columns: those of one key (`Cells`), or all accesses of a history. */
+export function factOf(
+  { history, row, seen, left, start, end }: Pick<Cells, keyof Fact>,
+  cell: number,
+): Fact {
   return {
     history,
     row: row[cell] ?? 0,
@@ -64,20 +67,4 @@ export function notAgain(history: History, value: number): string {
 /** The name of what two reads show that saw a new value and then an old one; nothing for other operations. */
 export function inversionOf(earlier: Fact, later: Fact): string {
   return isRead(earlier) && isRead(later) ? newOldInversion : '';
-}
-
-/** That nothing wrote a value, at most something that failed; with the row of that. */
-export interface NeverWritten {
-  readonly words: string;
-  readonly rows: readonly number[];
-}
-
-/** That nothing wrote a value to the key of a row. O(operations of the history). */
-export function neverWritten(history: History, row: number, value: number): NeverWritten {
-  const failed = failedWriteOf(history, row, value);
-  const writer = failed === undefined ? undefined : history.operation(failed);
-  return {
-    words: explainNeverWritten(history.events.values.get(value), writer),
-    rows: failed === undefined ? [] : [failed],
-  };
 }

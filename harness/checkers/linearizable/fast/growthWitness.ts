@@ -1,10 +1,9 @@
 /** Which operations prove that something that only grows is not linearizable, and why. */
-import { garbageRead } from '../../explain.ts';
+import { explainUnwritten } from '../../explain.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { describeOperation, reference } from '../../describe.ts';
 import { valueIn } from './facts.ts';
 import type { Answer, Growth, Inversion, Oddity } from './growth.ts';
-import { failedWriteOf } from '../../failedWrites.ts';
 import { Refusal, type Proof } from './refusal.ts';
 import type { Part } from './specialCase.ts';
 
@@ -31,12 +30,8 @@ export function odd({ part, scratch, adder }: Growth, { answer, value, what }: O
       const once = `it was ${done(part)} only once: ${describeRow(part, add)}`;
       return { rows: [answer.row, add], sentence: `${read} had ${words} twice, but ${once}.` };
     }
-    const refused = failedWriteOf(history, answer.row, value);
-    if (refused !== undefined) {
-      const failed = `it was only ${done(part)} by an operation that failed: ${describeRow(part, refused)}`;
-      return { rows: [answer.row, refused], sentence: `${read} had ${words}, but ${failed}.` };
-    }
-    return { rows: [answer.row], sentence: `${read} had ${words}, but ${garbageRead(done(part), words)}.` };
+    const why = explainUnwritten(history, answer.row, value, done(part));
+    return { rows: [answer.row, ...why.rows], sentence: `${read} had ${words}, but ${why.words}.` };
   });
 }
 

@@ -1,8 +1,7 @@
 /** Which operations prove that a queue is not linearizable, and why. */
-import { garbageRead } from '../../explain.ts';
+import { explainUnwritten } from '../../explain.ts';
 import { describeValue } from '../../../specs/describe.ts';
 import { describeOutcome, describeOperation, describeWithAnswer } from '../../describe.ts';
-import { failedWriteOf } from '../../failedWrites.ts';
 import { Refusal } from './refusal.ts';
 import { none } from './scratch.ts';
 import type { Part } from './specialCase.ts';
@@ -20,15 +19,8 @@ function elementOf({ history }: Part, enqueue: number): string {
 export function neverEnqueued(part: Part, row: number): Refusal {
   const { output } = part.history.operations;
   return new Refusal(() => {
-    const value = output[row] ?? 0;
-    const words = describeValue(part.history.events.values.get(value));
-    const refused = failedWriteOf(part.history, row, value);
-    if (refused !== undefined)
-      return {
-        rows: [row, refused],
-        sentence: `${headOf(part, row)}, but ${words} was only enqueued by an operation that failed: ${describeRow(part, refused)}.`,
-      };
-    return { rows: [row], sentence: `${headOf(part, row)}, but ${garbageRead('enqueued', words)}.` };
+    const { words, rows } = explainUnwritten(part.history, row, output[row] ?? 0, 'enqueued');
+    return { rows: [row, ...rows], sentence: `${headOf(part, row)}, but ${words}.` };
   });
 }
 

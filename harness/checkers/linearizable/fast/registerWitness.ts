@@ -1,5 +1,5 @@
 /** Which operations prove that a register is not linearizable, and why. */
-import { explainWrittenLater } from '../../explain.ts';
+import { explainWrittenLater, explainUnwritten } from '../../explain.ts';
 import { describeOutcome } from '../../describe.ts';
 import type { Cells } from './cells.ts';
 import { initialCluster, type UnexplainedRead } from './clusters.ts';
@@ -10,7 +10,6 @@ import {
   isRead,
   known,
   leftBy,
-  neverWritten,
   notAgain,
   operationOf,
   describeFactWithAnswer,
@@ -31,7 +30,7 @@ export function unexplained(cells: Cells, { cell, writer }: UnexplainedRead): Re
       const why = explainWrittenLater(read.history.events.values.get(read.seen), operationOf(later));
       return { rows: [read.row, later.row], sentence: `${head}, but ${why}.` };
     }
-    const nothing = neverWritten(read.history, read.row, read.seen);
+    const nothing = explainUnwritten(read.history, read.row, read.seen);
     return { rows: [read.row, ...nothing.rows], sentence: `${head}, but ${nothing.words}.` };
   });
 }

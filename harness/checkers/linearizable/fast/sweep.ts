@@ -11,7 +11,7 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { History } from '../../../history/columns/history.ts';
 import { never, okOutcome, type Operations } from '../../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
-import { initialId } from '../../accesses.ts';
+import { initialId, accessKind } from '../../accesses.ts';
 
 /** The keys of a history. */
 export interface Keys {
@@ -157,7 +157,7 @@ class Sweep {
   }
 }
 
-function plainAccess({ accesses }: SequentialSpec, f: string): number {
-  const kind = accesses && Object.hasOwn(accesses, f) ? accesses[f] : undefined;
+function plainAccess(spec: SequentialSpec, f: string): number {
+  const kind = accessKind(spec, f);
   return kind === 'read' ? plainRead : kind === 'write' ? plainWrite : otherAccess;
 }

@@ -9,7 +9,7 @@
 import { failOutcome, never, okOutcome } from '../../../history/columns/operations.ts';
 import { counter } from '../../../specs/counter.ts';
 import { tooHigh, tooLow } from './counterWitness.ts';
-import { MinHeap } from './minHeap.ts';
+import { MinHeap } from '../../graph/minHeap.ts';
 import type { Refusal } from './refusal.ts';
 import { none, scratchOf, type Scratch } from './scratch.ts';
 import type { Decision, Part, SpecialCase } from './specialCase.ts';

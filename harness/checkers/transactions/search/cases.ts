@@ -1,6 +1,6 @@
 /**
  * Why a few transactions have no order, for people: of two that wrote the same key one was first, and either way the
- * dependencies go round in a circle. A decision tree over such pairs, found without the solver: it proves its answer anew.
+ * dependencies go round in a cycle. A decision tree over such pairs, found without the solver: it proves its answer anew.
  */
 import { never } from '../../../history/columns/operations.ts';
 import { initially } from '../inference.ts';

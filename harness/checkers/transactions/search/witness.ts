@@ -6,7 +6,7 @@ import { provenBy } from '../anomalies.ts';
 import { kindOfCycle } from '../cycleKind.ts';
 import { assumedEdge, noMicro, rwEdge, wrEdge, wwEdge } from '../edges.ts';
 import { explainCases, explainCycle, explainMany } from '../explainCycle.ts';
-import { cycleClasses, type CycleKind } from '../findings.ts';
+import { cycleClasses, type CycleKind, splitKind } from '../findings.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
 import { orderStep, type Step } from '../shortestCycle.ts';
 import { casesOf, type Because, type Case, type Dependency } from './cases.ts';
@@ -75,9 +75,9 @@ const suffixes = ['', '-process', '-realtime'] as const;
 
 /** Each case may end in a cycle of another kind; what forbids them all forbids the mildest, and counts the most of order. */
 function mildest(kinds: readonly CycleKind[]): CycleKind {
-  const parts = kinds.map((kind) => /^(.*?)(-process|-realtime)?$/.exec(kind) ?? []);
-  const of = cycleClasses.findLast((each) => parts.some(([, base]) => base === each)) ?? 'G2-item';
-  const suffix = suffixes.findLast((each) => parts.some(([, , own = '']) => own === each));
+  const parts = kinds.map(splitKind);
+  const of = cycleClasses.findLast((each) => parts.some(([base]) => base === each)) ?? 'G2-item';
+  const suffix = suffixes.findLast((each) => parts.some(([, own]) => own === each));
   return `${of}${suffix ?? ''}`;
 }
 

@@ -74,14 +74,14 @@ export function visibility(level: VisibilityLevel, spec: SequentialSpec): Checke
 function decided(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budget: Budget): Verdict {
   const footprints = footprintsOf(analysis);
   const sessions = level === 'read-atomic' ? undefined : sessionsOf(footprints);
-  const question = { analysis, footprints, sessions, seen, budget };
+  const check = { analysis, footprints, sessions, seen, budget };
   const { lists } = analysis.found;
-  if (!lists) return judged(question, sourcesInRegisters(footprints));
+  if (!lists) return judged(check, sourcesInRegisters(footprints));
   const reads = new ListReads(analysis, footprints, lists);
-  if (sessions) return judged(question, reads.ofSessions(sessions), reads);
-  const verdict = judged(question, reads.ofFractured(false), reads);
+  if (sessions) return judged(check, reads.ofSessions(sessions), reads);
+  const verdict = judged(check, reads.ofFractured(false), reads);
   if (verdict.valid !== false) return verdict;
-  const ofLast = judged(question, reads.ofFractured(true), reads);
+  const ofLast = judged(check, reads.ofFractured(true), reads);
   return ofLast.valid === true ? undecided(buried) : ofLast;
 }
 
@@ -90,7 +90,7 @@ const buried =
   'a list shows an append of a transaction of which other appends are missing, but others have appended to it since; ' +
   'whether that is read atomic depends on the definition';
 
-interface Question {
+interface VisibilityCheck {
   readonly analysis: Analysis;
   readonly footprints: Footprints;
   /** If transactions see what came before in their session, and what those see that they see. */
@@ -101,7 +101,7 @@ interface Question {
 }
 
 function judged(
-  { analysis, footprints, sessions, seen, budget }: Question,
+  { analysis, footprints, sessions, seen, budget }: VisibilityCheck,
   sources: Sources,
   lists?: ListReads,
 ): Verdict {

@@ -107,7 +107,7 @@ describe('object checkers and whatever stands in a history', () => {
   it('operations of another object are not judged', () => {
     assert.deepEqual(verdictOf(setFull(named('set')), history(['launch', 1, null])), [
       'unknown',
-      'a set has no operation launch',
+      'set has no operation launch',
     ]);
     assert.deepEqual(verdictOf(neverOversold(named('register')), history(['read', null, null])), [
       'unknown',

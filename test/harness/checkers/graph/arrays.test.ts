@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { arrayOf, lengthened, zeros } from '../../../../harness/checkers/linearizable/arrays.ts';
+import { arrayOf, lengthened, zeros } from '../../../../harness/checkers/graph/arrays.ts';
 
 describe('arrays that are cut from blocks', () => {
   it('hold zeros, and share nothing, whatever their lengths are', () => {

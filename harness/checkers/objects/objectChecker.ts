@@ -1,0 +1,37 @@
+/** What all object checkers do before and after their own check. */
+import { undecided, type Verdict } from '../../contract/verdict.ts';
+import type { History } from '../../history/columns/history.ts';
+import type { SequentialSpec } from '../../specs/spec.ts';
+import type { Checker, Budget } from '../checker.ts';
+import { budgetUsedUp } from '../undecided.ts';
+import { Findings } from './findings.ts';
+import { unsupportedOperation } from './rows.ts';
+
+export type Stats = Verdict['stats'];
+
+interface Definition extends Pick<Checker, 'name' | 'meaning'> {
+  /** If given, a history with an operation that this spec lacks is `unknown`. */
+  readonly requires?: SequentialSpec;
+}
+
+/**
+ * A checker whose `find` reports anomalies to `findings` and returns the verdict's stats, or the reason why the history
+ * cannot be checked. One pass over the operations is charged to the budget in advance.
+ */
+export function objectChecker(
+  { name, meaning, requires }: Definition,
+  find: (history: History, findings: Findings, budget: Budget) => Stats | string,
+): Checker {
+  return {
+    name,
+    meaning,
+    check(history, budget) {
+      const unsupported = requires && unsupportedOperation(history, requires);
+      if (unsupported !== undefined) return undecided(unsupported);
+      if (!budget.spend(history.operations.length)) return undecided(budgetUsedUp);
+      const findings = new Findings(history);
+      const stats = find(history, findings, budget);
+      return typeof stats === 'string' ? undecided(stats) : findings.verdict(stats);
+    },
+  };
+}
