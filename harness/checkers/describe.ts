@@ -8,9 +8,9 @@ export function indicesOf({ invocation, completion }: Operation): number[] {
   return completion ? [invocation.index, completion.index] : [invocation.index];
 }
 
-/** `ops 120–123`, `op 120, no answer`. */
+/** `ops 120–123`, `op 120, no response`. */
 export function reference({ invocation, completion }: Operation): string {
-  if (!completion) return `op ${invocation.index}, no answer`;
+  if (!completion) return `op ${invocation.index}, no response`;
   const range = `ops ${invocation.index}–${completion.index}`;
   return completion.type === 'info' ? `${range}, outcome unknown` : range;
 }
@@ -51,16 +51,16 @@ export function describeOperation(operation: Operation): string {
 }
 
 /** The same with what was answered, where the answer says more than the question. */
-export function describeWithAnswer(operation: Operation): string {
+export function describeWithAnswer(operation: Operation, verb = 'returned'): string {
   const { invocation, completion } = operation;
   if (completion?.type !== 'ok') return describeOperation(operation);
   const repeats = JSON.stringify(completion.value) === JSON.stringify(invocation.value);
   return repeats && invocation.value !== null
     ? describeOperation(operation)
-    : `${describeOperation(operation)} answered ${describeValue(completion.value)}`;
+    : `${describeOperation(operation)} ${verb} ${describeValue(completion.value)}`;
 }
 
-/** What happened, and that it did: `read of x by process 0 (ops 1–2) answered 3`, `write … (ops 1–2) succeeded`. */
+/** What happened, and that it did: `read of x by process 0 (ops 1–2) returned 3`, `write … (ops 1–2) succeeded`. */
 export function describeOutcome(operation: Operation): string {
   const words = describeWithAnswer(operation);
   return words === describeOperation(operation) ? `${words} succeeded` : words;
@@ -85,19 +85,24 @@ interface ActionOptions {
   readonly empty?: Json;
 }
 
-/** A predicate for "process 1 …": `wrote 5 to x at n1 (ops 0–1)`, `read 5 of x (ops 2–3)`. */
+/** A predicate for "process 1 …": `wrote 5 to x at n1 (ops 0–1)`, `read 5 from x (ops 2–3)`. */
 export function describeAction(operation: Operation, options: ActionOptions = {}): string {
   const { f, key, value } = operation.invocation;
   const { isRead = f === 'read', isInitial = false, empty = null } = options;
   const where = `${atNode(operation)} (${reference(operation)})`;
   const onKey = (preposition: string): string => (key === undefined ? '' : ` ${preposition} ${key}`);
   if (isRead)
-    return `read ${isInitial ? 'the initial value ' : ''}${describeValue(valueSeenBy(operation) ?? empty)}${onKey('of')}${where}`;
+    return `read ${isInitial ? 'the initial value ' : ''}${describeValue(valueSeenBy(operation) ?? empty)}${onKey('from')}${where}`;
   if (f === 'delete') return `deleted ${key ?? 'the value'}${where}`;
   if (f !== 'cas')
     return `${f === 'append' ? 'appended' : 'wrote'} ${describeValue(value)}${onKey('to')}${where}`;
   const [from, to] = casPairOf(value).map(describeValue);
   return `changed ${key ?? 'the value'} from ${from} to ${to}${where}`;
+}
+
+/** `1 key`, `2 keys`. */
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /** `a`, `a or b`, `a, b or c`; the first `max` of more. */

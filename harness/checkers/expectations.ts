@@ -30,7 +30,8 @@ export function expectedEvent({ op, outcome, since }: Expected): NemesisEvent {
 
 export const expectations: Checker = {
   name: 'expectations',
-  meaning: 'operations were answered where the system can answer, and refused where it must not',
+  meaning:
+    'operations succeeded when the system had to be available, and were rejected when it could not safely serve them',
   check,
 };
 
@@ -47,11 +48,11 @@ function check(history: History): Verdict {
     const isDone = operation.completion?.type === 'ok';
     if (outcome === undefined || isDone === (outcome !== 'refusal')) continue;
     if (outcome === 'done')
-      reasons.push(`the test shows nothing: ${describeOperation(operation)} ${endOf(operation)}`);
+      reasons.push(`the test is inconclusive: ${describeOperation(operation)} ${endOf(operation)}`);
     else anomalies.push(anomalyOf(operation, outcome, since ?? ''));
   }
   for (const index of expected.keys())
-    reasons.push(`something was expected of operation ${index}, and there is none that began there`);
+    reasons.push(`an expectation refers to op ${index}, which is not an invocation`);
   return conclude(anomalies, stats, reasons[0]);
 }
 
@@ -72,15 +73,15 @@ function anomalyOf(operation: Operation, outcome: string, since: string): Anomal
   return {
     kind: outcome === 'refusal' ? 'not-refused' : 'unanswered',
     ops: indicesOf(operation),
-    explanation: `${describeOperation(operation)} ${end}, though ${since}`,
+    explanation: `${describeOperation(operation)} ${end}, although ${since}`,
     ...(key !== undefined && { key }),
   };
 }
 
 /** What became of an operation that did not succeed. */
 function endOf({ completion }: Operation): string {
-  if (completion?.error === undefined || completion.error === 'timeout') return 'was not answered';
+  if (completion?.error === undefined || completion.error === 'timeout') return 'got no response';
   return completion.type === 'info'
-    ? `got no clear answer (${completion.error})`
-    : `was refused (${completion.error})`;
+    ? `had an unknown outcome (${completion.error})`
+    : `was rejected (${completion.error})`;
 }

@@ -1,30 +1,24 @@
-/** Why an operation cannot have seen a value: clauses that follow "but", the same from every checker. */
+/** What all checkers share when they report an anomaly: the clauses that follow "but", and the anomaly itself. */
 import type { Operation } from '../contract/event.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Anomaly } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import { noEvent } from '../history/columns/operations.ts';
-import { describeValue, withoutMiddle } from '../specs/describe.ts';
-import { atNode, describeOperation, nodeOf, processAndOps, reference } from './describe.ts';
+import { describeValue } from '../specs/describe.ts';
+import { describeOperation } from './describe.ts';
 import { failedWriteOf } from './failedWrites.ts';
 
-/** That another value was there before, as an operation shows that had ended by then. */
-export function explainKnown(operation: Operation, value: Json, isRead: boolean): string {
-  if (isRead) return explainSeen(operation, value);
-  const where = nodeOf(operation) === undefined ? reference(operation) : processAndOps(operation);
-  return `${describeValue(value)} was written${atNode(operation)} and acknowledged before it began (${where})`;
-}
-
-/** That an earlier read had seen something: `n1 had answered 5 before it began (process 7, ops 120–123)`. */
-export function explainSeen(operation: Operation, value: Json): string {
-  const node = nodeOf(operation);
-  return node === undefined
-    ? `process ${operation.invocation.process} had read ${describeValue(value)} before it began (${reference(operation)})`
-    : `${withoutMiddle(node)} had answered ${describeValue(value)} before it began (${processAndOps(operation)})`;
+/** That `earlier` wrote or read `value` before an operation named `f` started. */
+export function explainKnown(earlier: Operation, value: Json, isRead: boolean, f = 'read'): string {
+  return isRead
+    ? `the earlier ${describeOperation(earlier)} had already seen ${describeValue(value)}`
+    : `${describeOperation(earlier)} was acknowledged before the ${f} started`;
 }
 
 export function explainNotAgain(value: Json): string {
-  return value === null ? 'nothing removed it' : `nothing wrote ${describeValue(value)} again`;
+  return value === null
+    ? 'the value was not deleted in between'
+    : `${describeValue(value)} was not written again`;
 }
 
 /** Why a value that was read has no source, and the rows that this names: a failed write of it, if there is one. */
@@ -39,20 +33,20 @@ export function explainUnwritten(history: History, read: number, value: number, 
   const shown = describeValue(history.events.values.get(value));
   if (failed === undefined) return { words: garbageRead(verb, shown), rows: [] };
   const writer = describeOperation(history.operation(failed));
-  return { words: `${shown} was only ${verb} by an operation that failed: ${writer}`, rows: [failed] };
+  return { words: `${shown} was only ${verb} by ${writer}, which failed`, rows: [failed] };
 }
 
 export function explainWrittenLater(value: Json, writer: Operation): string {
-  return `${describeValue(value)} was first written after that: ${describeOperation(writer)}`;
+  return `${describeValue(value)} was not written until later, by ${describeOperation(writer)}`;
 }
 
-/** A read of a value that was never written, by the name that Elle gave it. `deed`: `written`, `appended` … */
-export function garbageRead(deed: string, value: string): string {
-  return `no operation had ${deed} ${value}: a garbage read`;
+/** A read of a value that was never written, as Elle names it. `verb`: `written`, `appended` … */
+export function garbageRead(verb: string, value: string): string {
+  return `no operation had ${verb} ${value} (a garbage read)`;
 }
 
 /** One read sees a new value and a later one the old (Lamport 1986): a regular register may do that, an atomic one not. */
-export const newOldInversion = ': a new–old inversion';
+export const newOldInversion = ' (a new–old inversion)';
 
 /** The events of these rows of `history.operations`, ascending and distinct. */
 export function eventsOfRows(history: Pick<History, 'operations'>, rows: Iterable<number>): number[] {

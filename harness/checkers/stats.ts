@@ -52,15 +52,15 @@ function check(history: History): Verdict {
 }
 
 function reasonOf(counts: ReadonlyMap<string, Outcomes>): string | undefined {
-  if (counts.size === 0) return 'there is nothing to judge: no operation was invoked';
+  if (counts.size === 0) return 'nothing to check: the history has no operations';
   const barren = [...counts].filter(([, { ok }]) => ok === 0);
   if (barren.length === 0) return undefined;
-  const tried = barren.map(([f, { fail, info }]) => `${f} (${fail} failed, ${info} open)`);
-  return `there is too little to judge: no ${listed(tried, 'or')} ever succeeded`;
+  const tried = barren.map(([f, { fail, info }]) => `${f} (${fail} failed, ${info} unknown)`);
+  return `too little to check: no ${listed(tried, 'or')} ever succeeded`;
 }
 
 export const stats: Checker = {
   name: 'stats',
-  meaning: 'some operations of every kind succeeded, so there is something to judge',
+  meaning: 'at least one operation of every kind succeeded',
   check,
 };

@@ -1,7 +1,7 @@
 /** Verdicts from what a checker found, and the reasons for `unknown` that several checkers share. */
 import { undecided, type Verdict, type Anomaly } from '../contract/verdict.ts';
 import { describeValue } from '../specs/describe.ts';
-import { describeOperation, valueSeenBy } from './describe.ts';
+import { describeOperation, valueSeenBy, counted } from './describe.ts';
 import { none, type ReadsFrom } from './readsFrom.ts';
 
 /** Invalid if there are anomalies; otherwise unknown if there is a reason for it, and valid if not. */
@@ -29,19 +29,22 @@ export function doubtOf({ history, setAside }: ReadsFrom): string | undefined {
     const seen = valueSeenBy(history.operation(read));
     const writer = describeOperation(history.operation(first));
     const other = second === none ? 'the initial value' : describeOperation(history.operation(second));
-    const more = ambiguousReads > 1 ? `, and ${ambiguousReads - 1} more like it` : '';
+    const more =
+      ambiguousReads > 1
+        ? `; ${counted(ambiguousReads - 1, 'other read')} ${ambiguousReads === 2 ? 'is' : 'are'} ambiguous too`
+        : '';
     return (
       `reads cannot be matched to writes: ${describeOperation(history.operation(read))} saw ` +
       `${describeValue(seen)}, which may come from ${writer} or from ${other}${more}`
     );
   }
   if (mismatches > 0)
-    return `${mismatches} cas did not match, which shows only what the value was not, and this check cannot use that`;
+    return `this check cannot use a cas that did not match, because it does not reveal the current value (${mismatches} in this history)`;
   return undefined;
 }
 
 /** Why a history is none of reads and writes of single values. */
 export const notAccesses =
-  'this check needs reads, writes and cas of single values, and the history has other operations';
+  'this check supports only read, write and cas on single values, and the history has other operations';
 
-export const budgetUsedUp = 'the budget was used up before the history was decided';
+export const budgetUsedUp = 'the check ran out of budget';

@@ -20,7 +20,7 @@ interface Transfer {
 export function transferOf(value: Json): Transfer {
   const { from, to, amount } = fieldsOf(value);
   if (!isName(from) || !isName(to) || typeof amount !== 'number')
-    throw new TypeError(`a transfer is {from, to, amount}, not ${JSON.stringify(value)}`);
+    throw new TypeError(`a transfer must be {from, to, amount}, not ${JSON.stringify(value)}`);
   return { from: String(from), to: String(to), amount };
 }
 
@@ -31,11 +31,13 @@ const isName = (value: Json | undefined): value is string | number =>
 export function balancesOf(value: Json): BankState {
   const isList = Array.isArray(value);
   if (value !== null && !isObject(value) && !isList)
-    throw new TypeError(`balances are {account: number} or a list of numbers, not ${JSON.stringify(value)}`);
+    throw new TypeError(
+      `balances must be {account: number} or a list of numbers, not ${JSON.stringify(value)}`,
+    );
   return new Map(
     Object.entries(isList ? (value as readonly Json[]) : fieldsOf(value)).map(([account, balance]) => {
       if (balance !== null && typeof balance !== 'number')
-        throw new TypeError(`a balance is a number, not ${JSON.stringify(balance)}`);
+        throw new TypeError(`a balance must be a number, not ${JSON.stringify(balance)}`);
       return [account, balance ?? 0];
     }),
   );
@@ -87,28 +89,28 @@ const stepOf =
 
 const open = {
   f: 'open',
-  invoked: 'accounts with their first balances: {a: 10, b: 10}',
+  invoked: 'accounts with their opening balances: {a: 10, b: 10}',
   answered: 'anything',
 };
 const transferring = {
   f: 'transfer',
   invoked: '{from, to, amount}',
-  answered: 'anything; false when there was not enough money',
+  answered: 'anything; false if funds are insufficient',
 };
 const read = {
   f: 'read',
   invoked: 'null',
-  answered: 'the balances by account, {a: 10, b: 0}, or in the order of the accounts, [10, 0]',
+  answered: 'the balances by account, {a: 10, b: 0}, or as a list, [10, 0]',
 };
 
 export const bank: SequentialSpec<BankState> = {
   name: 'bank',
-  meaning: 'accounts between which money is transferred; none goes below zero',
+  meaning: 'accounts with transfers; balances cannot be negative',
   operations: [open, transferring, read],
   init: (initial = null) => {
     const balances = balancesOf(initial);
     if (isOverdrawn(balances))
-      throw new TypeError('its accounts do not go below zero; those of overdraft-bank may');
+      throw new TypeError('balances cannot be negative; use overdraft-bank to allow that');
     return balances;
   },
   step: stepOf(withinBalance),
@@ -121,7 +123,7 @@ export const bank: SequentialSpec<BankState> = {
 export const overdraftBank: SequentialSpec<BankState> = {
   ...bank,
   name: 'overdraft-bank',
-  meaning: 'accounts between which money is transferred; they may go below zero',
+  meaning: 'accounts with transfers; balances may be negative',
   init: (initial = null) => balancesOf(initial),
   step: stepOf(onCredit),
 };

@@ -9,7 +9,7 @@ import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.
 
 function amount(value: Json): number {
   if (typeof value !== 'number')
-    throw new TypeError(`a counter counts numbers, not ${JSON.stringify(value)}`);
+    throw new TypeError(`a counter value must be a number, not ${JSON.stringify(value)}`);
   return value;
 }
 
@@ -26,10 +26,10 @@ function step(state: number, { f, value }: Input, output: Output): number | 'inc
 
 export const counter: SequentialSpec<number> = {
   name: 'counter',
-  meaning: 'a sum of amounts',
+  meaning: 'a counter that can be incremented and decremented',
   operations: [
     { f: 'add', invoked: 'the amount, negative to subtract', answered: 'anything' },
-    { f: 'read', invoked: 'null', answered: 'the sum; null is 0' },
+    { f: 'read', invoked: 'null', answered: 'the value; null means 0' },
   ],
   init: (initial = null) => amount(initial ?? 0),
   step,
@@ -49,14 +49,14 @@ function stepBounded(state: number, input: Input, output: Output): number | 'inc
 export const boundedCounter: SequentialSpec<number> = {
   ...counter,
   name: 'bounded-counter',
-  meaning: 'a sum of amounts that never goes below zero',
+  meaning: 'a counter that never goes below zero',
   operations: [
     {
       f: 'add',
       invoked: 'the amount, negative to subtract',
-      answered: 'anything; false when the sum would go below zero',
+      answered: 'anything; false if the value would go below zero',
     },
-    { f: 'read', invoked: 'null', answered: 'the sum; null is 0' },
+    { f: 'read', invoked: 'null', answered: 'the value; null means 0' },
   ],
   step: stepBounded,
 };
@@ -70,10 +70,14 @@ function stepSumming(state: number, input: Input, output: Output): number | 'inc
 export const summingCounter: SequentialSpec<number> = {
   ...counter,
   name: 'summing-counter',
-  meaning: 'a sum of amounts, which additions answer',
+  meaning: 'a counter whose add returns the new value',
   operations: [
-    { f: 'add', invoked: 'the amount, negative to subtract', answered: 'the sum with it; null says nothing' },
-    { f: 'read', invoked: 'null', answered: 'the sum; null is 0' },
+    {
+      f: 'add',
+      invoked: 'the amount, negative to subtract',
+      answered: 'the new value; null if not reported',
+    },
+    { f: 'read', invoked: 'null', answered: 'the value; null means 0' },
   ],
   step: stepSumming,
 };

@@ -47,7 +47,7 @@ export interface SpecDefinition<S extends Json> {
 /** A spec by its definition. Throws TypeError, with all that is wrong with the definition. */
 export function defineSpec<S extends Json>(definition: SpecDefinition<S>): SequentialSpec<S> {
   const problems = problemsOf(definition);
-  if (problems.length > 0) throw new TypeError(`this is no sequential spec: ${problems.join('; ')}`);
+  if (problems.length > 0) throw new TypeError(`invalid spec: ${problems.join('; ')}`);
   const { name, meaning = name, init, observers = [], byKey = true, operations = [] } = definition;
   const frozen = new FrozenJson();
   return {
@@ -58,13 +58,13 @@ export function defineSpec<S extends Json>(definition: SpecDefinition<S>): Seque
     byKey,
     init(initial) {
       const first = typeof init === 'function' ? init(initial) : init;
-      return frozen.of(first, 'the first state');
+      return frozen.of(first, 'the initial state');
     },
     step(state, input, output) {
-      frozen.of(input.value, 'a value');
-      if (output !== 'unknown') frozen.of(output.value, 'an answer');
+      frozen.of(input.value, 'the input');
+      if (output !== 'unknown') frozen.of(output.value, 'the output');
       const after = untouched(() => definition.step(state, input, output));
-      return after === 'inconsistent' ? after : frozen.of(after, 'the state after it');
+      return after === 'inconsistent' ? after : frozen.of(after, 'the state returned by step');
     },
     nameOf: (state) => definition.nameOf?.(state) ?? nameOfValue(state),
     describe: describeOperation,
@@ -86,13 +86,13 @@ function problemsOf(definition: SpecDefinition<Json>): string[] {
   const given: { readonly [name in keyof SpecDefinition<Json>]: unknown } = definition;
   const unknown = unknownOption(definition, Object.keys(fields));
   const problems = unknown === undefined ? [] : [unknown];
-  if (typeof given.name !== 'string' || given.name === '') problems.push('`name` must be a text');
+  if (typeof given.name !== 'string' || given.name === '') problems.push('`name` must be a non-empty string');
   if (typeof given.step !== 'function') problems.push('`step` must be a function of state, input and output');
   if (given.init === undefined)
-    problems.push('`init` must be the first state, or a function that answers it');
+    problems.push('`init` must be the initial state, or a function that returns it');
   const { observers = [], byKey = true } = given;
   if (!Array.isArray(observers) || observers.some((f) => typeof f !== 'string'))
-    problems.push('`observers` must be a list of names of operations');
+    problems.push('`observers` must be an array of operation names');
   if (typeof byKey !== 'boolean') problems.push('`byKey` must be true or false');
   return problems;
 }
@@ -105,8 +105,6 @@ function untouched<T>(step: () => T): T {
     const isChange =
       error instanceof TypeError && /read only|not extensible|Cannot delete/.test(error.message);
     if (!isChange) throw error;
-    throw new TypeError(
-      `it changes a state or a value in place, but must return a new one (${error.message})`,
-    );
+    throw new TypeError(`step must return a new state instead of mutating its arguments (${error.message})`);
   }
 }

@@ -4,12 +4,12 @@ import type { SequentialSpec } from './spec.ts';
 
 export const echo: SequentialSpec<null> = {
   name: 'echo',
-  meaning: 'a service that answers what it is told',
+  meaning: 'a service that returns its input',
   operations: [{ f: 'echo', invoked: 'any value', answered: 'the same value' }],
   init: () => null,
   startsEmpty: true,
   step: (state, { f, value }, output) => {
-    if (f !== 'echo') throw new TypeError(`an echo has no operation '${f}'`);
+    if (f !== 'echo') throw new TypeError(`echo has no operation '${f}'`);
     return output === 'unknown' || sameValue(output.value, value) ? state : 'inconsistent';
   },
   nameOf: () => 'nothing',

@@ -34,12 +34,12 @@ function step(state: FencedLockState, { f }: Input, output: Output): FencedLockS
 
 export const fencedLock: SequentialSpec<FencedLockState> = {
   name: 'fenced-lock',
-  meaning: 'a lock with a time to live, whose fencing tokens only grow',
+  meaning: 'a lease with increasing fencing tokens',
   operations: [
     {
       f: 'acquire',
       invoked: 'anything',
-      answered: 'the token, a number, or {token} or {fence}; false when it was held',
+      answered: 'the token as a number, {token} or {fence}; false if the lock is held',
     },
     { f: 'release', invoked: 'anything', answered: 'anything' },
   ],

@@ -17,18 +17,18 @@ export class FrozenJson {
   private freeze(value: unknown, what: string, depth: number): void {
     if (value === null || typeof value === 'boolean' || typeof value === 'string') return;
     if (typeof value === 'number') {
-      if (!Number.isFinite(value)) throw new TypeError(`${what} holds ${value}, which is no JSON`);
+      if (!Number.isFinite(value)) throw new TypeError(`${what} contains ${value}, which is not JSON`);
       return;
     }
     if (typeof value !== 'object')
       throw new TypeError(
-        `${what} holds ${typeof value === 'undefined' ? 'undefined' : `a ${typeof value}`}, which is no JSON`,
+        `${what} contains ${typeof value === 'undefined' ? 'undefined' : `a ${typeof value}`}, which is not JSON`,
       );
     if (this.known.has(value)) return;
-    if (depth === depthMax) throw new TypeError(`${what} holds itself, or is nested too deeply`);
+    if (depth === depthMax) throw new TypeError(`${what} is circular or nested too deeply`);
     const prototype: unknown = Object.getPrototypeOf(value);
     if (!Array.isArray(value) && prototype !== Object.prototype && prototype !== null)
-      throw new TypeError(`${what} holds a ${value.constructor.name}, which is no JSON`);
+      throw new TypeError(`${what} contains a ${value.constructor.name}, which is not JSON`);
     for (const inner of Object.values(value)) this.freeze(inner, what, depth + 1);
     this.known.add(Object.freeze(value));
   }

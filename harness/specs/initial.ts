@@ -4,13 +4,12 @@ import type { SequentialSpec } from './spec.ts';
 
 /** Why the objects of this spec cannot begin with `initial`; undefined when they can. */
 export function whyNotInitial(spec: SequentialSpec, initial: Json): string | undefined {
-  if (spec.startsEmpty === true)
-    return `${spec.name} always begins with nothing, an initial value makes no sense`;
+  if (spec.startsEmpty === true) return `${spec.name} always starts empty and takes no initial value`;
   try {
     spec.init(initial);
     return undefined;
   } catch (error) {
-    if (error instanceof TypeError) return `no initial value of ${spec.name}: ${error.message}`;
+    if (error instanceof TypeError) return `invalid initial value for ${spec.name}: ${error.message}`;
     throw error;
   }
 }

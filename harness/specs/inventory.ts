@@ -37,7 +37,8 @@ export function unitsRead(answer: Json): number | undefined {
 }
 
 function known<T>(found: T | undefined, value: Json): T {
-  if (found === undefined) throw new TypeError(`an inventory counts units, not ${JSON.stringify(value)}`);
+  if (found === undefined)
+    throw new TypeError(`an inventory quantity must be a number or {cantidad}, not ${JSON.stringify(value)}`);
   return found;
 }
 
@@ -74,14 +75,14 @@ function init(initial: Json = null): InventoryState {
   );
 }
 
-const lot = '{producto_id, cantidad, region}, or the number of units of what the key names';
+const lot = '{producto_id, cantidad, region}, or a quantity if the key names the product';
 
 export const inventory: SequentialSpec<InventoryState> = {
   name: 'inventory',
-  meaning: 'units of products, which are restocked, and sold in several regions while there are any',
+  meaning: 'product stock shared by several regions; a sale cannot exceed it',
   operations: [
     { f: 'restock', invoked: lot, answered: 'anything' },
-    { f: 'sell', invoked: lot, answered: 'anything; false when there are not that many' },
+    { f: 'sell', invoked: lot, answered: 'anything; false if stock is insufficient' },
     { f: 'read', invoked: '{producto_id}, or null', answered: 'the units left, or {cantidad}' },
   ],
   init: (initial = null) => init(initial),
@@ -89,7 +90,7 @@ export const inventory: SequentialSpec<InventoryState> = {
   nameOf: (state) =>
     [...state]
       .filter(([, units]) => units !== 0)
-      .map(([shelf, units]) => `${units} of ${shelf === '' ? 'it' : shelf}`)
+      .map(([shelf, units]) => (shelf === '' ? `${units} in stock` : `${units} of ${shelf}`))
       .sort()
       .join(', '),
   byKey: true,

@@ -29,7 +29,7 @@ const present = (value: Json): Json => cell(value).value;
 
 function textOf(value: Json): string {
   if (value !== null && typeof value !== 'string')
-    throw new TypeError(`kv appends strings, not ${JSON.stringify(value)}`);
+    throw new TypeError(`kv can only append strings, not ${JSON.stringify(value)}`);
   return value ?? '';
 }
 
@@ -125,7 +125,7 @@ function pathOfList({ value }: Cell): string {
 
 export const kv: SequentialSpec<Cell> = {
   name: 'kv',
-  meaning: 'keys that hold strings, with append',
+  meaning: 'a key-value store of strings, with append',
   operations: [
     { f: 'get', invoked: 'null', answered: 'the string; null or "" when the key is absent' },
     { f: 'put', invoked: 'the new string', answered: 'the same string' },
@@ -133,7 +133,7 @@ export const kv: SequentialSpec<Cell> = {
     { f: 'delete', invoked: 'null', answered: 'null' },
     {
       f: 'cas',
-      invoked: '[from, to]; from null creates',
+      invoked: '[from, to]; from = null creates the key',
       answered: '[from, to]; false when it did not match',
     },
   ],
@@ -157,13 +157,13 @@ export const kv: SequentialSpec<Cell> = {
 function listCell(initial: Json): Cell {
   const first = cell(initial);
   if (first.value !== null && !Array.isArray(first.value))
-    throw new TypeError(`append holds lists, not ${JSON.stringify(initial)}`);
+    throw new TypeError(`the value must be a list, not ${JSON.stringify(initial)}`);
   return first;
 }
 
 export const append: SequentialSpec<Cell> = {
   name: 'append',
-  meaning: 'keys that hold lists: elements are appended, the whole list is read',
+  meaning: 'append-only lists; a read returns the whole list',
   operations: [
     { f: 'append', invoked: 'the element', answered: 'the same element' },
     { f: 'read', invoked: 'null', answered: 'the list, in order; null or [] when nothing was appended' },

@@ -20,7 +20,7 @@ export function sightingOf(answer: Json): Sighting | undefined {
 export type LeaderState = ReadonlyMap<string, string>;
 
 function step(state: LeaderState, { f }: Input, output: Output): LeaderState | 'inconsistent' {
-  if (f !== 'leader') throw new TypeError(`a leader has no operation '${f}'`);
+  if (f !== 'leader') throw new TypeError(`leader has no operation '${f}'`);
   const sighting = output === 'unknown' ? undefined : sightingOf(output.value);
   if (!sighting) return state;
   const term = nameOfValue(sighting.term);
@@ -32,10 +32,8 @@ function step(state: LeaderState, { f }: Input, output: Output): LeaderState | '
 
 export const leader: SequentialSpec<LeaderState> = {
   name: 'leader',
-  meaning: 'who leads in each term: one leader a term',
-  operations: [
-    { f: 'leader', invoked: 'null', answered: '{leader, term}; a leader of null says that none is known' },
-  ],
+  meaning: 'leader election: at most one leader per term',
+  operations: [{ f: 'leader', invoked: 'null', answered: '{leader, term}; leader is null if none is known' }],
   init: () => new Map(),
   startsEmpty: true,
   step,

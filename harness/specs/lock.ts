@@ -38,7 +38,7 @@ function footprint({ f, value }: Input, output: Output): Footprint<LockState> {
 
 export const lock: SequentialSpec<LockState> = {
   name: 'lock',
-  meaning: 'a lock that at most one holds at a time',
+  meaning: 'a lock with at most one holder at a time',
   operations: [
     { f: 'acquire', invoked: 'the name of the owner, or null', answered: 'the same; false when it was held' },
     { f: 'release', invoked: 'the same name', answered: 'the same; false when that owner did not hold it' },

@@ -24,7 +24,7 @@ type Messages = readonly Entry[];
 function told(value: Json, what: string): Offset | null {
   const offset = value === null ? null : offsetOf(value);
   if (offset === undefined)
-    throw new TypeError(`${what} is an offset, a whole number, not ${JSON.stringify(value)}`);
+    throw new TypeError(`${what} must be an integer offset, not ${JSON.stringify(value)}`);
   return offset;
 }
 
@@ -86,23 +86,23 @@ function step([messages, committed]: LogState, { f, value }: Input, output: Outp
   const holding = (ways: readonly Messages[]): LogState[] => ways.map((way) => [way, committed]);
   switch (f) {
     case 'send': {
-      const offset = output === 'unknown' ? null : told(output.value, 'the answer to a send');
+      const offset = output === 'unknown' ? null : told(output.value, 'the result of send');
       const place = offset === null ? null : jsonOf(offset);
       return holding(inOrder([...messages, [place, place, value]]));
     }
     case 'poll': {
-      const from = told(value, 'what a poll begins at');
+      const from = told(value, 'the argument of poll');
       const page = output === 'unknown' ? undefined : pageOf(output.value);
       if (output === 'unknown') return [[messages, committed]];
       if (page !== undefined) return holding(polled(messages, from, page));
-      throw new TypeError(`a poll answers [[offset, message]…], not ${JSON.stringify(output.value)}`);
+      throw new TypeError(`poll must return [[offset, message]…], not ${JSON.stringify(output.value)}`);
     }
     case 'commit':
-      told(value, 'what is committed');
+      told(value, 'the argument of commit');
       return [[messages, value]];
     case 'committed': {
       // Without one, consumers begin at 0.
-      const offset = output === 'unknown' ? Infinity : (told(output.value, 'what was committed') ?? 0);
+      const offset = output === 'unknown' ? Infinity : (told(output.value, 'the result of committed') ?? 0);
       return offset >= (offsetOf(committed) ?? -Infinity) ? [[messages, committed]] : [];
     }
     default:
@@ -115,13 +115,13 @@ const nothing: LogState = [[], null];
 export const log: SequentialSpec<readonly LogState[]> = {
   ...determinised<LogState>({
     name: 'log',
-    meaning: 'a log of messages with offsets, as a partition of Kafka',
+    meaning: 'a log of messages with offsets, like a Kafka partition',
     operations: [
-      { f: 'send', invoked: 'the message', answered: 'its offset; null when that was not told' },
+      { f: 'send', invoked: 'the message', answered: 'its offset; null if not reported' },
       {
         f: 'poll',
-        invoked: 'the offset to begin at; null when it is not known',
-        answered: '[[offset, message]…], as many as the log likes',
+        invoked: 'the offset to start at; null if unknown',
+        answered: '[[offset, message]…], of any length',
       },
       { f: 'commit', invoked: 'the offset up to which messages were processed', answered: 'anything' },
       { f: 'committed', invoked: 'null', answered: 'the offset that was committed; null when there is none' },

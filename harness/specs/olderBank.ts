@@ -73,7 +73,7 @@ function nameOf({ known, moved, less, least }: OlderBankState): string {
       .sort()
       .map(([account, bound]) => `, ${account} ${word} ${bound}`)
       .join('');
-  return `what was there before, and ${nameOfBalances(moved)}${bounds(less, 'below')}${bounds(least, 'at least')}`;
+  return `the unknown initial balances plus ${nameOfBalances(moved)}${bounds(less, 'below')}${bounds(least, 'at least')}`;
 }
 
 function older(spec: SequentialSpec<BankState>): SequentialSpec<OlderBankState> {
@@ -94,7 +94,7 @@ function older(spec: SequentialSpec<BankState>): SequentialSpec<OlderBankState> 
         return isPossible ? told(state, known, mayOverdraw) : 'inconsistent';
       }
       default:
-        throw new TypeError(`a bank that was there before has no operation '${input.f}'`);
+        throw new TypeError(`a bank with unknown initial balances has no operation '${input.f}'`);
     }
   };
   return {

@@ -41,7 +41,9 @@ function acquire(
   if (output === 'unknown') return { ...state, held: held + 1 };
   const owner = ownerOf(output);
   if (owner === undefined)
-    throw new TypeError(`a lock answers its owner, {client} or {owner}, not ${JSON.stringify(output.value)}`);
+    throw new TypeError(
+      `acquire must return the owner as {client} or {owner}, not ${JSON.stringify(output.value)}`,
+    );
   if (by !== null && by !== owner) return 'inconsistent';
   // Some answer 0 where there is no token.
   const token = tokenOf(output.value) ?? 0;
@@ -71,7 +73,8 @@ const stepOf =
   };
 
 function nameOf({ held, by, fence }: OwnerLockState): string {
-  const who = held === 0 ? 'free' : `held by ${by ?? 'somebody'}${held === 1 ? '' : ` ${held} times`}`;
+  const who =
+    held === 0 ? 'free' : `held by ${by ?? 'an unknown owner'}${held === 1 ? '' : ` ${held} times`}`;
   return fence === 0 ? who : `${who}, token ${fence}`;
 }
 
@@ -80,7 +83,7 @@ const recognises = (_: Input, output: Output): boolean =>
 
 export const ownerLock: SequentialSpec<OwnerLockState> = {
   name: 'owner-lock',
-  meaning: 'a lock that answers who holds it, at most one at a time',
+  meaning: 'a lock whose responses name the holder',
   operations: [
     {
       f: 'acquire',
@@ -107,6 +110,6 @@ export const ownerLock: SequentialSpec<OwnerLockState> = {
 export const reentrantLock: SequentialSpec<OwnerLockState> = {
   ...ownerLock,
   name: 'reentrant-lock',
-  meaning: 'the same, which its holder can acquire again',
+  meaning: 'an owner-lock that its holder can acquire again',
   step: stepOf(true),
 };

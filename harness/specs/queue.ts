@@ -26,13 +26,13 @@ function step(state: QueueState, { f, value }: Input, output: Output): QueueStat
 
 function listOf(initial: Json): QueueState {
   if (initial !== null && !Array.isArray(initial))
-    throw new TypeError(`a queue holds a list at first, not ${JSON.stringify(initial)}`);
+    throw new TypeError(`the initial value must be a list, not ${JSON.stringify(initial)}`);
   return (initial ?? []) as QueueState;
 }
 
 export const queue: SequentialSpec<QueueState> = {
   name: 'queue',
-  meaning: 'a queue, first in, first out',
+  meaning: 'a FIFO queue',
   operations: [
     { f: 'enqueue', invoked: 'the element (not null)', answered: 'anything' },
     { f: 'dequeue', invoked: 'null', answered: 'the element; null when the queue is empty' },

@@ -22,7 +22,7 @@ export interface Cell {
 /** The two values of a cas, `[from, to]`. */
 export function casOf(value: Json): readonly [from: Json, to: Json] {
   if (!Array.isArray(value) || value.length !== 2)
-    throw new TypeError(`the value of a cas is [from, to], not ${JSON.stringify(value)}`);
+    throw new TypeError(`the value of a cas must be [from, to], not ${JSON.stringify(value)}`);
   return value as unknown as readonly [Json, Json];
 }
 
@@ -92,7 +92,7 @@ const write = { f: 'write', invoked: 'the new value', answered: 'the same value'
 
 export const register: SequentialSpec<Cell> = {
   name: 'register',
-  meaning: 'one value that is read and written',
+  meaning: 'a read/write register',
   operations: [read, write],
   init: (initial = null) => ({ value: initial }),
   step,
@@ -115,8 +115,8 @@ export const casRegister: SequentialSpec<Cell> = {
     write,
     {
       f: 'cas',
-      invoked: '[from, to]; from null creates',
-      answered: '[from, to] when it matched; false when the value was another one',
+      invoked: '[from, to]; from = null creates the key',
+      answered: '[from, to] when it matched; false when it did not',
     },
   ],
   describe: (input, output) =>

@@ -12,7 +12,7 @@ const added = (state: SetState, name: string): SetState =>
 function namesOf(answered: Json): SetState {
   if (answered === null) return [];
   if (!Array.isArray(answered))
-    throw new TypeError(`a set is read as a list, not ${JSON.stringify(answered)}`);
+    throw new TypeError(`the value of a set must be a list, not ${JSON.stringify(answered)}`);
   return (answered as readonly Json[]).map(nameOfValue).sort();
 }
 

@@ -18,7 +18,7 @@ function step(state: QueueState, { f, value }: Input, output: Output): QueueStat
 
 export const stack: SequentialSpec<QueueState> = {
   name: 'stack',
-  meaning: 'a stack, last in, first out',
+  meaning: 'a LIFO stack',
   operations: [
     { f: 'push', invoked: 'the element (not null)', answered: 'anything' },
     { f: 'pop', invoked: 'null', answered: 'the element; null when the stack is empty' },

@@ -13,10 +13,11 @@ export type MicroOperation = readonly [f: string, key: Json, value?: Json];
 
 /** The micro-operations of a transaction. Throws TypeError for values that are none. */
 export function microOperationsOf(value: Json): readonly MicroOperation[] {
-  if (!Array.isArray(value)) throw new TypeError(`a transaction is a list, not ${JSON.stringify(value)}`);
+  if (!Array.isArray(value))
+    throw new TypeError(`a transaction must be a list, not ${JSON.stringify(value)}`);
   for (const micro of value as readonly Json[])
     if (!Array.isArray(micro) || micro.length < 2 || typeof micro[0] !== 'string')
-      throw new TypeError(`a micro-operation is [f, key, value], not ${JSON.stringify(micro)}`);
+      throw new TypeError(`a micro-operation must be [f, key, value], not ${JSON.stringify(micro)}`);
   return value as readonly MicroOperation[];
 }
 
@@ -25,7 +26,7 @@ type MicroStep = (held: Json, f: string, value: Json, isAnswered: boolean) => Js
 
 function stepBy(microStep: MicroStep): SequentialSpec<Store>['step'] {
   return (state: Store, { f, value }: Input, output: Output): Store | 'inconsistent' => {
-    if (f !== 'txn') throw new TypeError(`a store of transactions has no operation '${f}'`);
+    if (f !== 'txn') throw new TypeError(`a transactional store has no operation '${f}'`);
     const isAnswered = output !== 'unknown';
     const next = new Map(state);
     for (const [micro, key, argument = null] of microOperationsOf(isAnswered ? output.value : value)) {
@@ -48,7 +49,7 @@ function appendStep(held: Json, f: string, value: Json, isAnswered: boolean): Js
       return [...((held ?? []) as readonly Json[]), value];
     case 'r':
       if (value !== null && !Array.isArray(value))
-        throw new TypeError(`a list is read as a list, not ${JSON.stringify(value)}`);
+        throw new TypeError(`a read must return a list, not ${JSON.stringify(value)}`);
       return !isAnswered || sameValue(held, present(value)) ? held : undefined;
     default:
       throw new TypeError(`a list has no micro-operation '${f}'`);
@@ -94,7 +95,7 @@ function store(
       {
         f: 'txn',
         invoked: `a list of ${write} and ${read}`,
-        answered: `the same list; each read has ${held} in the place of null`,
+        answered: `the same list, with each read filled in: ${held}`,
       },
     ],
     init: (initial = null) =>
@@ -114,17 +115,17 @@ function store(
 
 export const listAppend = store(
   'list-append',
-  'transactions on keys that hold lists: elements are appended, whole lists are read',
+  'transactions over append-only lists',
   '["append", key, element]',
-  'the list, in order; null or [] when nothing was appended,',
+  'the list, in order; null or [] when nothing was appended',
   appendStep,
 );
 
 export const rwRegister = store(
   'rw-register',
-  'transactions on keys that hold one value each',
+  'transactions over read/write registers',
   '["w", key, value]',
-  'the value; null when there is none,',
+  'the value; null when there is none',
   registerStep,
 );
 
@@ -132,5 +133,5 @@ export const rwRegister = store(
 export const longForkStore: SequentialSpec<Store> = {
   ...rwRegister,
   name: 'long-fork',
-  meaning: 'transactions that write one key, each key once, or read a group of keys',
+  meaning: 'transactions that write one key (each key only once) or read a group of keys',
 };

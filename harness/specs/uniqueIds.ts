@@ -6,7 +6,7 @@ import type { Input, Output, SequentialSpec } from './spec.ts';
 export type IdsState = ReadonlySet<string>;
 
 function step(state: IdsState, { f }: Input, output: Output): IdsState | 'inconsistent' {
-  if (f !== 'generate') throw new TypeError(`a source of ids has no operation '${f}'`);
+  if (f !== 'generate') throw new TypeError(`an id generator has no operation '${f}'`);
   if (output === 'unknown' || output.value === null) return state;
   const name = nameOfValue(output.value);
   return state.has(name) ? 'inconsistent' : new Set([...state, name]);
@@ -14,7 +14,7 @@ function step(state: IdsState, { f }: Input, output: Output): IdsState | 'incons
 
 export const uniqueIds: SequentialSpec<IdsState> = {
   name: 'unique-ids',
-  meaning: 'a source of ids, no two of them the same',
+  meaning: 'a generator of unique ids',
   operations: [{ f: 'generate', invoked: 'null', answered: 'the id; null when there was none' }],
   init: () => new Set(),
   startsEmpty: true,

@@ -63,8 +63,8 @@ const stepOf =
   };
 
 function nameOf({ waiting, taken, repeatable }: UnorderedQueueState): string {
-  const less = taken === 0 ? '' : ` less ${taken}`;
-  const again = repeatable.length === 0 ? '' : `, and again ${repeatable.join()}`;
+  const less = taken === 0 ? '' : ` minus ${taken} unknown`;
+  const again = repeatable.length === 0 ? '' : `, may redeliver ${repeatable.join()}`;
   return `{${waiting.join()}}${less}${again}`;
 }
 
@@ -72,7 +72,7 @@ const namesIn = (initial: Json): Bag => queue.init(initial).map(nameOfValue).sor
 
 export const unorderedQueue: SequentialSpec<UnorderedQueueState> = {
   name: 'unordered-queue',
-  meaning: 'a queue whose elements come out in any order, each once',
+  meaning: 'a queue that delivers each element once, in any order',
   operations: queue.operations,
   init: (initial = null) => ({ ...nothing, waiting: namesIn(initial) }),
   step: stepOf(dequeue),
@@ -85,6 +85,6 @@ export const unorderedQueue: SequentialSpec<UnorderedQueueState> = {
 export const atLeastOnceQueue: SequentialSpec<UnorderedQueueState> = {
   ...unorderedQueue,
   name: 'at-least-once-queue',
-  meaning: 'a queue whose elements come out in any order, each at least once',
+  meaning: 'a queue that delivers each element at least once, in any order',
   step: stepOf(dequeueRepeating),
 };

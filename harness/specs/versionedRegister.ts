@@ -65,7 +65,7 @@ function versionGiven({ value: asked }: Input, written: readonly Json[], output:
   );
   if (answered && written.some((value) => sameValue(value, answered.value))) return answered.version;
   throw new TypeError(
-    `a write of ${nameOfValue(written[0] ?? null)} answers it with its version, not ${JSON.stringify(output.value)}`,
+    `a write of ${nameOfValue(written[0] ?? null)} must return that value with its version, not ${JSON.stringify(output.value)}`,
   );
 }
 
@@ -83,7 +83,7 @@ function read(state: VersionedState, output: Output): VersionedState | 'inconsis
   const seen = output.value === null ? { value: null, version: null } : versionedOf(output.value);
   if (!seen)
     throw new TypeError(
-      `a value is read with its version, [version, value] or {value, version}, not ${JSON.stringify(output.value)}`,
+      `a read must return [version, value] or {value, version}, not ${JSON.stringify(output.value)}`,
     );
   const { value, version } = seen;
   if (!sameValue(value, state.value)) return 'inconsistent';
@@ -126,7 +126,7 @@ const versionAtFirst = -1;
 
 export const versionedRegister: SequentialSpec<VersionedState> = {
   name: 'versioned-register',
-  meaning: 'a register whose writes get growing versions',
+  meaning: 'a register that gives each write a higher version',
   operations: [
     { f: 'read', invoked: 'null, or [null, null]', answered: '[version, value] or {value, version}' },
     {
@@ -137,7 +137,7 @@ export const versionedRegister: SequentialSpec<VersionedState> = {
     {
       f: 'cas',
       invoked: '[from, to], or [null, [from, to]]',
-      answered: '[version, [from, to]] when it matched; false when the value was another one',
+      answered: '[version, [from, to]] when it matched; false when it did not',
     },
   ],
   init: (initial = null) => {
@@ -146,7 +146,7 @@ export const versionedRegister: SequentialSpec<VersionedState> = {
   },
   step,
   nameOf: ({ value, version, isTold }) =>
-    `${nameOfValue(value)} of version ${version}${isTold ? '' : ' or later'}`,
+    `${nameOfValue(value)} at version ${version}${isTold ? '' : ' or later'}`,
   byKey: true,
   observers: ['read'],
   describe: describeOperation,

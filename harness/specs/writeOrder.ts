@@ -10,13 +10,13 @@ const nameInSet = new Map([['write', 'add']]);
 export const writeOrder: SequentialSpec<SetState> = {
   ...set,
   name: 'write-order',
-  meaning: 'values that stay where they are written; a read lists all of them',
+  meaning: 'an insert-only table; a read returns all values',
   operations: [
     { f: 'write', invoked: 'a value', answered: 'anything' },
     { f: 'read', invoked: 'null', answered: 'all values that were written, in any order' },
   ],
   step: (state, { f, value }, output) => {
-    if (f !== 'write' && f !== 'read') throw new TypeError(`written values have no operation '${f}'`);
+    if (f !== 'write' && f !== 'read') throw new TypeError(`write-order has no operation '${f}'`);
     return set.step(state, { f: nameInSet.get(f) ?? f, value }, output);
   },
   observers: ['read'],

@@ -301,29 +301,27 @@ const checking: Catalog = [
   ['there are no operations', 'no hay operaciones'],
   ['no operation succeeded', 'ninguna operación tuvo éxito'],
   ['no answer says what it saw', 'ninguna respuesta dice lo que vio'],
+
+  ['the check ran out of budget', 'el presupuesto de cálculo se agotó antes de decidirlo'],
   [
-    'the budget was used up before the history was decided',
-    'el presupuesto de cálculo se agotó antes de decidirlo',
-  ],
-  [
-    '{a}: the last answers are {b} and {c}, and not every node has repeated its answer since the last change',
+    '{a}: the final reads returned {b} and {c}, but the replicas may still be converging: not every node was read again after a value last changed',
     '{a}: las últimas respuestas son {b} y {c}, y no todos los nodos la han repetido desde el último cambio',
   ],
   [
-    '{a}: the last answers are {b} and {c}, and there were too few reads to tell whether they are still changing',
+    '{a}: the final reads returned {b} and {c}, but there are too few rounds of reads to rule out that the replicas are still converging',
     '{a}: las últimas respuestas son {b} y {c}, y hubo muy pocas lecturas para saber si aún cambian',
   ],
   [
-    'acknowledged writes cannot be read back: all final reads of {a} failed, and those of other keys did not',
+    'acknowledged writes cannot be read back: all final reads of {a} failed, although other keys could be read',
     'no se pueden leer escrituras confirmadas: fallaron todas las lecturas finales de {a}, y no las de otras claves',
   ],
   [
-    'no final read was answered, of {a}: whether acknowledged writes are still there is unknown',
+    'all final reads of {a} failed, so it is unknown whether acknowledged writes survived',
     'no se respondió a ninguna lectura final de {a}: no se sabe si siguen ahí las escrituras confirmadas',
   ],
-  ['the test shows nothing: <a> <b>', 'la prueba no muestra nada: <a> <b>'],
+  ['the test is inconclusive: <a> <b>', 'la prueba no muestra nada: <a> <b>'],
   [
-    'no order explains the answers for {a} up to event {1}.',
+    'the operations on {a} up to op {1} have no linearization.',
     'ningún orden explica las respuestas para {a} hasta el evento {1}.',
   ],
 ];

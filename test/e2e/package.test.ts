@@ -291,7 +291,7 @@ describe('the library alone', () => {
       return execFileSync(process.execPath, ['shown.mjs'], { cwd: project, encoding: 'utf8' });
     });
     assert.deepEqual(others, ['', '']);
-    assert.match(printed, /^false\nread of x by process 1 .* answered null, but 1 was written/);
+    assert.match(printed, /^false\nread of x by process 1 .* returned null, but write 1 .* was acknowledged/);
     assert.match(printed, /strongest that held: \S/);
     typecheck(project);
   });

@@ -32,10 +32,10 @@ export interface CausalOptions {
 }
 
 const meanings: Readonly<Record<CausalLevel, string>> = {
-  cc: 'every operation sees all that it depends on, in an order that keeps causality',
-  ccv: 'causal consistency, and all sessions order the writes alike (causal convergence)',
-  cm: 'for every session, one causal order of all writes explains all its reads (causal memory)',
-  pram: 'for every session, one order of all writes that keeps the order of each session explains all its reads (PRAM)',
+  cc: 'every operation observes its causal past, in causal order',
+  ccv: 'causal consistency, with one order of writes for all sessions (causal convergence)',
+  cm: 'each session’s reads are explained by one order of the writes that respects causality (causal memory)',
+  pram: 'each session’s reads are explained by one order of the writes that respects every session’s order (PRAM)',
 };
 
 /**
@@ -87,7 +87,7 @@ function memoryAnomalies(findings: Findings, budget: Budget): Anomaly[] | string
   if (readsFrom.length === 0 || !clocks) {
     return readsFrom.length === 0 || !readsFrom.writes.includes(1)
       ? []
-      : `tracking what ${readsFrom.sessionCount} sessions have seen takes too much memory`;
+      : `the vector clocks of ${readsFrom.sessionCount} sessions exceed the memory limit`;
   }
   const dependencies = causalDependencies(readsFrom, clocks);
   return viewAnomalies({ ...noColumns(readsFrom), keyWrites, dependencies }, true, budget);
@@ -114,7 +114,7 @@ function viewAnomalies(input: ViewInput, countsOthersReads: boolean, budget: Bud
       reason = budgetUsedUp;
       break;
     }
-    if (view === 'too-large') reason = 'tracking what a session has seen takes too much memory';
+    if (view === 'too-large') reason = 'the view of one session exceeds the memory limit';
     else anomalies.push(...explainView({ readsFrom, readers, view, countsOthersReads }));
   }
   return anomalies.length > 0 || reason === undefined ? byLastEvent(anomalies) : reason;

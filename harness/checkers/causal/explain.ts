@@ -19,7 +19,7 @@ export function explainCyclicOrder({ readsFrom, readers, order }: Findings): Ano
   if (!cycle || !closing) return [];
   const explainer = new Explainer(readsFrom);
   const stations = stationsOf(closing.to, cycle.slice(0, -1), closing.from);
-  const explanation = `${explainer.chain(stations)}, but process ${explainer.process(closing.to)} had read that already: these operations depend on each other in a cycle`;
+  const explanation = `${explainer.chain(stations)}, but process ${explainer.process(closing.to)} had already read that value, so these operations form a causal cycle`;
   return [explainer.anomaly('CyclicCO', explanation)];
 }
 
@@ -45,7 +45,7 @@ export function explainOverwritten({ readsFrom, readers, overwritten }: Findings
     const explainer = new Explainer(readsFrom);
     const overwriting = stationsOf(earlier, wayFrom(web, earlier, later) ?? [], later);
     const knowing = stationsOf(later, wayFrom(web, later, read) ?? [], read);
-    const explanation = `${explainer.chain([...overwriting, ...knowing])}, although ${explainer.value(later)} had replaced it`;
+    const explanation = `${explainer.chain([...overwriting, ...knowing])}, although ${explainer.value(later)} had overwritten it`;
     return explainer.anomaly('WriteCORead', explanation, read);
   });
 }
@@ -70,7 +70,7 @@ export function explainCyclicConflicts({
 }
 
 function reasonOf(explainer: Explainer, start: number, way: Way, goal: number): string {
-  return `${explainer.chain(stationsOf(start, way, goal))}, so ${explainer.value(start)} of ${explainer.key(start)} comes before ${explainer.value(goal)} of ${explainer.key(goal)}`;
+  return `${explainer.chain(stationsOf(start, way, goal))}, so ${explainer.assignment(start)} precedes ${explainer.assignment(goal)}`;
 }
 
 function conflictSentence(
@@ -80,7 +80,7 @@ function conflictSentence(
 ): string {
   const read = edges?.because.at(edge) ?? 0;
   const way = wayFrom({ readsFrom, readers }, from, read) ?? [];
-  return `${explainer.chain(stationsOf(from, way, read))}, so ${explainer.value(from)} of ${explainer.key(from)} comes before ${explainer.value(to)}`;
+  return `${explainer.chain(stationsOf(from, way, read))}, so ${explainer.assignment(from)} precedes ${explainer.assignment(to)}`;
 }
 
 /** What stands between the leaps of a kind, once round the cycle: each such leap with the way that leads to it. */

@@ -86,7 +86,7 @@ function stepsFor(web: Web, explainer: Explainer, way: Way): string[] {
       const from = web.edges?.before.at(edge) ?? 0;
       const to = web.edges?.after.at(edge) ?? 0;
       const read = web.edges?.because.at(edge) ?? 0;
-      return `${waySentence(explainer, from, knowing, read)}, so it saw ${explainer.value(from)} of ${explainer.key(from)} before ${explainer.value(to)}`;
+      return `${waySentence(explainer, from, knowing, read)}, so it saw ${explainer.assignment(from)} before ${explainer.assignment(to)}`;
     });
 }
 

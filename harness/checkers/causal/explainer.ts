@@ -16,7 +16,7 @@ export class Explainer {
     this.readsFrom = readsFrom;
   }
 
-  /** `wrote 5 to x at n1 (ops 0–1)`, `read 5 of x (ops 2–3)`, `changed x from 5 to 6 (ops 4–5)`. */
+  /** `wrote 5 to x at n1 (ops 0–1)`, `read 5 from x (ops 2–3)`, `changed x from 5 to 6 (ops 4–5)`. */
   deed(id: number): string {
     const { history, writes, from, row } = this.readsFrom;
     this.rows.add(row[id] ?? 0);
@@ -58,6 +58,12 @@ export class Explainer {
     if (this.readsFrom.writes[id] === 0) return this.seen(id);
     const { f, value } = this.operation(id).invocation;
     return describeValue(f === 'cas' ? casPairOf(value)[1] : value);
+  }
+
+  /** `x = 5`, or `5` if the history has no keys. */
+  assignment(id: number): string {
+    const { key } = this.operation(id).invocation;
+    return key === undefined ? this.value(id) : `${key} = ${this.value(id)}`;
   }
 
   /** The value that a read, or a cas, saw. */

@@ -78,9 +78,7 @@ export function explain(violation: Violation): Anomaly {
 
 /** What must be added to an explanation that was not looked for to the end. */
 export function caveat({ isCutShort }: Effort): string {
-  return isCutShort
-    ? ' (The budget cut the search short: an earlier or smaller contradiction may exist.)'
-    : '';
+  return isCutShort ? ' (The search ran out of budget; an earlier or smaller counterexample may exist.)' : '';
 }
 
 /** The order as it stands in verdicts. */
@@ -181,12 +179,12 @@ function replaced(
   writers: readonly number[],
 ): Reason {
   const operation = operationAt(violation, replacing);
-  const known = explainKnown(operation, left ?? saw ?? null, left === undefined);
+  const known = explainKnown(operation, left ?? saw ?? null, left === undefined, blockedOf(violation));
   const rows = [...writers.slice(-writersMax), replacing].map(
     (place) => violation.problem.row[place] as number,
   );
   const isInversion = left === undefined && violation.automaton.spec.observers.includes(blockedOf(violation));
-  return { sentence: `${known} and ${explainNotAgain(seen)}${isInversion ? newOldInversion : ''}`, rows };
+  return { sentence: `${known}, and ${explainNotAgain(seen)}${isInversion ? newOldInversion : ''}`, rows };
 }
 
 function blockedOf(violation: Violation): string {
@@ -203,17 +201,17 @@ function reasonByStates(violation: Violation, core: readonly number[]): Reason {
   const clauses: string[] = [];
   // Where it fits in some states, those lead nowhere: the states say nothing, the other operations do.
   if (states.length > 0 && states.every((state) => automaton.step(state, code) === inconsistent))
-    clauses.push(`whenever it could have taken effect, the state was ${listed(names, 'or')}`);
+    clauses.push(`the state at that point had to be ${listed(names, 'or')}`);
   const others = core.filter((place) => place !== blocked);
-  if (others.length > 0) clauses.push(`it contradicts ${describeAll(violation, others)}`);
-  if (clauses.length === 0) clauses.push('no order of the operations allows it');
+  if (others.length > 0) clauses.push(`this conflicts with ${describeAll(violation, others)}`);
+  if (clauses.length === 0) clauses.push('no linearization allows this result');
   return { sentence: clauses.join('; '), rows: [] };
 }
 
 function describeAll(violation: Violation, places: readonly number[]): string {
   if (places.length > describedMax) return `${places.length} other operations taken together`;
   return listed(
-    places.map((place) => describeWithAnswer(operationAt(violation, place))),
+    places.map((place) => describeWithAnswer(operationAt(violation, place), 'returning')),
     'and',
   );
 }

@@ -10,13 +10,15 @@ import { noName } from '../../history/columns/interner.ts';
 import { openOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
+import { counted } from '../describe.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { specialCases } from './fast/index.ts';
 import { registers } from './fast/registers.ts';
 import type { Decision, SpecialCase } from './fast/specialCase.ts';
 import { sweepRowsMin, sweptKeys } from './fast/sweep.ts';
 import { noPart, partsOf, type Parts } from './parts.ts';
 import { searchOf } from './searchOf.ts';
-import { Tasks, usedUp } from './tasks.ts';
+import { Tasks } from './tasks.ts';
 import { Violations } from './violations.ts';
 import { type Validity, type Verdict, worst } from '../../contract/verdict.ts';
 
@@ -36,7 +38,7 @@ const operationsPerSpend = 1 << 16;
 export function linearizable(spec: SequentialSpec, options: LinearizableOptions = {}): Checker {
   return {
     name: 'linearizable',
-    meaning: `every operation takes effect at one moment between its invocation and its completion (${spec.name})`,
+    meaning: `every operation takes effect atomically between its invocation and its completion (${spec.name})`,
     check: (history, budget) => new Check(history, budget, spec, options).verdict(),
   };
 }
@@ -75,7 +77,7 @@ class Check {
         continue;
       }
       if (this.tasks.isOver) {
-        this.tasks.undecided.push({ part, reason: usedUp });
+        this.tasks.undecided.push({ part, reason: budgetUsedUp });
         continue;
       }
       const rows = parts.rowsOf(part);
@@ -161,10 +163,9 @@ class Check {
     const [first] = undecided;
     if (!first) return undefined;
     const keys = undecided.slice(0, namedMax + 1).flatMap(({ part }) => this.keyOf(part) ?? []);
-    if (keys.length === 0) return `${first.reason} before the history was decided`;
+    if (keys.length === 0) return first.reason;
     const some = keys.slice(0, namedMax).join(', ') + (keys.length > namedMax ? ' …' : '');
-    const count = undecided.length === 1 ? '1 key was' : `${undecided.length} keys were`;
-    return `${first.reason} before ${count} decided: ${some}`;
+    return `${first.reason}; no result for ${counted(undecided.length, 'key')}: ${some}`;
   }
 }
 

@@ -8,7 +8,7 @@ export class SpecFault extends Error {
   /** What the spec threw, asked about an operation or its first state. */
   constructor(spec: SequentialSpec, about: Input | undefined, thrown: unknown) {
     const message = thrown instanceof Error ? thrown.message : String(thrown);
-    const where = about ? `at '${about.f}'` : 'before the first operation';
-    super(`the spec ${spec.name} failed ${where}: ${message}`, { cause: thrown });
+    const where = about ? `on '${about.f}'` : 'in init';
+    super(`the spec ${spec.name} threw an error ${where}: ${message}`, { cause: thrown });
   }
 }

@@ -4,6 +4,7 @@
  * is given up when memory grows short, and it begins again in its next turn: slices grow so fast that little is lost.
  */
 import type { Budget } from '../checker.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import type { MemoryAllowance } from './automaton.ts';
 import { Impasse } from './impasse.ts';
 import type { Search } from './search.ts';
@@ -69,7 +70,7 @@ export class Tasks {
       const round = this.unfinished;
       this.unfinished = [];
       for (const task of round) {
-        if (this.isOver) this.giveUp(task, usedUp);
+        if (this.isOver) this.giveUp(task, budgetUsedUp);
         else this.advance(task, slice);
       }
     }
@@ -118,7 +119,7 @@ export class Tasks {
       case 'out-of-memory':
         this.close(task);
         // When it had all the memory, it will never have more.
-        if (this.wordsLeft === this.wordsMax) this.giveUp(task, 'the memory allowance was used up');
+        if (this.wordsLeft === this.wordsMax) this.giveUp(task, 'the search reached its memory limit');
         else this.postpone(task);
         return;
       case 'searching':
@@ -128,7 +129,7 @@ export class Tasks {
   }
 
   private postpone(task: Running): void {
-    if (this.isOver) this.giveUp(task, usedUp);
+    if (this.isOver) this.giveUp(task, budgetUsedUp);
     else this.unfinished.push(task);
   }
 
@@ -145,6 +146,3 @@ export class Tasks {
     task.impasse = undefined;
   }
 }
-
-/** Why a part is undecided that the budget did not suffice for. */
-export const usedUp = 'the budget was used up';

@@ -53,7 +53,9 @@ export class Violations {
   addRefuted(key: string | undefined, refuted: Search): void {
     const { history } = this;
     if (this.located.length >= locatedMax) {
-      this.unlocated.push(unlocatedAnomaly(key, refuted, ` (${locatedMax} other keys are explained)`));
+      this.unlocated.push(
+        unlocatedAnomaly(key, refuted, ` (only the first ${locatedMax} keys are explained)`),
+      );
       return;
     }
     const { automaton, problem, window, farthest } = refuted;
@@ -67,7 +69,7 @@ export class Violations {
       } catch (error) {
         // An explanation steps through states that the search could leave out, and there the spec may fail.
         if (!(error instanceof SpecFault)) throw error;
-        return unlocatedAnomaly(key, refuted, `, and the search for a reason failed: ${error.message}`);
+        return unlocatedAnomaly(key, refuted, `; no explanation is available because ${error.message}`);
       }
     });
     this.located.push({ at: window.end[farthest] as number, anomaly });
@@ -139,7 +141,7 @@ function unlocatedAnomaly(key: string | undefined, { problem }: Search, why: str
   return {
     kind: 'non-linearizable',
     ops: [last],
-    explanation: `no order explains the answers for ${key ?? 'the whole object'} up to event ${last}${why}.`,
+    explanation: `the operations on ${key ?? 'the object'} up to op ${last} have no linearization${why}.`,
     ...(key === undefined ? {} : { key }),
   };
 }

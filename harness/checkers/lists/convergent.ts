@@ -31,7 +31,7 @@ export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefi
   const co = new Digraph(causality, lists.length);
   if (co.unordered.length > 0) return findingOfCycle(lists, co, 'CyclicCO');
   const entries = lists.length * lists.sessionCount;
-  if (entries > clockEntriesMax) return 'there are too many sessions to track what each operation depends on';
+  if (entries > clockEntriesMax) return 'the vector clocks of this many sessions exceed the memory limit';
   if (!budget.spend(entries)) return budgetUsedUp;
   const incomplete = firstIncomplete(lists, clocksOf(lists, co.order));
   if (incomplete) return incomplete;
@@ -105,7 +105,7 @@ function firstIncomplete(lists: Lists, clocks: Int32Array): Finding | undefined 
       return {
         kind: 'WriteCORead',
         nodes: [missing, node],
-        sentence: `${act(lists, node)}, without ${element(lists, missing)}, although it depends on that append: ${act(lists, missing)}`,
+        sentence: `${act(lists, node)}, which is missing ${element(lists, missing)} although that append is in its causal past: ${act(lists, missing)}`,
       };
     }
   }

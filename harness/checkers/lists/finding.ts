@@ -20,7 +20,7 @@ export function anomalyOf({ history, row }: Lists, { kind, nodes, sentence }: Fi
   return anomalyOfRows(history, kind, rows, `${sentence}.`, keys.size === 1 ? rows[0] : -1);
 }
 
-/** `appended 3 to x at n1 (ops 0–1)`, `read [1,3] of x (ops 2–3)`. */
+/** `appended 3 to x at n1 (ops 0–1)`, `read [1,3] from x (ops 2–3)`. */
 export function deed({ history, row }: Lists, node: number): string {
   return describeAction(history.operation(row[node] ?? 0), { empty: [] });
 }
@@ -52,7 +52,7 @@ export function strangeness(lists: Lists, { strange }: Orders): Finding | undefi
   return {
     kind: 'duplicate-elements',
     nodes: [strange],
-    sentence: `${read}, which shows ${elementAt(twice)} twice`,
+    sentence: `${read}, which contains ${elementAt(twice)} twice`,
   };
 }
 
@@ -63,6 +63,6 @@ export function incompatibility(lists: Lists, { incompatible }: Orders): Finding
   return {
     kind: 'incompatible-order',
     nodes: [a, b],
-    sentence: `${act(lists, a)}, and ${act(lists, b)}: neither list begins with the other`,
+    sentence: `${act(lists, a)}, and ${act(lists, b)}: neither list is a prefix of the other`,
   };
 }

@@ -13,14 +13,13 @@ import { undecided, type Verdict } from '../../contract/verdict.ts';
 export type ListLevel = 'sequential' | 'ccv' | SessionLevel;
 
 const meanings: Readonly<Record<ListLevel, string>> = {
-  sequential: 'all operations fit into one order that keeps the order of every process',
-  ccv: 'one order of all appends, which extends causality, explains every read',
+  sequential: 'all operations fit one total order that respects each process’s order',
+  ccv: 'one order of all appends that respects causality explains every read',
   'read-your-writes': 'a process sees its own appends',
-  'monotonic-reads': 'a process keeps seeing what it has read once',
-  'monotonic-writes':
-    'a read that shows an element also shows, before it, what the same process had appended earlier',
+  'monotonic-reads': 'an element that a process has read appears in all its later reads',
+  'monotonic-writes': 'every read lists each process’s appends in order, without gaps',
   'writes-follow-reads':
-    'a read that shows an element also shows, before it, what its process had read earlier',
+    'in every read, an element follows all elements that its writer had read before appending it',
 };
 
 /** Whether lists have a checker of this level. */

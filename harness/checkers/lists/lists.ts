@@ -46,7 +46,7 @@ export function listsOf(history: History, budget: Budget): Lists | string {
   const reader = new Reader(history, names, appends);
   for (let row = 0; row < length; row++) {
     const rows = reader.shown(row);
-    if (rows === null) return 'a read answered something other than a list';
+    if (rows === null) return 'a read returned something other than a list';
     shown.push(rows);
     if (!budget.spend(1 + (rows?.length ?? 0))) return budgetUsedUp;
     for (const append of rows ?? []) if (append !== none) wasRead[append] = 1;
@@ -67,7 +67,7 @@ function appendsOf(history: History, names: ElementNames): Map<number, number> |
     if (f === 'read') continue;
     if (f !== 'append') return `a list has no operation '${f}'`;
     const name = names.of(key[row] ?? 0, input[row] ?? 0);
-    if (appends.has(name)) return 'an element was appended twice';
+    if (appends.has(name)) return 'this check needs unique elements, but one was appended twice';
     appends.set(name, row);
   }
   return appends;

@@ -79,7 +79,7 @@ function refuteOwn(
     const missing = firstMissing(expected, expectedCount, shown);
     if (missing === undefined) continue;
     const before = isOfWrites ? missing : earlierRead(lists, missing, node);
-    const without = `${deed(lists, node)}, without ${element(lists, missing)}`;
+    const without = `${deed(lists, node)}, which is missing ${element(lists, missing)}`;
     return { kind: level, nodes: [before, node], sentence: `${act(lists, before)}, and then ${without}` };
   }
   return undefined;

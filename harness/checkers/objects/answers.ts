@@ -45,7 +45,7 @@ export function listAnswered(answer: Json): readonly Json[] | undefined {
 /** That an operation answered no list, in words. */
 export function notAList(history: History, row: number): string {
   const operation = history.operation(row);
-  return `${describeOperation(operation)} answered ${described(operation.completion?.value ?? null)}, which is not a list`;
+  return `${describeOperation(operation)} returned ${described(operation.completion?.value ?? null)}, which is not a list`;
 }
 
 const lengthMax = 80;

@@ -19,7 +19,7 @@ export function anyReplica(checker: Checker): Checker {
       if (apart.valid === false) return verdict;
       const [anomaly] = verdict.anomalies;
       return undecided(
-        `the history does not name the node of each answer, and replicas that lag behind would explain this: ${anomaly?.explanation ?? ''}`,
+        `the history does not record which node served each operation, and replication lag could explain this: ${anomaly?.explanation ?? ''}`,
       );
     },
   };

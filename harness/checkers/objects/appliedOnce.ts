@@ -7,6 +7,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { failOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
+import { counted } from '../describe.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { answersOf, described } from './answers.ts';
 import { Elements } from './elements.ts';
@@ -77,15 +78,12 @@ function report(
 ): void {
   const [first = 0] = repeated;
   const times = Math.max(1, allowed[first] ?? 0);
-  const more =
-    repeated.length > 1
-      ? `, as ${repeated.length === 2 ? 'another one does' : `${repeated.length - 1} others do`}`
-      : '';
+  const more = repeated.length > 1 ? ` (${counted(repeated.length - 1, 'other element')} also repeated)` : '';
   findings.add(
     'applied-twice',
     [row],
     (read) =>
-      `${read} shows ${described(elements.get(first))} more than ${times === 1 ? 'once' : `${times} times`}${more}, ` +
-      `but only ${times === 1 ? 'one operation' : `${times} operations`} appended it`,
+      `${read} contains ${described(elements.get(first))} more than ${times === 1 ? 'once' : `${times} times`}, ` +
+      `but only ${times === 1 ? 'one operation' : `${times} operations`} appended it${more}`,
   );
 }

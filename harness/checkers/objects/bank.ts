@@ -27,7 +27,7 @@ export interface BankOptions {
 /** Judges the balances that reads show. O(balances read). */
 export function bank(options: BankOptions = {}): Checker {
   return objectChecker(
-    { name: 'bank', meaning: 'transfers move money, and none appears or vanishes', requires: bankSpec },
+    { name: 'bank', meaning: 'transfers conserve the total balance', requires: bankSpec },
     (history, findings, budget) => check(history, findings, budget, options),
   );
 }
@@ -60,7 +60,7 @@ function check(history: History, findings: Findings, budget: Budget, options: Ba
     if (!budget.spend(balances?.length ?? 0)) return budgetUsedUp;
     if (!balances)
       findings.leaveOpen(
-        `${describeOperation(history.operation(answer.firstRow))} answered ${described(values.get(answer.id))}, which are not whole-number balances`,
+        `${describeOperation(history.operation(answer.firstRow))} returned ${described(values.get(answer.id))}, but this check needs integer balances`,
       );
     else if (!isEarly(answer, balances)) {
       const total = totalOf(balances);
@@ -70,7 +70,7 @@ function check(history: History, findings: Findings, budget: Budget, options: Ba
       report(findings, books, told, balances, total, options);
     }
   }
-  if (answers.length === 0) findings.leaveOpen('there is nothing to judge: no balances were read');
+  if (answers.length === 0) findings.leaveOpen('nothing to check: no balances were read');
   return {
     answers: answers.length,
     wrongTotal: findings.count('wrong-total'),
@@ -142,18 +142,18 @@ function report(
   for (const [account, balance] of balances) {
     const name = described(account);
     if (balance === null)
-      findings.add('nil-balance', [firstRow], (read) => `${read} shows no balance of account ${name}`);
+      findings.add('nil-balance', [firstRow], (read) => `${read} returned no balance for account ${name}`);
     else if (balance !== 0 && books.accounts?.has(account) === false)
       findings.add(
         'unexpected-account',
         [firstRow],
-        (read) => `${read} shows ${balance} in account ${name}, which does not exist`,
+        (read) => `${read} returned a balance of ${balance} for account ${name}, which does not exist`,
       );
     else if (balance < 0 && overdraft === 'forbidden')
       findings.add(
         'negative-balance',
         [firstRow],
-        (read) => `${read} shows ${balance} in account ${name}, which may not go below zero`,
+        (read) => `${read} returned a balance of ${balance} for account ${name}, which must not be overdrawn`,
       );
   }
   if (total === books.total || balances.some(([, balance]) => balance === null)) return;
@@ -161,12 +161,13 @@ function report(
     findings.add(
       'wrong-total',
       [firstRow],
-      (read) => `${read} shows ${total} in all, but there were ${books.total} at the start`,
+      (read) => `${read} returned a total of ${total}, but the initial total was ${books.total}`,
     );
   else
     findings.add(
       'wrong-total',
       [firstRow, books.from],
-      (read, first) => `${read} shows ${total} in all, but ${first} showed ${books.total}`,
+      (read, first) =>
+        `${read} returned a total of ${total}, but ${first} returned a total of ${books.total}`,
     );
 }

@@ -63,7 +63,7 @@ export function reportCommitted(
     findings.add(
       'nonmonotonic-commit',
       [before.row, row],
-      (one, other) => `${other} answered ${offset}, after ${one} had answered ${before.offset}`,
+      (one, other) => `${other} returned ${offset}, but the earlier ${one} had returned ${before.offset}`,
     );
   }
 }

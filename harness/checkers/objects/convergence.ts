@@ -33,7 +33,7 @@ const roundsDefault = 2;
 export function convergence(spec: SequentialSpec, options: ConvergenceOptions = {}): Checker {
   const rounds = Math.max(roundsDefault, options.rounds ?? roundsDefault);
   return objectChecker(
-    { name: 'convergence', meaning: 'after the last change, all replicas converge to the same answer' },
+    { name: 'convergence', meaning: 'after the last update, all replicas converge to the same value' },
     (history, findings, budget) => check(history, findings, budget, spec, rounds),
   );
 }
@@ -66,7 +66,7 @@ function check(
   }
   if (stats.compared === 0)
     findings.leaveOpen(
-      'there is nothing to compare: no key was read at two nodes after its last change and the last fault',
+      'nothing to compare: no key was read at two nodes after its last update and the last fault',
     );
   return { ...stats, diverged: findings.count('diverged') };
 }
@@ -147,12 +147,12 @@ function undecidedReason(
   { openUpdates }: Setting,
 ): string {
   const [one, other] = reads.map((row) => described(names.answer(row)));
-  const what = `${placeOf(history, reads)}: the last answers are ${one} and ${other}`;
+  const what = `${placeOf(history, reads)}: the final reads returned ${one} and ${other}`;
   if (rounds >= roundsDefault && rounds <= openUpdates)
-    return `${what}, which the ${openUpdates} operations without an answer may still explain`;
+    return `${what}, which ${openUpdates} updates with unknown outcomes could still explain`;
   return rounds === 0
-    ? `${what}, and not every node has repeated its answer since the last change`
-    : `${what}, and there were too few reads to tell whether they are still changing`;
+    ? `${what}, but the replicas may still be converging: not every node was read again after a value last changed`
+    : `${what}, but there are too few rounds of reads to rule out that the replicas are still converging`;
 }
 
 function report(
@@ -160,12 +160,8 @@ function report(
   findings: Findings,
   { reads, rounds }: Extract<Outcome, { readonly kind: 'diverged' }>,
 ): void {
-  const [nodeA, nodeB] = reads.map((row) => history.events.nodeNames.get(nodeOf(history, row)));
   findings.add('diverged', reads, (one, other) => {
     const [a, b] = reads.map((row) => described(history.operation(row).completion?.value ?? null));
-    return (
-      `after the last change, ${nodeA} answers ${a} (${one}) and ${nodeB} answers ${b} ` +
-      `(${other}), and in ${rounds} rounds of reads no node changed its answer`
-    );
+    return `after the last update, ${one} returned ${a} but ${other} returned ${b}, and no node changed its value in ${rounds} rounds of reads`;
   });
 }

@@ -27,8 +27,7 @@ export interface CounterOptions {
 export function counterBounds(spec: SequentialSpec, options: CounterOptions = {}): Checker {
   const { scope = 'replica' } = options;
   const name = scope === 'global' ? 'counter-bounds' : 'replica-counter-bounds';
-  const meaning =
-    'every read lies between the least and the most that acknowledged and attempted changes allow';
+  const meaning = 'every read is within the bounds set by acknowledged and attempted updates';
   return objectChecker({ name, meaning }, (history, findings) => {
     const stocks = stocksOf(history, spec, options.initial);
     if (typeof stocks === 'string') return stocks;
@@ -37,7 +36,7 @@ export function counterBounds(spec: SequentialSpec, options: CounterOptions = {}
       reads += stock.reads.length;
       checkStock(history, stock, scope, findings);
     }
-    if (reads === 0) findings.leaveOpen('there is nothing to judge: nothing was read');
+    if (reads === 0) findings.leaveOpen('nothing to check: nothing was read');
     return { reads, outOfBounds: findings.count('out-of-bounds') };
   });
 }
@@ -55,19 +54,13 @@ function checkStock(history: History, stock: Stock, scope: 'replica' | 'global',
     findings.add(
       'out-of-bounds',
       [row],
-      (read) => `${read} answered ${value}, ${why(value, allowed, place)}`,
+      (read) => `${read} returned ${value}, ${why(value, allowed, place)}`,
     );
   });
 }
 
 function why(value: number, { least, most }: Bounds, place: string): string {
-  if (value < least)
-    return (
-      `but the additions acknowledged${place} before it began, ` +
-      `less all subtractions attempted before it ended, leave at least ${least}`
-    );
-  return (
-    `but all additions attempted before it ended, ` +
-    `less the subtractions acknowledged${place} before it began, leave at most ${most}`
-  );
+  return value < least
+    ? `but the counter was at least ${least}, counting increments acknowledged${place} before the read and all attempted decrements`
+    : `but the counter was at most ${most}, counting all attempted increments and decrements acknowledged${place} before the read`;
 }

@@ -8,7 +8,7 @@ import { conclude } from '../undecided.ts';
 export function echoes(): Checker {
   return {
     name: 'echoes',
-    meaning: 'what is answered is what was said',
+    meaning: 'every response equals its request',
     check: (history) => {
       const answered = [...history.pairs()].filter(({ completion }) => completion?.type === 'ok');
       const anomalies = answered
@@ -16,12 +16,12 @@ export function echoes(): Checker {
         .map((operation): Anomaly => ({
           kind: 'other-echo',
           ops: indicesOf(operation),
-          explanation: `${describeOperation(operation)} was answered ${describeValue(operation.completion?.value ?? null)}`,
+          explanation: `${describeOperation(operation)} returned ${describeValue(operation.completion?.value ?? null)}`,
         }));
       return conclude(
         anomalies,
         { answered: answered.length },
-        answered.length > 0 ? undefined : 'there is nothing to judge: nothing was answered',
+        answered.length > 0 ? undefined : 'nothing to check: no request succeeded',
       );
     },
   };

@@ -195,7 +195,7 @@ function takeLookups(
       lastShownRow[id] = Math.max(lastShownRow[id] ?? noRow, row);
       sightings.show(id, { id: output, firstRow: row, lastRow: row });
     } else if (output === falseId) lastMissedRow[id] = Math.max(lastMissedRow[id] ?? noRow, row);
-    else return 'a lookup answered neither true nor false';
+    else return 'a contains operation returned neither true nor false';
   }
   return undefined;
 }

@@ -15,7 +15,7 @@ export function checkTokens(history: History, least = -Infinity): Verdict {
   const findings = new Findings(history);
   let tokens = 0;
   for (const rows of rowsByKey(history, fencedLock)) tokens += checkLock(history, rows, findings, least);
-  if (tokens === 0) findings.leaveOpen('there is nothing to judge: no acquisition was given a fencing token');
+  if (tokens === 0) findings.leaveOpen('nothing to check: no acquire returned a fencing token');
   return findings.verdict({
     tokens,
     regressions: findings.count('token-regression'),
@@ -55,7 +55,7 @@ function checkLock(history: History, rows: Int32Array, findings: Findings, least
       findings.add(
         'token-reused',
         [same, row],
-        (one, other) => `${one} and ${other} were both given the token ${token}`,
+        (one, other) => `${one} and ${other} both returned fencing token ${token}`,
       );
     else if (largest !== undefined && token < (tokens[largest] ?? 0)) {
       const larger = tokens[largest] ?? 0;
@@ -63,8 +63,7 @@ function checkLock(history: History, rows: Int32Array, findings: Findings, least
         'token-regression',
         [fenced[largest] ?? 0, row],
         (earlier, later) =>
-          `${later} was given the token ${token}, ` +
-          `though ${earlier} had been given ${larger} before it began`,
+          `${later} returned fencing token ${token}, but ${earlier} had returned ${larger} before it started`,
       );
     }
   });

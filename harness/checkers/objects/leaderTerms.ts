@@ -14,7 +14,7 @@ export function leaderTerms(): Checker {
   return objectChecker({ name: 'leader-terms', meaning: 'no term has two leaders' }, (history, findings) => {
     let terms = 0;
     for (const rows of rowsByKey(history, leaderSpec)) terms += checkGroup(history, rows, findings);
-    if (terms === 0) findings.leaveOpen('there is nothing to judge: no answer named a leader');
+    if (terms === 0) findings.leaveOpen('nothing to check: no response named a leader');
     return { terms, violated: findings.count('two-leaders') };
   });
 }
@@ -45,8 +45,7 @@ function checkGroup(history: History, rows: Int32Array, findings: Findings): num
         'two-leaders',
         [first, row],
         (earlier, later) =>
-          `term ${describeValue(sighting.term)} has two leaders: ${one} in the answer to ${earlier}, ` +
-          `${other} in the answer to ${later}`,
+          `term ${describeValue(sighting.term)} has two leaders: ${earlier} returned ${one}, and ${later} returned ${other}`,
       );
     }
   }

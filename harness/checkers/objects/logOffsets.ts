@@ -20,7 +20,7 @@ import { rowsByKey } from './rows.ts';
 
 /** Judges logs whose messages may be equal. O(n log n) in operations and in messages that polls show. */
 export function logOffsets(): Checker {
-  const meaning = 'every message has an offset of its own, and polls show all of them in their order';
+  const meaning = 'every message has a unique offset, and polls return messages in order without gaps';
   return objectChecker({ name: 'log-offsets', meaning, requires: logSpec }, check);
 }
 
@@ -39,7 +39,7 @@ function check(history: History, findings: Findings, budget: Budget): Stats | st
     reportPolls(history, log, places, findings);
     reportCommitted(history, rows, budget, findings);
   }
-  if (shown === 0) findings.leaveOpen('there is nothing to judge: no poll showed a message');
+  if (shown === 0) findings.leaveOpen('nothing to check: no poll returned a message');
   return { messages, shown };
 }
 
@@ -65,7 +65,7 @@ function placesOf(history: History, { sends, polls }: Log, findings: Findings): 
     else
       findings.add('inconsistent-offsets', [place.row, row], (one, other) => {
         const before = describeValue(values.get(place.message));
-        return `offset ${offset} holds two messages: ${before} in the answer to ${one}, ${name} in that to ${other}`;
+        return `offset ${offset} holds two messages: ${before} according to ${one}, and ${name} according to ${other}`;
       });
     const [first] = known;
     if (first !== undefined && known.size >= (times.get(message) ?? 1))
@@ -73,7 +73,7 @@ function placesOf(history: History, { sends, polls }: Log, findings: Findings): 
         'duplicate',
         [first[1], row],
         (one, other) =>
-          `message ${name} stands at two offsets: ${first[0]} in the answer to ${one}, ${offset} in that to ${other}`,
+          `message ${name} has two offsets: ${first[0]} according to ${one}, and ${offset} according to ${other}`,
       );
     offsetsOf.set(message, known.set(offset, row));
   };
@@ -96,12 +96,12 @@ function reportUnsent(history: History, { sends, failed, polls }: Log, findings:
       const name = describeValue(events.values.get(message));
       const refused = failed.get(message);
       if (refused === undefined)
-        findings.add('invented-value', [row], (poll) => `${poll} showed ${name}, which nobody had sent`);
+        findings.add('invented-value', [row], (poll) => `${poll} returned ${name}, which had not been sent`);
       else
         findings.add(
           'aborted-read',
           [row, refused],
-          (poll, send) => `${poll} showed ${name}, but ${send} had failed`,
+          (poll, send) => `${poll} returned ${name}, but ${send} failed`,
         );
     }
 }
@@ -118,7 +118,7 @@ function reportSends(history: History, { sends }: Log, findings: Findings): void
         'nonmonotonic-send',
         [before.row, row],
         (one, other) =>
-          `${other} was given offset ${offset}, after ${one} by the same process had got ${before.offset}`,
+          `${other} got offset ${offset}, but the same process’s earlier ${one} got ${before.offset}`,
       );
     last.set(process, { offset, row });
   }
@@ -142,11 +142,11 @@ function reportPolls(
     );
     if (back !== -1) {
       const before =
-        back === 0 ? `it asked for ${from} and later ones` : `it had shown ${page[back - 1]?.[0]}`;
+        back === 0 ? `although it requested offsets from ${from}` : `after offset ${page[back - 1]?.[0]}`;
       findings.add(
         'nonmonotonic-poll',
         [row],
-        (operation) => `${operation} showed offset ${page[back]?.[0]} after ${before}`,
+        (operation) => `${operation} returned offset ${page[back]?.[0]} ${before}`,
       );
       continue;
     }
@@ -175,7 +175,7 @@ function reportSkipped(
   const kind = isKnown && !seen.has(skipped) ? 'lost-write' : 'poll-skip';
   const message = describeValue(events.values.get(place.message));
   findings.add(kind, [row, place.row], (poll, source) => {
-    const ending = kind === 'lost-write' ? ', and no poll ever shows it' : '';
-    return `${poll} showed offset ${shown} and not ${skipped}, where ${message} stands by the answer to ${source}${ending}`;
+    const ending = kind === 'lost-write' ? '; no poll ever returned it' : '';
+    return `${poll} returned offset ${shown} but skipped offset ${skipped}, which holds ${message} according to ${source}${ending}`;
   });
 }

@@ -42,7 +42,7 @@ export function logOf(history: History, rows: Int32Array): Log | string {
   const polls: Poll[] = [];
   const strange = (row: number, expected: string): string => {
     const answer = describeValue(values.get(output[row] ?? 0));
-    return `${describeOperation(history.operation(row))} answered ${answer}, which is not ${expected}`;
+    return `${describeOperation(history.operation(row))} returned ${answer}, which is not ${expected}`;
   };
   for (const row of rows) {
     const message = input[row] ?? 0;

@@ -49,8 +49,8 @@ function judgeStock(history: History, stock: Stock, findings: Findings, silence:
     'lost-write',
     [row],
     (read) =>
-      `after the last change, ${read} answered ${seenAt.get(row) ?? 0}, ` +
-      `but the acknowledged changes, with or without the unclear ones, come to ${range}`,
+      `after the last update, ${read} returned ${seenAt.get(row) ?? 0}, ` +
+      `but the updates add up to ${range}${least === most ? '' : ', depending on those with unknown outcomes'}`,
   );
   return true;
 }

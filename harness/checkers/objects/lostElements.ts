@@ -2,7 +2,7 @@
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never, okOutcome } from '../../history/columns/operations.ts';
-import { listed } from '../describe.ts';
+import { listed, counted } from '../describe.ts';
 import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
@@ -43,8 +43,7 @@ interface Proof extends Lost {
 }
 
 const undecidedReason = (count: number): string =>
-  `${count === 1 ? '1 element that was' : `${count} elements that were`} enqueued never came out, ` +
-  'and no dequeue found the queue empty after that';
+  `${counted(count, 'enqueued element')} may still be in the queue: drain it at the end, until a dequeue finds it empty`;
 
 /** An enqueue (none for what was there at the beginning) of an element that never came out, and since when it is in. */
 interface Missing {
@@ -79,23 +78,16 @@ function report(findings: Findings, missing: readonly Missing[], { empty, open, 
         'lost',
         [row, empty],
         (enqueue, found) =>
-          `${enqueue} was acknowledged, and ${found} found the queue empty after that, ` +
-          'yet the element was never dequeued',
+          `${enqueue} was acknowledged and its element was never dequeued, but later ${found} found the queue empty`,
       );
   const isToldOneByOne = open === 0 && rows.length === missing.length;
   if (isToldOneByOne) return;
   const shown = open === 0 ? [] : rows.slice(0, shownMax);
-  const excuse =
-    open === 0
-      ? ''
-      : `, and the ${open === 1 ? 'dequeue' : `${open} dequeues`} without an answer can have taken only ${open}`;
+  const excuse = open === 0 ? '' : `; dequeues with unknown outcomes account for at most ${open}`;
   findings.add('lost', [empty, ...shown], (found, ...enqueues) => {
     const names = shown.length > 0 ? ` (${listed(enqueues, 'and')})` : '';
     const count = open === 0 ? lost - rows.length : missing.length;
-    return (
-      `${found} found the queue empty, yet ${count} of the elements that were in it before` +
-      `${names} never came out${excuse}`
-    );
+    return `${found} found the queue empty, but ${counted(count, 'earlier element')}${names} ${count === 1 ? 'was' : 'were'} never dequeued${excuse}`;
   });
 }
 

@@ -62,9 +62,9 @@ function judgeKey(
   }
   for (const row of missing)
     findings.add('lost-write', [row, first, ...rest], (added, final, ...others) => {
-      const all = others.length === 0 ? '' : `, and no last read of another node shows it either`;
+      const all = others.length === 0 ? '' : `, as are the final reads of all other nodes`;
       const name = described(events.values.get(operations.input[row] ?? 0));
-      return `${added} was acknowledged, but after the last change ${final} misses ${name}${all}`;
+      return `${added} was acknowledged, but after the last update, ${final} is missing ${name}${all}`;
     });
   return true;
 }

@@ -59,13 +59,13 @@ function judgeLog(
     if (first === undefined || tellers.length < told.length) {
       if (tellers.length > 0 || !seen.has(send.message))
         findings.leaveOpen(
-          `${describeOperation(history.operation(send.row))} was acknowledged, and the last polls did not come to offset ${send.offset}: poll until nothing new comes`,
+          `${describeOperation(history.operation(send.row))} was acknowledged, but the final polls did not reach its offset ${send.offset}: keep polling until there are no new messages`,
         );
     } else if (silent.length > 0) findings.leaveOpen(silenceReason(silent));
     else
       findings.add('lost-write', [send.row, first, ...rest], (sent, poll, ...others) => {
-        const all = others.length === 0 ? '' : ', and no last poll of another node shows it either';
-        return `${sent} was acknowledged with offset ${send.offset}, but after the last change ${poll} misses ${name}${all}`;
+        const all = others.length === 0 ? '' : ', as are the final polls of all other nodes';
+        return `${sent} was acknowledged with offset ${send.offset}, but after the last update, ${poll} is missing ${name}${all}`;
       });
   });
   return final.length > 0;

@@ -21,7 +21,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, readAccess, updateAccess, writeAccess, type Accesses } from '../accesses.ts';
 import type { Budget } from '../checker.ts';
 import { groupBy, membersOfGroup } from '../graph/groups.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp, notAccesses } from '../undecided.ts';
 import { siblingsIn } from './answerNames.ts';
 import type { Findings, Judged } from './findings.ts';
 import { Knowledge } from './knowledge.ts';
@@ -38,8 +38,7 @@ export function findLostValues(
   findings: Findings,
 ): Judged {
   const accesses = accessesOf(history, spec);
-  if (!accesses)
-    return `this check needs reads and writes of whole values, and the history has other operations`;
+  if (!accesses) return notAccesses;
   const silence = new Silence(history, spec);
   const finder = new Finder(history, accesses, initialId(history, spec, initial), budget, findings, silence);
   const byKey = groupBy(accesses.key, accesses.keyCount);
@@ -170,7 +169,7 @@ class Finder {
     this.findings.add(
       'never-written',
       [row[read] ?? 0],
-      (final) => `after the last change, ${final} answered ${value}, but ${garbageRead('written', value)}`,
+      (final) => `after the last update, ${final} returned ${value}, but ${garbageRead('written', value)}`,
     );
   }
 
@@ -187,10 +186,10 @@ class Finder {
     ] as const;
     const isBack = writer !== undefined && left[replacing] === nullId;
     this.findings.add(isBack ? 'resurrected' : 'lost-write', rows, (final, write, ...[replaced]) => {
-      const answer = `after the last change, ${final} answered ${value}`;
+      const answer = `after the last update, ${final} returned ${value}`;
       return replaced === undefined
-        ? `${answer}, as at the start, but ${write} was acknowledged`
-        : `${answer}, but ${write} was acknowledged and had replaced ${replaced}`;
+        ? `${answer}, the initial value, but ${write} was acknowledged`
+        : `${answer}, but ${write} was acknowledged and had overwritten ${replaced}`;
     });
   }
 }

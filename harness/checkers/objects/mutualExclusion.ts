@@ -75,7 +75,7 @@ function checkHolders(history: History, spec: SequentialSpec, initial: Json): Ve
     stats.held += holds.length;
     reportOverlaps(history, holds, findings);
   }
-  if (stats.acquired === 0) findings.leaveOpen('there is nothing to judge: no lock was acquired');
+  if (stats.acquired === 0) findings.leaveOpen('nothing to check: no lock was acquired');
   return findings.verdict({ ...stats, overlapping: findings.count('two-holders') });
 }
 
@@ -164,25 +164,18 @@ function reportOverlaps(history: History, holds: readonly Hold[], findings: Find
   }
 }
 
-function report(
-  history: History,
-  findings: Findings,
-  { row: first, to }: Hold,
-  { row: second, from }: Hold,
-): void {
-  const until =
-    to === Infinity ? 'no release was ever attempted' : `no release was attempted before event ${to}`;
+function report(history: History, findings: Findings, { row: first, to }: Hold, { row: second }: Hold): void {
+  const until = to === Infinity ? 'it was never released' : `no release started before op ${to}`;
   if (first === noRow)
     findings.add(
       'two-holders',
       [second],
-      (acquired) =>
-        `${acquired} was acknowledged at event ${from}, while the lock was held from the start, and ${until}`,
+      (acquired) => `${acquired} succeeded while the initial owner held the lock, and ${until}`,
     );
   else
     findings.add('two-holders', [first, second], (_, acquired) => {
       const held = history.operation(first);
       const holder = `process ${held.invocation.process} held the lock (${reference(held)})`;
-      return `${acquired} was acknowledged at event ${from}, while ${holder}, and ${until}`;
+      return `${acquired} succeeded while ${holder}, and ${until}`;
     });
 }

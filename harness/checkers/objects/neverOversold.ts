@@ -9,6 +9,7 @@ import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
+import { counted } from '../describe.ts';
 import { Amounts } from './amounts.ts';
 import { described } from './answers.ts';
 import { Findings } from './findings.ts';
@@ -24,14 +25,14 @@ export interface StockOptions {
 /** Judges inventories, by product, and bounded counters. O(n log n) in operations. */
 export function neverOversold(spec: SequentialSpec, options: StockOptions = {}): Checker {
   return objectChecker(
-    { name: 'never-oversold', meaning: 'no more is sold than is in stock' },
+    { name: 'never-oversold', meaning: 'sales never exceed the stock' },
     (history, findings) => {
       if (!hasStocks(spec) || spec.name === 'counter') return `${spec.name} histories have no sales`;
       const stocks = stocksOf(history, spec, options.initial);
       if (typeof stocks === 'string') return stocks;
       const stats = { stocks: stocks.length, sold: 0 };
       for (const stock of stocks) stats.sold += checkStock(history, stock, findings);
-      if (stocks.length === 0) findings.leaveOpen('there is nothing to judge: nothing was sold');
+      if (stocks.length === 0) findings.leaveOpen('nothing to check: nothing was sold');
       return { ...stats, oversold: findings.count('oversold'), negative: findings.count('negative-stock') };
     },
   );
@@ -61,8 +62,7 @@ function checkStock(history: History, stock: Stock, findings: Findings): number 
       'oversold',
       [row],
       (sale) =>
-        `when ${sale} was acknowledged, ${sold} had been sold${of(stock)}, ` +
-        `but at most ${available} can have been in stock by then`,
+        `when ${sale} was acknowledged, ${counted(sold, 'unit')}${of(stock)} had been sold, but at most ${available} had been stocked`,
     );
   }
   const below = stock.seen.findIndex((units) => units < Math.min(0, initial));
@@ -70,7 +70,7 @@ function checkStock(history: History, stock: Stock, findings: Findings): number 
     findings.add(
       'negative-stock',
       [stock.reads[below] ?? 0],
-      (read) => `${read} answered ${stock.seen[below] ?? 0}, a negative stock${of(stock)}`,
+      (read) => `${read} returned ${stock.seen[below] ?? 0}, a negative stock${of(stock)}`,
     );
   return sold;
 }

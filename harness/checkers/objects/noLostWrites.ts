@@ -36,7 +36,7 @@ export interface LostOptions {
 export function noLostWrites(spec: SequentialSpec, options: LostOptions = {}): Checker {
   return {
     name: 'no-lost-writes',
-    meaning: 'acknowledged writes are there in the end, unless something replaced them',
+    meaning: 'every acknowledged write survives to the end, unless it was overwritten',
     check: (history, budget) => check(history, budget, spec, options),
   };
 }
@@ -50,7 +50,7 @@ function check(history: History, budget: Budget, spec: SequentialSpec, options: 
   if (typeof judged === 'string') findings.leaveOpen(judged);
   else if (judged === 0)
     findings.leaveOpen(
-      'there is nothing to judge: no key was read after its last change and the end of the last fault',
+      'nothing to check: no key was read after its last update and the end of the last fault',
     );
   return findings.verdict({
     judged: typeof judged === 'number' ? judged : 0,

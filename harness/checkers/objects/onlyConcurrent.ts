@@ -52,7 +52,7 @@ function check(accesses: Accesses | undefined, findings: Findings, budget: Budge
       'replaced-sibling',
       [row[read] ?? 0, row[write] ?? 0, row[source] ?? 0, row[replaced] ?? 0],
       (reader, writer) =>
-        `${reader} answered ${shown} beside the value of ${writer}, which replaced ${shown}: its process had ${learned} that at the same node before (${where})`,
+        `${reader} returned ${shown} as a sibling of ${writer}, but that write superseded ${shown}: its process had already ${learned} ${shown} at the same node (${where})`,
     );
   };
   let answersWithSiblings = 0;

@@ -35,8 +35,7 @@ export function reportOvertaking(history: History, queue: QueueRows, findings: F
       'overtaking',
       [last.enqueue, passage.enqueue, passage.dequeue, last.dequeue],
       (enqueued, after, dequeued, later) =>
-        `${enqueued} was acknowledged before ${after} began, yet ${second} came out ` +
-        `(${dequeued}) before any dequeue of ${first} began (${later})`,
+        `${enqueued} was acknowledged before ${after} started, but ${second} was dequeued before ${first}: ${dequeued} completed before ${later} started`,
     );
   }
 }

@@ -14,6 +14,7 @@ import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
+import { counted } from '../describe.ts';
 import { elementFates } from './elementFates.ts';
 import { Findings } from './findings.ts';
 import { Latencies } from './latencies.ts';
@@ -32,7 +33,7 @@ export interface SetOptions {
 /** Judges sets that are added to, removed from and read. O(elements read), near enough. */
 export function setFull(spec: SequentialSpec, options: SetOptions = {}): Checker {
   return objectChecker(
-    { name: 'set-full', meaning: 'a set keeps what was added to it, and holds nothing else', requires: spec },
+    { name: 'set-full', meaning: 'a set contains every added element and no others', requires: spec },
     (history, findings, budget) => check(history, findings, budget, spec, options),
   );
 }
@@ -61,7 +62,7 @@ function check(
   }
   if (tally.missing > 0) findings.leaveOpen(missingReason(tally.missing));
   if (tally.stable + tally.removed === 0)
-    findings.leaveOpen('there is nothing to judge: no read shows an element that was added');
+    findings.leaveOpen('nothing to check: no read returned an added element');
   return {
     attempts: tally.attempts,
     stable: tally.stable,
@@ -80,5 +81,4 @@ function check(
 }
 
 const missingReason = (count: number): string =>
-  `${count === 1 ? '1 known element is' : `${count} known elements are`} missing from the last read, ` +
-  'but not from the last reads of all nodes after the last change';
+  `the last read is missing ${counted(count, 'added element')}, but this may be replication lag: final reads at all nodes would settle it`;

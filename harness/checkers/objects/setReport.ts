@@ -48,14 +48,14 @@ export function reportElements(
 const nameOf = ({ elements }: Fates, id: number): string => described(elements.get(id));
 
 function reportTwice(fates: Fates, findings: Findings, row: number, id: number): void {
-  findings.add('duplicate', [row], (read) => `${read} lists ${nameOf(fates, id)} more than once`);
+  findings.add('duplicate', [row], (read) => `${read} contains ${nameOf(fates, id)} more than once`);
 }
 
 function reportPhantom(fates: Fates, findings: Findings, row: number, id: number): void {
   findings.add(
     'phantom',
     [row],
-    (read) => `${read} shows ${nameOf(fates, id)}, but ${garbageRead('added', nameOf(fates, id))}`,
+    (read) => `${read} saw ${nameOf(fates, id)}, but ${garbageRead('added', nameOf(fates, id))}`,
   );
 }
 
@@ -71,7 +71,7 @@ function reportUnadded({ operations }: History, fates: Fates, findings: Findings
     findings.add(
       'aborted-read',
       [shown, failed],
-      (read, add) => `${read} shows ${nameOf(fates, id)}, but ${add} failed, ` + 'so it never took effect',
+      (read, add) => `${read} saw ${nameOf(fates, id)}, but ${add} failed`,
     );
   return true;
 }
@@ -96,7 +96,7 @@ function reportResurrected(
     [removed, shown],
     (remove, read) =>
       `${remove} removed ${nameOf(fates, id)}, which was added only once, ` +
-      `yet ${read} shows it, and no later read misses it`,
+      `but ${read} and all later reads contain it`,
   );
 }
 
@@ -143,21 +143,22 @@ function reportMissed(
   const missed = fates.lastMissedRow[id] ?? noRow;
   const first = fates.firstShownRow[id] ?? noRow;
   const name = nameOf(fates, id);
-  const end = kind === 'lost' ? ', and no later read shows it' : '';
+  const end = kind === 'lost' ? ', and no later read contains it' : '';
   if (knownAt === -1) {
-    findings.add(kind, [missed], (read) => `${name} was there from the start, yet ${read} misses it${end}`);
+    findings.add(kind, [missed], (read) => `${name} was in the initial set, but ${read} is missing it${end}`);
     return;
   }
   if (fates.ackedAt[id] === knownAt)
     findings.add(
       kind,
       [missed, fates.ackedRow[id] ?? noRow],
-      (read, add) => `${add} was acknowledged, yet ${read} misses ${name}${end}`,
+      (read, add) => `${add} was acknowledged, but ${read} is missing ${name}${end}`,
     );
   else
     findings.add(
       kind,
       [missed, fates.addRow[id] ?? noRow, first],
-      (read, add, earlier) => `${earlier} showed ${name}, from ${add}, yet ${read} misses it${end}`,
+      (read, add, earlier) =>
+        `${earlier} contained ${name}, added by ${add}, but the later ${read} is missing it${end}`,
     );
 }

@@ -70,6 +70,5 @@ function answersAfter({ events }: History, event: number, name: string): boolean
 
 /** Why nothing can be said of what no other node shows. One text for all checkers, so that people are told once. */
 export function silenceReason(nodes: readonly string[]): string {
-  const whose = nodes.length === 1 ? 'it has on its disk' : 'they have on their disks';
-  return `${listed(nodes, 'and')} gave no answer in the end: what ${whose} is unknown, not lost`;
+  return `${listed(nodes, 'and')} did not respond to the final reads, so data stored there could not be checked`;
 }

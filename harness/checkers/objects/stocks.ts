@@ -57,7 +57,7 @@ export function stocksOf(history: History, spec: SequentialSpec, initial?: Json)
       if (operations.outcome[row] === failOutcome) continue;
       const f = events.fNames.get(operations.f[row] ?? 0);
       const deed = deedOf(spec, f, events.values.get(operations.input[row] ?? 0));
-      if (!deed) return `the amount of ${describeOperation(history.operation(row))} is not a whole number`;
+      if (!deed) return `the amount of ${describeOperation(history.operation(row))} is not an integer`;
       const stock = ofShelf.get(deed.shelf) ?? emptyStock(spec, deed.shelf, initial);
       if (typeof stock === 'string') return stock;
       ofShelf.set(deed.shelf, stock);
@@ -70,14 +70,14 @@ export function stocksOf(history: History, spec: SequentialSpec, initial?: Json)
         const answer = events.values.get(operations.output[row] ?? 0);
         const seen = seenBy(spec, answer);
         if (seen === undefined)
-          return `${describeOperation(history.operation(row))} answered ${described(answer)}, which is not a number`;
+          return `${describeOperation(history.operation(row))} returned ${described(answer)}, which is not a number`;
         stock.reads.push(row);
         stock.seen.push(seen);
       }
     }
     stocks.push(...ofShelf.values());
   }
-  return Number.isSafeInteger(moved) ? stocks : 'the amounts are too large to be added up exactly';
+  return Number.isSafeInteger(moved) ? stocks : 'the amounts are too large to sum exactly';
 }
 
 function deedOf({ name }: SequentialSpec, f: string, value: Json): Deed | undefined {
@@ -109,5 +109,5 @@ function emptyStock(spec: SequentialSpec, shelf: string, initial?: Json): Growin
   const units = state instanceof Map ? ((state as ReadonlyMap<string, number>).get(shelf) ?? 0) : state;
   return Number.isSafeInteger(units)
     ? { shelf, initial: units as number, moves: [], amounts: [], reads: [], seen: [] }
-    : 'the initial amount is not a whole number';
+    : 'the initial amount is not an integer';
 }

@@ -52,7 +52,7 @@ export function queueChecker(
   options: QueueOptions,
   checkMore?: (history: History, queue: QueueRows, findings: Findings) => void,
 ): Checker {
-  const meaning = 'every enqueued element comes out, and nothing else does';
+  const meaning = 'every enqueued element is dequeued, and nothing else is';
   return objectChecker({ name: 'total-queue', meaning, requires: spec }, (history, findings) => {
     const { values } = history.events;
     const initial = (listAnswered(options.initial ?? null) ?? []).map((element) => values.idOf(element));
@@ -66,7 +66,9 @@ export function queueChecker(
       const holdsNull =
         initial.includes(nullId) || queue.enqueues.some((row) => history.operations.input[row] === nullId);
       if (holdsNull) {
-        findings.leaveOpen('null was enqueued, and dequeuing it looks the same as an empty queue');
+        findings.leaveOpen(
+          'null was enqueued, and a dequeue of null cannot be distinguished from an empty queue',
+        );
         continue;
       }
       checkMore?.(history, queue, findings);
@@ -74,8 +76,7 @@ export function queueChecker(
       stats.missing += missing;
       stats.lost += lost;
     }
-    if (stats.enqueued + stats.dequeued === 0)
-      findings.leaveOpen('there is nothing to judge: nothing was enqueued');
+    if (stats.enqueued + stats.dequeued === 0) findings.leaveOpen('nothing to check: nothing was enqueued');
     return {
       ...stats,
       unexpected: findings.count('unexpected'),

@@ -9,7 +9,7 @@ import { objectChecker, type Stats } from './objectChecker.ts';
 
 /** Every id that was given out is another one. O(operations). */
 export function uniqueIds(): Checker {
-  return objectChecker({ name: 'unique-ids', meaning: 'no id is given out twice' }, check);
+  return objectChecker({ name: 'unique-ids', meaning: 'no id is generated twice' }, check);
 }
 
 function check(history: History, findings: Findings): Stats {
@@ -29,9 +29,9 @@ function check(history: History, findings: Findings): Stats {
     else
       findings.add('duplicate-id', [first, row], (one, other) => {
         const value = describeValue(events.values.get(id));
-        return `${one} and ${other} were both given the id ${value}`;
+        return `${one} and ${other} both returned the id ${value}`;
       });
   }
-  if (acknowledged === 0) findings.leaveOpen('there is nothing to judge: no id was given out');
+  if (acknowledged === 0) findings.leaveOpen('nothing to check: no id was generated');
   return { acknowledged, duplicated: findings.count('duplicate-id') };
 }

@@ -1,7 +1,7 @@
 /** Elements that came out of a queue more often than they can have gone in. */
 import { explainUnwritten } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
-import { describeWithAnswer } from '../describe.ts';
+import { describeWithAnswer, listed } from '../describe.ts';
 import { appendTo } from '../graph/groups.ts';
 import { described } from './answers.ts';
 import type { Findings } from './findings.ts';
@@ -62,7 +62,7 @@ function reportDuplicated(history: History, queue: QueueRows, findings: Findings
     const name = described(history.events.values.get(id));
     const before = others.slice(0, earlier.length);
     return (
-      `${dequeue} answered ${name}, but ${name} had been dequeued already (${before.slice(0, 3).join(' and ')}) ` +
+      `${dequeue} returned ${name}, but ${name} had already been dequeued${before.length === 0 ? '' : ` by ${listed(before, 'and', 3)}`} ` +
       `and was enqueued at most ${times === 1 ? 'once' : `${times} times`} by then`
     );
   });

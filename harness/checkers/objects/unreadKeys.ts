@@ -22,7 +22,7 @@ interface UnreadKey {
   readonly tries: readonly number[];
   /** The last of them at each node. */
   readonly last: readonly number[];
-  /** `k1 (20 tries)`. */
+  /** `k1 (20 attempts)`. */
   readonly name: string;
 }
 
@@ -49,7 +49,7 @@ export function unreadKeys(history: History, spec: SequentialSpec): Unread {
     const write = dataOf(history, rows, observers);
     if (write === undefined) continue;
     const id = key[rows[0] ?? 0] ?? -1;
-    const tries = refusedReads.length === 1 ? '1 try' : `${refusedReads.length} tries`;
+    const tries = refusedReads.length === 1 ? '1 attempt' : `${refusedReads.length} attempts`;
     const name = `${id < 0 ? 'the object' : events.keyNames.get(id)} (${tries})`;
     keys.push({
       write,
@@ -68,8 +68,8 @@ export function unreadReason({ keys, isAnyRead }: Unread): string {
     'and',
   );
   return isAnyRead
-    ? `acknowledged writes cannot be read back: all final reads of ${which} failed, and those of other keys did not`
-    : `no final read was answered, of ${which}: whether acknowledged writes are still there is unknown`;
+    ? `acknowledged writes cannot be read back: all final reads of ${which} failed, although other keys could be read`
+    : `all final reads of ${which} failed, so it is unknown whether acknowledged writes survived`;
 }
 
 /**
@@ -84,7 +84,7 @@ export function reportUnread(history: History, spec: SequentialSpec, findings: F
     if ((unread.isAnyRead || last.length > 1) && isNowhere(history, last, readers))
       findings.add('lost-write', [write, ...last], (written) => {
         const nodes = last.map((row) => history.operation(row).completion?.node ?? 'the service');
-        return `${written} was acknowledged, but after the last change ${listed(nodes, 'and')} answered 404`;
+        return `${written} was acknowledged, but after the last update, ${listed(nodes, 'and')} returned 404`;
       });
   if (unread.keys.length > 0) findings.leaveOpen(unreadReason(unread));
   return unread.keys.length;

@@ -11,7 +11,6 @@ import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { versionIn } from '../../specs/versionedRegister.ts';
 import type { Checker } from '../checker.ts';
-import { describeWithAnswer } from '../describe.ts';
 import { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
@@ -19,7 +18,7 @@ import { rowsByKey } from './rows.ts';
 /** Judges `versioned-register`. O(operations). */
 export function versions(spec: SequentialSpec): Checker {
   return objectChecker(
-    { name: 'versions', meaning: 'every version was given to one write' },
+    { name: 'versions', meaning: 'no two writes of a key get the same version' },
     (history, findings) => {
       const keys = rowsByKey(history, spec).map((rows) => versionsOf(history, rows, findings));
       const given = keys.flatMap((key) => [...key.given]);
@@ -62,8 +61,7 @@ function versionsOf(history: History, rows: Int32Array, findings: Findings): Ver
       findings.add(
         'version-reused',
         [other, row],
-        () =>
-          `${describeWithAnswer(history.operation(other))} and ${describeWithAnswer(history.operation(row))}: one version for two writes`,
+        (one, again) => `${one} and ${again} both got version ${version}`,
       );
   }
   return { key: key[rows[0] ?? 0] ?? noName, given: new Set(writeWith.keys()), untold, last };
@@ -79,7 +77,7 @@ function reasonOf({ events }: History, versions: Versions): string {
   const skipped = skippedOf(versions);
   const what = versions.key === noName ? '' : ` of ${events.keyNames.get(versions.key)}`;
   return (
-    `version ${versions.last}${what} is ${skipped} more than its writes explain; if versions count the writes of a key, ` +
-    `${skipped === 1 ? 'one' : 'some'} took effect twice`
+    `version ${versions.last}${what} is ${skipped} higher than the number of writes accounts for; if versions count writes per key, ` +
+    `${skipped === 1 ? 'a write was' : 'some writes were'} applied twice`
   );
 }

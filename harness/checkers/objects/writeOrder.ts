@@ -17,7 +17,11 @@ import { inOrderOfEnd, rowsByKey } from './rows.ts';
 /** Judges `write-order`. O(writes) for each different answer. */
 export function writeOrder(spec: SequentialSpec): Checker {
   return objectChecker(
-    { name: 'write-order', meaning: 'no read shows a later write and misses an earlier one', requires: spec },
+    {
+      name: 'write-order',
+      meaning: 'a read that includes a write also includes all earlier writes',
+      requires: spec,
+    },
     (history, findings, budget) => {
       let answers = 0;
       for (const rows of rowsByKey(history, spec)) {
@@ -33,7 +37,7 @@ export function writeOrder(spec: SequentialSpec): Checker {
           }
         }
       }
-      if (answers === 0) findings.leaveOpen('there is nothing to judge: nothing was read');
+      if (answers === 0) findings.leaveOpen('nothing to check: nothing was read');
       return { answers, missing: findings.count('missing-write') };
     },
   );
@@ -88,6 +92,6 @@ function reportMissing(
     'missing-write',
     [read, missed, latest],
     (reading, earlier, later) =>
-      `${reading} shows ${seen} and misses ${missing}, though ${earlier} was acknowledged before ${later} began`,
+      `${reading} contains ${seen} but not ${missing}, although ${earlier} was acknowledged before ${later} started`,
   );
 }

@@ -119,7 +119,7 @@ function rowsByKey({ operations }: History, rows: Int32Array): readonly Int32Arr
   return Array.from(byKey.values(), (list) => Int32Array.from(list));
 }
 
-const statesTooMany = 'the states of the spec take too much memory';
+const statesTooMany = 'the search reached its memory limit';
 
 /** What a search found out. */
 export function verdictOf(search: Search, stats: Verdict['stats']): Verdict {

@@ -22,7 +22,7 @@ export function incoherences(readsFrom: ReadsFrom): Anomaly[] {
     const explainer = new Explainer(readsFrom);
     return explainer.anomaly(
       kind,
-      `${explainer.act(first)}; ${explainer.act(second)}: but the value was ${explainer.seen(first)} only once`,
+      `${explainer.act(first)}; ${explainer.act(second)}: both matched ${explainer.seen(first)}, which the key held only once`,
       first,
     );
   });
@@ -70,14 +70,14 @@ function explainBackward(readsFrom: ReadsFrom, blocks: Blocks, id: number, next:
     const made = changes.length === 0 ? '' : `; ${changes.join('; ')}`;
     return explainer.anomaly(
       kind,
-      `${explainer.chain([id, next])}${made}: nothing comes before the initial value`,
+      `${explainer.chain([id, next])}${made}: the initial value cannot reappear after a write`,
       next,
     );
   }
   const changes = blocks.changesBetween(found, left).map((cas) => explainer.act(cas));
   return explainer.anomaly(
     kind,
-    `${explainer.chain([id, next])}, but ${changes.join('; ')}: ${explainer.seen(next)} had been replaced by then`,
+    `${explainer.chain([id, next])}, but ${changes.join('; ')}: ${explainer.seen(next)} had already been overwritten`,
     next,
   );
 }

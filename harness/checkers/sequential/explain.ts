@@ -18,7 +18,7 @@ export function explainRefuted({ problem, longest }: Search): Anomaly {
   const far =
     longest.length === 0
       ? 'No operation can come first'
-      : `At most ${longest.length} of ${problem.length} operations fit into one order that keeps the order of every process; then nothing fits`;
+      : `At most ${longest.length} of ${problem.length} operations fit a total order that respects each process’s order, after which no process can continue`;
   const obstacles = next.slice(0, toldMax).map((id) => end.obstacleOf(id));
   const key =
     keyCount === 1 && first !== none ? history.operation(end.rowOf(first)).invocation.key : undefined;
@@ -70,7 +70,7 @@ class End {
     const earlier = this.awaitedBy(id);
     return earlier === none
       ? `${describeOperation(operation)} leads to a dead end`
-      : `${describeOperation(operation)} comes after ${this.phraseOf(earlier)}`;
+      : `${describeOperation(operation)} must wait for ${this.phraseOf(earlier)}`;
   }
 
   /** The events of all operations that were named. */

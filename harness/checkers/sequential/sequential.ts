@@ -30,7 +30,7 @@ export interface SequentialOptions {
 export function sequential(spec: SequentialSpec, options: SequentialOptions = {}): Checker {
   return {
     name: 'sequential',
-    meaning: `all operations fit into one order that keeps the order of every process (${spec.name})`,
+    meaning: `all operations fit one total order that respects each process’s order (${spec.name})`,
     check: (history, budget) => check(history, spec, options, budget),
   };
 }

@@ -11,6 +11,7 @@ import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
+import { counted } from '../describe.ts';
 import { budgetUsedUp, notAccesses, conclude } from '../undecided.ts';
 import { scratchOf } from '../linearizable/fast/scratch.ts';
 import { noWriter } from '../writers.ts';
@@ -37,7 +38,7 @@ export function deltaAtomic(
 ): Checker {
   return {
     name: `delta-atomic-${deltaMs}ms`,
-    meaning: `linearizable if every read had begun ${deltaMs} ms earlier (${spec.name})`,
+    meaning: `linearizable if every read had started ${deltaMs} ms earlier (${spec.name})`,
     check: (history, budget) => check(history, budget, spec, { initial: options.initial ?? null, deltaMs }),
   };
 }
@@ -77,6 +78,5 @@ function check(
 }
 
 function reasonOf(undecided: number): string {
-  const keys = undecided === 1 ? '1 key has' : `${undecided} keys have`;
-  return `${keys} a cas, or reads of values that were written several times, which this check cannot decide`;
+  return `this check needs unique writes and no cas, which rules out ${counted(undecided, 'key')}`;
 }

@@ -37,9 +37,7 @@ export function tooStale(scene: Scene, { outer, inner }: Conflict, { readsNs }: 
   const replacing = fact(firstEnd[newer] ?? 0);
   const others = [fact(lastStart(newer)), ...(old === initialVersion ? [] : [fact(firstEnd[old] ?? 0)])];
   const late =
-    readsNs === 0
-      ? ''
-      : `, ${agoNs(old, newer) / nsPerMs} ms earlier (at most ${readsNs / nsPerMs} ms are allowed),`;
-  const why = `${known(replacing)}${late} and ${notAgain(accesses.history, read.seen)}`;
+    readsNs === 0 ? '' : ` (${agoNs(old, newer) / nsPerMs} ms before; the limit is ${readsNs / nsPerMs} ms)`;
+  const why = `${known(replacing, read)}${late}, and ${notAgain(accesses.history, read.seen)}`;
   return anomaly('staler-than-delta', [read, replacing, ...others], why);
 }

@@ -36,8 +36,7 @@ const explainedMax = 16;
 
 /** Decides whether every read returned one of the last `k` values; k is at least 1. */
 export function kAtomic(k: number, spec: SequentialSpec, options: KAtomicOptions = {}): Checker {
-  if (!Number.isInteger(k) || k < 1)
-    throw new RangeError(`the number of values must be at least 1, not ${k}`);
+  if (!Number.isInteger(k) || k < 1) throw new RangeError(`k must be an integer of at least 1, not ${k}`);
   return {
     name: `${k}-atomic`,
     meaning: `every read returns one of the last ${k} values (${spec.name})`,
@@ -115,6 +114,6 @@ function separatedRead(
   );
   const facts = [...between.subarray(0, k), ...shown].map((access) => factOf(accesses, access));
   const newer = facts.slice(0, Math.min(k, between.length)).map(describeFact);
-  const why = `${listed(newer, 'and')} came after what it saw and had ended before it began`;
+  const why = `${listed(newer, 'and')} overwrote that value before the read started`;
   return anomaly(kindOf(k), [factOf(accesses, read), ...facts], why);
 }

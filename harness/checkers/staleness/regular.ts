@@ -37,7 +37,7 @@ const eventsPerSpend = 1 << 16;
 export function regular(spec: SequentialSpec, options: RegularOptions = {}): Checker {
   return {
     name: 'regular',
-    meaning: `a read returns the last write that ended before it began, or one that overlaps it (${spec.name})`,
+    meaning: `a read returns the latest completed write or a concurrent one (${spec.name})`,
     check: (history, budget) => check(history, budget, spec, options.initial),
   };
 }

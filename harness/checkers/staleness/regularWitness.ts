@@ -13,7 +13,7 @@ export function anomalyOf(accesses: Accesses, { read, source, replaced }: Irregu
   const sources = source === noWriter ? [] : [factOf(accesses, source)];
   if (replaced !== noWriter) {
     const newer = factOf(accesses, replaced);
-    const why = `${known(newer)} and ${notAgain(history, fact.seen)}`;
+    const why = `${known(newer, fact)}, and ${notAgain(history, fact.seen)}`;
     return anomaly('stale-read', [fact, newer, ...sources], why);
   }
   const [later] = sources;

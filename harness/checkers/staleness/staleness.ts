@@ -12,7 +12,7 @@ import { type Verdict, undecided } from '../../contract/verdict.ts';
 export function staleness(spec: SequentialSpec, options: Omit<StalenessOptions, 'budget'> = {}): Checker {
   return {
     name: 'staleness',
-    meaning: `how stale reads were: a measurement, which always passes (${spec.name})`,
+    meaning: `measures how stale reads were; never fails (${spec.name})`,
     check: (history, budget) => check(history, budget, spec, options),
   };
 }
@@ -93,7 +93,7 @@ export function withoutTimes(verdict: Verdict): Verdict {
 
 const fraction = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
 
-/** What a verdict of `staleness` measured, in a line: `2 of 31 reads were stale, by 1 version and 12.3 ms at most; …`. */
+/** What a verdict of `staleness` measured, in a line: `2 of 31 reads were stale, by at most 1 version and 12.3 ms; …`. */
 export function stalenessInWords({ stats }: Verdict): string {
   const { reads = 0, staleReads = 0, ageMaxMs, versionsBehindMax = 0, leastK: k, deltaMs, gammaMs } = stats;
   if (reads === 0) return 'no read could be used to measure staleness';
@@ -102,7 +102,7 @@ export function stalenessInWords({ stats }: Verdict): string {
     ...(ageMaxMs === undefined ? [] : [milliseconds(ageMaxMs)]),
   ].join(' and ');
   return [
-    `${staleReads} of ${reads} reads were stale${staleReads === 0 ? '' : `, by ${behind} at most`}`,
+    `${staleReads} of ${reads} reads were stale${staleReads === 0 ? '' : `, by at most ${behind}`}`,
     ...(k === undefined
       ? []
       : [`all returned ${k === 1 ? 'the last value' : `one of the last ${k} values`}`]),

@@ -35,14 +35,14 @@ export function explainCases(
     const conditions = assumed.map(([first, second]) => `${name(first)} < ${name(second)}`);
     return ` If ${conditions.join(' and ')}, then ${consequence(analysis, steps, name)}.`;
   });
-  return `${who}${told.join('')} So no order of them explains what they saw.`;
+  return `${who}${told.join('')} So no order of these transactions explains their reads.`;
 }
 
 /** Of transactions that are too many for a proof in words. */
 export function explainMany({ describer }: Analysis, txns: readonly number[]): string {
   const shown = txns.slice(0, stepsMax).map((txn) => describer.what(txn));
   const more = txns.length > shown.length ? ', …' : '';
-  return `No order of these ${txns.length} transactions explains what they saw: ${shown.join(', ')}${more}.`;
+  return `No order of these ${txns.length} transactions explains their reads: ${shown.join(', ')}${more}.`;
 }
 
 /** A cycle without what is assumed: that was said before. */
@@ -53,7 +53,7 @@ function consequence(analysis: Analysis, steps: readonly Step[], name: (txn: num
   if (last < 0) return cycle(analysis, rotated(steps), name);
   const others = [...steps.slice(last + 1), ...steps.slice(0, last)].filter((step) => !isAssumed(step));
   const [only] = others;
-  if (!only) return 'they go round in a cycle';
+  if (!only) return 'these assumptions form a cycle';
   if (others.length > 1) return cycle(analysis, others, name);
   return `${name(only.from)} < ${name(only.to)}, too, because ${reason(analysis, only, name)}`;
 }
@@ -97,7 +97,7 @@ function reason(analysis: Analysis, step: Step, name: (txn: number) => string): 
       return `${name(to)} observed ${name(from)}'s ${describer.write(micro)}`;
     case wwEdge: {
       const before = describer.element(found.replacedBy(micro, from));
-      const came = `${name(to)}'s ${describer.write(micro)} came after ${name(from)}'s of ${before}`;
+      const came = `${name(to)}'s ${describer.write(micro)} came after ${name(from)}'s ${analysis.txns.dialect === 'registers' ? 'write' : 'append'} of ${before}`;
       return `${came}${evidenceText(analysis, step)}`;
     }
     case rwEdge:
@@ -107,7 +107,7 @@ function reason(analysis: Analysis, step: Step, name: (txn: number) => string): 
       return `${saw}, ${unaware(analysis, read, micro, name(to))}${evidenceText(analysis, step)}`;
     }
     default:
-      return 'their values show it';
+      return 'the values they accessed imply it';
   }
 }
 
@@ -125,7 +125,7 @@ function evidenceText(analysis: Analysis, step: Step): string {
   const pair = evidenceOf(analysis, step);
   if (!pair) return '';
   const { describer } = analysis;
-  return `, since ${describer.who(pair.before)} used the one before ${describer.who(pair.after)} used the other`;
+  return `, since ${describer.who(pair.before)} accessed the older value before ${describer.who(pair.after)} accessed the newer one`;
 }
 
 /** How a reader shows that it came before a writer. */
@@ -135,7 +135,7 @@ function unaware(analysis: Analysis, read: number, write: number, writer: string
   const replaced = txns.token[firstAccess(txns, write)];
   if (replaced !== txns.token[read] || firstAccess(txns, write) === write)
     return `before ${writer} wrote ${describer.element(write)} to it`;
-  return `which ${writer} also read and replaced with ${describer.element(write)}`;
+  return `which ${writer} also read and then overwrote with ${describer.element(write)}`;
 }
 
 /** The first access of its transaction to its key. */
@@ -167,6 +167,6 @@ function orderReason(
 ): string {
   const { process, completion, start } = txns.history.operations;
   if (process[from] === process[to])
-    return `process ${describer.process(from)} did ${name(from)} before ${name(to)}`;
-  return `${name(from)} was complete (op ${completion[from]}) before ${name(to)} was invoked (op ${start[to]})`;
+    return `process ${describer.process(from)} executed ${name(from)} before ${name(to)}`;
+  return `${name(from)} completed (op ${completion[from]}) before ${name(to)} was invoked (op ${start[to]})`;
 }

@@ -23,7 +23,7 @@ export function findInternalLists(txns: Transactions, findings: Findings, descri
     findings.add('internal', [txns.owner[read] ?? 0], txns.key[read] ?? 0, () => {
       const saw = before >= 0 ? [`had read it as ${describer.read(before)}`] : [];
       const did = own.length > 0 ? [`had appended ${own.slice(0, 8).join(', ')} to it`] : [];
-      return `${describer.readBy(read)}, although it ${[...saw, ...did].join(' and ')} before.`;
+      return `${describer.readBy(read)}, although earlier in the same transaction it ${[...saw, ...did].join(' and ')}.`;
     });
   }
 }
@@ -77,7 +77,7 @@ export function findInternalRegisters(txns: Transactions, findings: Findings, de
         kind[before] === readMicro
           ? `read it as ${describer.read(before)}`
           : `written ${describer.element(before)} to it`;
-      return `${describer.readBy(read)}, although it had ${known} before.`;
+      return `${describer.readBy(read)}, although earlier in the same transaction it had ${known}.`;
     });
   }
 }
@@ -94,7 +94,7 @@ export function findFutureReads(
     const write = kind[read] === readMicro ? futureWrite(read) : -1;
     if (write < 0) continue;
     findings.add('future-read', [owner[read] ?? 0], key[read] ?? 0, () => {
-      const late = `its own ${describer.write(write)} came only later`;
+      const late = `its own ${describer.write(write)} comes later in the transaction`;
       return `${describer.readBy(read)}, but ${late}.`;
     });
   }

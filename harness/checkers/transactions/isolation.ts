@@ -65,13 +65,13 @@ const levels: Readonly<Record<IsolationLevel, Level>> = {
     order: 'none',
   },
   'read-committed': {
-    meaning: 'only what was committed is read (PL-2)',
+    meaning: 'transactions read only committed data (PL-2)',
     anomalies: dirt,
     classes: dependent,
     order: 'none',
   },
   'repeatable-read': {
-    meaning: 'what a transaction has read is not overwritten before it is done (PL-2.99)',
+    meaning: 'data that a transaction has read is not overwritten until it commits (PL-2.99)',
     promise: { isSnapshot: false, order: 'none' },
     anomalies: [...dirt, 'lost-update'],
     classes: any,
@@ -79,22 +79,22 @@ const levels: Readonly<Record<IsolationLevel, Level>> = {
   },
   'snapshot-isolation': snapshots(
     'none',
-    'transactions read from a snapshot, and none overwrites what it has not seen',
+    'transactions read from a snapshot, and concurrent transactions never write the same key',
   ),
-  serializable: serial('none', 'transactions are as if one came after the other'),
+  serializable: serial('none', 'transactions appear to execute one at a time'),
   'strong-session-snapshot-isolation': snapshots(
     'process',
-    'snapshot isolation, and sessions see what they did before',
+    'snapshot isolation, and every snapshot includes the session’s earlier transactions',
   ),
   'strong-session-serializable': serial(
     'process',
-    'serializable in an order that keeps the order of every session',
+    'serializable in an order that respects each session’s order',
   ),
   'strong-snapshot-isolation': snapshots(
     'realtime',
-    'snapshot isolation, and every snapshot holds all that was complete',
+    'snapshot isolation, and every snapshot includes all transactions that had completed',
   ),
-  'strict-serializable': serial('realtime', 'serializable in an order that keeps the order in real time'),
+  'strict-serializable': serial('realtime', 'serializable in an order that respects real time'),
 };
 
 /** The specs of which histories are judged, and how those are recorded. */

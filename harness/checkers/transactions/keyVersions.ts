@@ -49,19 +49,19 @@ function report(
   const name = (version: number): string => (version < kind.length ? describer.element(version) : 'null');
   const step = ({ from, to, before, after }: VersionPair): string => {
     if (before >= 0)
-      return `${describer.who(before)} had ${describer.key(micro)} at ${name(from)} before ${describer.who(after)} had it at ${name(to)}`;
-    if (from >= kind.length) return `null was there before ${name(to)} was written`;
+      return `${describer.who(before)} accessed ${describer.key(micro)} = ${name(from)} before ${describer.who(after)} accessed ${describer.key(micro)} = ${name(to)}`;
+    if (from >= kind.length) return `the initial null precedes ${name(to)}`;
     return `${describer.who(owner[to] ?? 0)} had read ${name(from)} when it wrote ${name(to)}`;
   };
   const shown = cycle.flatMap(({ from, to, before, after }) => {
     if (before >= 0) return [before, after];
     return [from, to].filter((version) => version < kind.length).map((version) => owner[version] ?? 0);
   });
-  const order = assumption === 'sequential' ? 'the order of sessions' : 'real time';
+  const order = assumption === 'sequential' ? 'session order' : 'real time';
   findings.add('cyclic-versions', [...new Set(shown)], key[micro] ?? 0, () => {
     const steps = cycle.slice(0, stepsMax).map(step);
     const more = cycle.length > stepsMax ? ` (${cycle.length} steps in all)` : '';
-    return `${steps.join('; ')}${more}: no order of the values of ${describer.key(micro)} agrees with ${order}.`;
+    return `${steps.join('; ')}${more}: no version order of ${describer.key(micro)} is consistent with ${order}.`;
   });
 }
 

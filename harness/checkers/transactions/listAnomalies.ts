@@ -99,7 +99,7 @@ export class ListAnomalies {
     const other = this.findings.keeps('incompatible-order') ? this.contradicting(read) : read;
     this.findings.add('incompatible-order', [owner[read] ?? 0, owner[other] ?? 0], of, () => {
       const lists = `${describer.who(owner[other] ?? 0)} read ${describer.key(read)} as ${describer.read(other)}, but ${describer.who(owner[read] ?? 0)} read ${describer.read(read)}`;
-      return `${lists}: neither list begins with the other, so no order of the appends explains both.`;
+      return `${lists}: neither list is a prefix of the other, so no order of the appends explains both.`;
     });
   }
 
@@ -192,7 +192,8 @@ export class ListAnomalies {
       'duplicate-elements',
       read,
       [micro],
-      () => `: ${describer.element(micro)} is in it twice, but was appended once, by ${this.ownerOf(micro)}`,
+      () =>
+        `: ${describer.element(micro)} appears twice but was appended only once, by ${this.ownerOf(micro)}`,
     );
   }
 
@@ -202,7 +203,7 @@ export class ListAnomalies {
       read,
       [micro],
       () =>
-        `, but ${this.describer.element(micro)} was only appended by a transaction that failed, ${this.ownerOf(micro)}`,
+        `, but ${this.describer.element(micro)} was only appended by ${this.ownerOf(micro)}, which aborted`,
     );
   }
 
@@ -213,7 +214,7 @@ export class ListAnomalies {
       read,
       [last],
       () =>
-        `, but ${this.ownerOf(last)} appended ${describer.element(next)} after ${describer.element(last)}: an intermediate state`,
+        `, an intermediate state: ${this.ownerOf(last)} appended ${describer.element(last)} and then ${describer.element(next)}`,
     );
   }
 
@@ -221,8 +222,8 @@ export class ListAnomalies {
     const { describer, findings, txns } = this;
     const all = [failed, micro, read].map((each) => txns.owner[each] ?? 0);
     findings.add('dirty-update', all, txns.key[read] ?? 0, () => {
-      const onTop = `${this.ownerOf(micro)} appended ${describer.element(micro)} on top of it, as ${this.ownerOf(read)} read: ${describer.read(read)}`;
-      return `${this.ownerOf(failed)} failed, but its append of ${describer.element(failed)} to ${describer.key(failed)} was not undone, and ${onTop}.`;
+      const onTop = `${this.ownerOf(micro)} appended ${describer.element(micro)} after it, and ${this.ownerOf(read)} read ${describer.read(read)}`;
+      return `${this.ownerOf(failed)} aborted, but its append of ${describer.element(failed)} to ${describer.key(failed)} was not rolled back: ${onTop}.`;
     });
   }
 

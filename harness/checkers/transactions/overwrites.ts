@@ -63,7 +63,7 @@ export function findLostUpdates(
     findings.add('lost-update', [owner[other] ?? 0, owner[read] ?? 0], key[read] ?? 0, () => {
       const both = `${describer.who(owner[other] ?? 0)} and ${describer.who(owner[read] ?? 0)} both read ${describer.key(read)} as ${describer.read(read)}`;
       const writes = `${describer.element(nextWrite[other] ?? 0)} and ${describer.element(write)}`;
-      return `${both}, and both wrote to it (${writes}): one overwrote the other's update without having seen it.`;
+      return `${both}, and both wrote to it (${writes}): one overwrote the other's update without seeing it.`;
     });
   }
 }

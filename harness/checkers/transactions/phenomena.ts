@@ -2,6 +2,7 @@
 import { undecided, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget } from '../checker.ts';
+import { budgetUsedUp } from '../undecided.ts';
 import { type Analysis, analysisOf } from './analysis.ts';
 import { ofCycle, ofFinding } from './anomalies.ts';
 import { Cycles, type Forbidden } from './cycles.ts';
@@ -34,7 +35,7 @@ export function judge(
   budget: Budget,
   verdictOn: (analysis: Analysis) => Verdict,
 ): Verdict {
-  if (!budget.spend(1)) return undecided('the budget was used up before the check began');
+  if (!budget.spend(1)) return undecided(budgetUsedUp);
   return orUndecided(() => {
     const analysis = analysisOf(history, dialect, budget);
     const verdict = verdictOn(analysis);

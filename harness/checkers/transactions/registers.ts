@@ -127,12 +127,12 @@ function judgeRead(
   const writer = owner[write] ?? 0;
   if (status[writer] === aborted)
     findings.add('G1a', [reader, writer], key[read] ?? 0, () => {
-      return `${saw()}, but that was only written by a transaction that failed, ${describer.who(writer)}.`;
+      return `${saw()}, but that value was only written by ${describer.who(writer)}, which aborted.`;
     });
   else if (writer !== reader && (nextWrite[write] ?? -1) >= 0)
     findings.add('G1b', [reader, writer], key[read] ?? 0, () => {
-      const replaced = `${describer.who(writer)} replaced it with ${describer.element(nextWrite[write] ?? 0)} later on`;
-      return `${saw()}, but ${replaced}: an intermediate state.`;
+      const replaced = `${describer.who(writer)} wrote it and then overwrote it with ${describer.element(nextWrite[write] ?? 0)}`;
+      return `${saw()}, an intermediate state: ${replaced}.`;
     });
 }
 
@@ -168,7 +168,7 @@ function findCyclicVersions(
     findings.add('cyclic-versions', txnsOf, key[write] ?? 0, () => {
       const values = cycle.slice(0, 8).map((micro) => describer.element(micro));
       const who = txnsOf.slice(0, 8).map((txn) => describer.who(txn));
-      return `${describer.key(write)} went from ${[...values, values[0]].join(' to ')}: each value was written by a transaction that had read the one before (${who.join(', ')}).`;
+      return `${describer.key(write)} went from ${[...values, values[0]].join(' to ')}: each value was written by a transaction that had read the previous one (${who.join(', ')}).`;
     });
   }
 }

@@ -77,7 +77,7 @@ export class Writers {
 
   private writtenNothing(write: number): string {
     const op = this.txns.history.operations.start[this.txns.owner[write] ?? 0];
-    return `op ${op} writes null, which is also the initial value: reads cannot tell the two apart`;
+    return `op ${op} writes null, which is also the initial value: reads cannot distinguish the two`;
   }
 
   private writtenTwice(first: number, second: number): string {
@@ -87,6 +87,6 @@ export class Writers {
     const element = describeValue(JSON.parse(txns.tokens.textOf(txns.token[first] ?? 0)) as Json);
     const key = txns.keyText(txns.key[first] ?? 0);
     const on = key === '' ? '' : ` to ${describeValue(JSON.parse(key) as Json)}`;
-    return `${element} was written twice${on} (ops ${a} and ${b}): its readers cannot be matched to one write`;
+    return `${element} was written twice${on} (ops ${a} and ${b}), so reads of it cannot be matched to a write`;
   }
 }

@@ -35,7 +35,7 @@ describe('what a directed test expects', () => {
     const [refused] = verdictOf({ type: 'fail', error: '503 no quorum' }, 'answer').anomalies;
     assert.equal(
       refused?.explanation,
-      'write 1 on x at n1 (process 0, ops 0–1) was refused (503 no quorum), though a majority was out of reach',
+      'write 1 on x at n1 (process 0, ops 0–1) was rejected (503 no quorum), although a majority was out of reach',
     );
   });
 

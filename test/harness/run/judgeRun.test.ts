@@ -195,7 +195,7 @@ describe('the judge', () => {
     );
     const results = judge({ ...input(verdicts, { claims }), history: end });
     assert.equal(results.valid, 'unknown');
-    assert.match(results.reasons.join(), /^linearizable: .* final reads of x \(3 tries\) failed/);
+    assert.match(results.reasons.join(), /^linearizable: .* final reads of x \(3 attempts\) failed/);
     assert.deepEqual(results.guarantee.held, ['sequential'], 'it says nothing of the end');
     assert.equal(results.figures?.lost, null);
   });

@@ -51,8 +51,7 @@ describe('a spec of your own', () => {
     ).anomalies;
     assert.equal(
       anomaly?.explanation,
-      'pop by process 0 (ops 4–5) answered 1, but whenever it could have taken effect, the state was [1,2]; ' +
-        'it contradicts push 1 by process 0 (ops 0–1) and push 2 by process 0 (ops 2–3).',
+      'pop by process 0 (ops 4–5) returned 1, but the state at that point had to be [1,2]; this conflicts with push 1 by process 0 (ops 0–1) and push 2 by process 0 (ops 2–3).',
     );
     assert.deepEqual(anomaly?.prefix, [
       { op: 0, state: '[1]' },
@@ -76,17 +75,14 @@ describe('a spec of your own', () => {
   it('is told what is wrong with its definition, all at once', () => {
     assert.throws(
       () => defineSpec({ name: '', observers: [1] } as never),
-      /no sequential spec: `name` must be a text; `step` must be .*; `init` must be .*; `observers` must be/,
+      /invalid spec: `name` must be a non-empty string; `step` must be .*; `init` must be .*; `observers` must be/,
     );
   });
 
   it('is told of fields that it misspells, which would change the verdict', () => {
     const step = (state: Json): Json => state;
     const misspelt = { name: 'mine', init: null, step, observer: ['read'] };
-    assert.throws(
-      () => defineSpec(misspelt),
-      /no sequential spec: no option 'observer'; did you mean observers/,
-    );
+    assert.throws(() => defineSpec(misspelt), /invalid spec: no option 'observer'; did you mean observers/);
     const choosing = { name: 'mine', init: () => [null], step: (state: Json) => [state], bykey: false };
     assert.throws(() => determinised(choosing), /no option 'bykey'; did you mean byKey/);
   });
@@ -103,19 +99,27 @@ describe('a spec of your own', () => {
         (state as Json[]).push(1);
         return state;
       },
-      /the spec bad failed at 'push': it changes a state or a value in place, but must return a new one/,
+      /the spec bad threw an error on 'push': step must return a new state instead of mutating its arguments/,
     ],
-    ['answers nothing', () => undefined as never, /the state after it holds undefined, which is no JSON/],
-    ['answers what is no JSON', () => new Map() as never, /the state after it holds a Map, which is no JSON/],
-    ['answers NaN in a list', () => [NaN], /holds NaN, which is no JSON/],
-    ['answers a function', () => [() => 1] as never, /holds a function, which is no JSON/],
-    ['answers what holds itself', () => cyclic, /holds itself, or is nested too deeply/],
+    [
+      'answers nothing',
+      () => undefined as never,
+      /the state returned by step contains undefined, which is not JSON/,
+    ],
+    [
+      'answers what is no JSON',
+      () => new Map() as never,
+      /the state returned by step contains a Map, which is not JSON/,
+    ],
+    ['answers NaN in a list', () => [NaN], /contains NaN, which is not JSON/],
+    ['answers a function', () => [() => 1] as never, /contains a function, which is not JSON/],
+    ['answers what holds itself', () => cyclic, /is circular or nested too deeply/],
     [
       'throws',
       () => {
         throw new Error('out of paper');
       },
-      /the spec bad failed at 'push': out of paper/,
+      /the spec bad threw an error on 'push': out of paper/,
     ],
   ] as const)
     it(`makes no verdict when it ${what}, and the reason says so`, () => {
@@ -128,7 +132,7 @@ describe('a spec of your own', () => {
     const bad = defineSpec<Json>({ name: 'bad', init: () => undefined as never, step: (state) => state });
     const { valid, reason = '' } = verdictOf(bad, 'p0  |- push 1 -|');
     assert.equal(valid, 'unknown');
-    assert.match(reason, /the spec bad failed before the first operation: the first state holds undefined/);
+    assert.match(reason, /the spec bad threw an error in init: the initial state contains undefined/);
   });
 });
 
@@ -146,7 +150,7 @@ describe('a spec that leaves a choice', () => {
     const [anomaly] = verdictOf(lossyRegister, 'p0  |- write 1 -|  |- read -> 3 -|').anomalies;
     assert.equal(
       anomaly?.explanation,
-      'read by process 0 (ops 2–3) answered 3, but whenever it could have taken effect, the state was 1 or null.',
+      'read by process 0 (ops 2–3) returned 3, but the state at that point had to be 1 or null.',
     );
   });
 

@@ -78,7 +78,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     ];
     assert(!allows('bank', steps));
     assert(allows('overdraft-bank', steps));
-    assert.throws(() => named('bank').init({ a: -1 }), /below zero.*overdraft-bank/);
+    assert.throws(() => named('bank').init({ a: -1 }), /cannot be negative.*overdraft-bank/);
   });
 
   it('versioned-register: versions grow, and belong to their values', () => {
@@ -104,9 +104,12 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     for (const answer of [[1, 'b'], { other: 1 }])
       assert.throws(
         () => allows('versioned-register', [['write', 'a', answer]]),
-        /answers it with its version/,
+        /must return that value with its version/,
       );
-    assert.throws(() => allows('versioned-register', [['read', null, 'a']]), /read with its version/);
+    assert.throws(
+      () => allows('versioned-register', [['read', null, 'a']]),
+      /a read must return \[version, value\]/,
+    );
   });
 
   it('owner-lock: one owner at a time, whoever asks, with growing tokens', () => {

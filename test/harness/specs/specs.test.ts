@@ -70,7 +70,7 @@ describe('the sequential specs', () => {
   it('queue and append: hold lists at first, and nothing else', () => {
     for (const name of ['queue', 'append'])
       for (const initial of ['ab', 7, true, { a: 1 }])
-        assert.throws(() => specNamed(name)?.init(initial), /holds? (a list|lists).*, not /, name);
+        assert.throws(() => specNamed(name)?.init(initial), /must be a list, not /, name);
     assert.deepEqual(specNamed('queue')?.init([1, 2]), [1, 2]);
     assert.deepEqual(specNamed('append')?.init([1, 2]), { value: [1, 2] });
     assert.deepEqual(specNamed('append')?.init(''), specNamed('append')?.init([]));

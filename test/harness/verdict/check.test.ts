@@ -71,9 +71,9 @@ describe('check', () => {
     assert.equal(check(first, { spec: 'register', initial: 7 }).valid, true);
     assert.throws(
       () => check([], { spec: 'unique-ids', initial: 7 }),
-      /CheckError: unique-ids always begins/,
+      /CheckError: unique-ids always starts empty/,
     );
-    assert.throws(() => check([], { spec: 'set', initial: 7 }), /CheckError: no initial value of set/);
+    assert.throws(() => check([], { spec: 'set', initial: 7 }), /CheckError: invalid initial value for set/);
     const nothing = drawn('p0  |- x: write 1 -|  |- x: read -> null -|');
     assert.equal(check(nothing, { spec: 'register' }).valid, false);
     assert.equal(check(nothing, { spec: 'register', nilRead: 'unknown' }).valid, true);

@@ -106,7 +106,7 @@ describe('what leader-follower does not claim', function () {
     };
     const lost = runTrial(campaign({ ...flags, set: [failover, 'ack=1'] }), 1);
     assert.equal(lost.kind, 'no-lost-writes');
-    assert.match(lost.explanation, /was acknowledged, but after the last change/);
+    assert.match(lost.explanation, /was acknowledged, but after the last update/);
     const kept = runTrial(campaign({ ...flags, set: [failover, 'ack=majority'] }), 1);
     assert.equal(kept.kind, null, kept.explanation);
   });

@@ -19,8 +19,8 @@ interface Anomaly {
   readonly claimsNothing?: true;
 }
 
-const staleRead = /but .* (was written .*and acknowledged|had read .*) before it began/;
-const inversion = /(had read|had answered) .* before it began .*: a new–old inversion/;
+const staleRead = /but .* (was acknowledged before the \w+ started|had already seen)/;
+const inversion = /the earlier .* had already seen .*\(a new–old inversion\)/;
 
 const anomalies: readonly Anomaly[] = [
   {
@@ -79,7 +79,7 @@ const anomalies: readonly Anomaly[] = [
     guarantee: 'convergence',
     profile: 'partition',
     seed: 32,
-    explanation: /no node changed its answer/,
+    explanation: /no node changed its value/,
     claimsNothing: true,
   },
 ];

@@ -84,10 +84,10 @@ export function foundTwice(
     .sort((a, b) => a.end - b.end) as [Fact, Fact];
   return new Refusal(() => {
     const took = isOpen(last)
-      ? `${describeFact(last)} was seen to succeed`
+      ? `${describeFact(last)} is known to have taken effect`
       : describeOutcome(operationOf(last));
     const value = valueIn(last.history, last.seen);
-    const sentence = `${took}, but ${describeFact(first)} had found the same ${value}, which was there only once.`;
+    const sentence = `${took}, but ${describeFact(first)} had also matched ${value}, which was written only once.`;
     return { rows: rowsOf(evidence), sentence };
   });
 }
@@ -107,7 +107,7 @@ export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluste
   const shown = acknowledged[0] ?? factOf(cells, read);
   return new Refusal(() => {
     const values = made.map((fact) => valueIn(fact.history, fact.left));
-    const only = `${listed(values, 'and')} can only have come from one another: ${listed(made.map(describeFact), 'and')}`;
+    const only = `${listed(values, 'and')} can each only result from a cas on another of them: ${listed(made.map(describeFact), 'and')}`;
     return {
       rows: rowsOf([...made, shown]),
       sentence: `${describeOutcome(operationOf(shown))}, but ${only}.`,
@@ -142,12 +142,12 @@ function inChain(first: Fact, last: Fact): Proof {
   if (isRead(last)) {
     const head = describeOutcome(operationOf(last));
     const again = `${notAgain(history, last.seen)}${inversionOf(first, last)}`;
-    return { rows, sentence: `${head}, but ${known(first)} and ${again}.` };
+    return { rows, sentence: `${head}, but ${known(first, last)}, and ${again}.` };
   }
   const [head, value] = [describeOutcome(operationOf(first)), valueIn(history, leftBy(last))];
   const later = explainWrittenLater(history.events.values.get(leftBy(last)), operationOf(last));
   const saw = foundBy(first);
   if (saw === leftBy(last)) return { rows, sentence: `${head}, but ${later}.` };
-  const made = `${valueIn(history, saw)} can only come from ${value}, by a chain of cas operations`;
+  const made = `${valueIn(history, saw)} can only result from ${value} through a chain of cas operations`;
   return { rows, sentence: `${head}, but ${made}, and ${later}.` };
 }

@@ -3,7 +3,7 @@ import { okOutcome } from '../../../history/columns/operations.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { firstWhere } from '../../../history/columns/sorted.ts';
 import { describeOutcome, listed, describeOperation } from '../../describe.ts';
-import { explainSeen } from '../../explain.ts';
+import { explainKnown } from '../../explain.ts';
 import { Refusal } from './refusal.ts';
 import { none } from './scratch.ts';
 import type { Part } from './specialCase.ts';
@@ -22,15 +22,15 @@ export function tooHigh(part: Part, row: number): Refusal {
       (other) => f[other] === add && outcome[other] === okOutcome && (start[other] ?? 0) < (end[row] ?? 0),
     ).length;
     const open =
-      begun > 1 && begun > acknowledged ? `, ${begun - acknowledged} of them without an answer,` : '';
+      begun > 1 && begun > acknowledged ? `, ${begun - acknowledged} of them with an unknown outcome,` : '';
     const adds = begun === 1 ? '1 add' : `${begun} adds`;
-    const sentence = `${describeOutcome(part.history.operation(row))}, but ${origin(part)}only ${adds}${open} had begun when it ended.`;
+    const sentence = `${describeOutcome(part.history.operation(row))}, but ${origin(part)}only ${adds}${open} had started by the time the read completed.`;
     return { rows: [row], sentence };
   });
 }
 
 function origin({ initial }: Part): string {
-  return asSum(initial) === 0 ? '' : `the counter began at ${asSum(initial)} and `;
+  return asSum(initial) === 0 ? '' : `the counter started at ${asSum(initial)} and `;
 }
 
 /** A read of less than was surely counted before it began. */
@@ -51,13 +51,14 @@ function reasonOf(part: Part, from: number, adds: readonly number[]): string {
     adds.map((row) => describeOperation(history.operation(row))),
     'and',
   );
-  if (from === none) return `${origin(part)}this was added and acknowledged before it began: ${added}`;
+  if (from === none)
+    return `${origin(part)}${added} ${adds.length === 1 ? 'was' : 'were'} acknowledged before the read started`;
   const operation = history.operation(from);
   const sum = asSum(operation.completion?.value);
-  const read = explainSeen(operation, sum);
+  const read = explainKnown(operation, sum, true);
   return adds.length === 0
-    ? `${read} and nothing is subtracted`
-    : `${read}, and what was added and acknowledged between the two is not counted: ${added}`;
+    ? `${read}, and the counter never decreases`
+    : `${read}, and ${added} ran and completed between the two reads`;
 }
 
 /**

@@ -55,9 +55,10 @@ export function valueIn(history: History, id: number): string {
   return describeValue(history.events.values.get(id));
 }
 
-/** What was there before another operation began, as one that had ended tells. */
-export function known(fact: Fact): string {
-  return explainKnown(operationOf(fact), fact.history.events.values.get(leftBy(fact)), isRead(fact));
+/** That `fact` wrote or read its value before `blamed` started. */
+export function known(fact: Fact, blamed: Fact): string {
+  const value = fact.history.events.values.get(leftBy(fact));
+  return explainKnown(operationOf(fact), value, isRead(fact), operationOf(blamed).invocation.f);
 }
 
 export function notAgain(history: History, value: number): string {

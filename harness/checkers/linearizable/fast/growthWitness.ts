@@ -1,7 +1,7 @@
 /** Which operations prove that something that only grows is not linearizable, and why. */
 import { explainUnwritten } from '../../explain.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
-import { describeOperation, reference } from '../../describe.ts';
+import { describeOperation } from '../../describe.ts';
 import { valueIn } from './facts.ts';
 import type { Answer, Growth, Inversion, Oddity } from './growth.ts';
 import { Refusal, type Proof } from './refusal.ts';
@@ -27,11 +27,11 @@ export function odd({ part, scratch, adder }: Growth, { answer, value, what }: O
   return new Refusal(() => {
     const [read, words] = [describeRow(part, answer.row), valueIn(history, value)];
     if (what === 'twice') {
-      const once = `it was ${done(part)} only once: ${describeRow(part, add)}`;
-      return { rows: [answer.row, add], sentence: `${read} had ${words} twice, but ${once}.` };
+      const once = `it was ${done(part)} only once, by ${describeRow(part, add)}`;
+      return { rows: [answer.row, add], sentence: `${read} returned ${words} twice, but ${once}.` };
     }
     const why = explainUnwritten(history, answer.row, value, done(part));
-    return { rows: [answer.row, ...why.rows], sentence: `${read} had ${words}, but ${why.words}.` };
+    return { rows: [answer.row, ...why.rows], sentence: `${read} returned ${words}, but ${why.words}.` };
   });
 }
 
@@ -39,9 +39,9 @@ export function odd({ part, scratch, adder }: Growth, { answer, value, what }: O
 export function apart({ part }: Growth, a: Answer, b: Answer): Refusal {
   return new Refusal(() => {
     const [own, other] = [lackingIn(part, a, b), lackingIn(part, b, a)];
-    const first = `${describeRow(part, a.row)} had ${own} but not ${other}`;
-    const second = `${describeRow(part, b.row)} had ${other} but not ${own}`;
-    return { rows: [a.row, b.row], sentence: `${first}, while ${second}, and nothing removes elements.` };
+    const first = `${describeRow(part, a.row)} returned ${own} but not ${other}`;
+    const second = `${describeRow(part, b.row)} returned ${other} but not ${own}`;
+    return { rows: [a.row, b.row], sentence: `${first}, while ${second}, and elements are never removed.` };
   });
 }
 
@@ -50,11 +50,11 @@ export function forked({ part }: Growth, a: Answer, b: Answer, position: number)
   return new Refusal(() => {
     const [first, second] = [a, b].map((answer) => {
       const id = idsIn(part, answer)[position];
-      return `${describeRow(part, answer.row)} had ${id === undefined ? 'nothing' : valueIn(part.history, id)}`;
+      return `${describeRow(part, answer.row)} returned ${id === undefined ? 'nothing' : valueIn(part.history, id)}`;
     });
     return {
       rows: [a.row, b.row],
-      sentence: `${first} at position ${position}, where ${second}, and lists only grow at their end.`,
+      sentence: `${first} at index ${position}, but ${second} there, and the list is append-only.`,
     };
   });
 }
@@ -74,19 +74,21 @@ export function outOfOrder(growth: Growth, { first, last }: Inversion): Refusal 
     const rows = [first, last];
     if (early && late) {
       const element = lackingIn(part, early, late);
-      const { invocation } = part.history.operation(first);
-      const seen = `process ${invocation.process} had read it before that began (${reference(part.history.operation(first))})`;
-      return { rows, sentence: `${describeRow(part, last)} did not have ${element}, but ${seen}.` };
+      const seen = `${describeRow(part, first)} had returned it before the read started`;
+      return { rows, sentence: `${describeRow(part, last)} is missing ${element}, but ${seen}.` };
     }
     if (early) {
-      const later = `it was first ${done(part)} after that: ${describeRow(part, last)}`;
-      return { rows, sentence: `${describeRow(part, first)} had ${elementOf(part, last)}, but ${later}.` };
-    }
-    if (late) {
-      const known = `it was ${done(part)} and acknowledged before that began (${reference(part.history.operation(first))})`;
+      const later = `it was not ${done(part)} until later, by ${describeRow(part, last)}`;
       return {
         rows,
-        sentence: `${describeRow(part, last)} did not have ${elementOf(part, first)}, but ${known}.`,
+        sentence: `${describeRow(part, first)} returned ${elementOf(part, last)}, but ${later}.`,
+      };
+    }
+    if (late) {
+      const known = `${describeRow(part, first)} was acknowledged before the read started`;
+      return {
+        rows,
+        sentence: `${describeRow(part, last)} is missing ${elementOf(part, first)}, but ${known}.`,
       };
     }
     return addedInOrder(part, answers, first, last);
@@ -96,7 +98,7 @@ export function outOfOrder(growth: Growth, { first, last }: Inversion): Refusal 
 /** `first` was added before `last`, but some answer has `last` without it, or before it. */
 function addedInOrder(part: Part, answers: readonly Answer[], first: number, last: number): Proof {
   const { input } = part.history.operations;
-  const order = `${describeRow(part, first)} had ended before ${describeRow(part, last)} began`;
+  const order = `${describeRow(part, first)} completed before ${describeRow(part, last)} started`;
   for (const answer of answers) {
     const ids = idsIn(part, answer);
     if (!ids.includes(input[last] ?? 0)) continue;
@@ -104,7 +106,7 @@ function addedInOrder(part: Part, answers: readonly Answer[], first: number, las
     const had = ids.includes(input[first] ?? 0) ? `${b} before ${a}` : `${b} but not ${a}`;
     return {
       rows: [first, last, answer.row],
-      sentence: `${describeRow(part, answer.row)} had ${had}, but ${order}.`,
+      sentence: `${describeRow(part, answer.row)} returned ${had}, but ${order}.`,
     };
   }
   throw new Error('an element without a rank precedes another one');

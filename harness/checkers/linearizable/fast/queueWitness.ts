@@ -29,14 +29,14 @@ export function dequeuedTwice(part: Part, enqueue: number, dequeues: readonly [n
   const [first, last] = [...dequeues].sort((a, b) => (end[a] ?? 0) - (end[b] ?? 0)) as [number, number];
   return new Refusal(() => ({
     rows: [enqueue, first, last],
-    sentence: `${headOf(part, last)}, but so did ${describeRow(part, first)}, and ${elementOf(part, enqueue)} was enqueued only once: ${describeRow(part, enqueue)}.`,
+    sentence: `${headOf(part, last)}, but so did ${describeRow(part, first)}, and ${elementOf(part, enqueue)} was enqueued only once, by ${describeRow(part, enqueue)}.`,
   }));
 }
 
 export function fromTheFuture(part: Part, enqueue: number, dequeue: number): Refusal {
   return new Refusal(() => ({
     rows: [dequeue, enqueue],
-    sentence: `${headOf(part, dequeue)}, but ${elementOf(part, enqueue)} was first enqueued after that: ${describeRow(part, enqueue)}.`,
+    sentence: `${headOf(part, dequeue)}, but ${elementOf(part, enqueue)} was not enqueued until later, by ${describeRow(part, enqueue)}.`,
   }));
 }
 
@@ -46,15 +46,15 @@ export function overtaken({ part, enqueue, dequeue }: Elements, first: number, s
   const [late, early] = [dequeue[first] ?? none, dequeue[second] ?? none];
   return new Refusal(() => {
     const [a, b] = [elementOf(part, before), elementOf(part, after)];
-    const order = `${describeRow(part, before)} had ended before ${describeRow(part, after)} began`;
+    const order = `${describeRow(part, before)} completed before ${describeRow(part, after)} started`;
     const fate =
       late === none
         ? `${a} had not been dequeued by then`
-        : `${a} was dequeued only later: ${describeRow(part, late)}`;
+        : `${a} was not dequeued until ${describeRow(part, late)}`;
     const rows = [before, after, early, ...(late === none ? [] : [late])];
     return {
       rows,
-      sentence: `${headOf(part, early)}, but ${a} stood before ${b}, because ${order}, and ${fate}.`,
+      sentence: `${headOf(part, early)}, but ${a} was ahead of ${b} in the queue: ${order}, and ${fate}.`,
     };
   });
 }
@@ -74,8 +74,8 @@ export function neverEmpty(
       const until =
         dequeued === none
           ? 'and had not been dequeued by then'
-          : `and until ${describeRow(part, dequeued)} began`;
-      return `${elementOf(part, enqueued)} was in it after ${describeRow(part, enqueued)} ${until}`;
+          : `and until ${describeRow(part, dequeued)} started`;
+      return `${elementOf(part, enqueued)} was in the queue after ${describeRow(part, enqueued)} ${until}`;
     });
     const rows = stays.flatMap(({ enqueued, dequeued }) =>
       dequeued === none ? [enqueued] : [enqueued, dequeued],

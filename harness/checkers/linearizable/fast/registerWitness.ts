@@ -12,6 +12,7 @@ import {
   leftBy,
   notAgain,
   operationOf,
+  describeFact,
   describeFactWithAnswer,
   valueIn,
   type Fact,
@@ -91,29 +92,30 @@ function lastStartedOf(cells: Cells, zoneOf: Int32Array, zone: number): Fact {
 function between(first: Fact | number, single: Fact, last: Fact): Proof {
   const { history } = last;
   const value = foundBy(last);
-  const [head, replaced] = [describeOutcome(operationOf(last)), known(single)];
+  const [head, replaced] = [describeOutcome(operationOf(last)), known(single, last)];
   const rows = [...(typeof first === 'number' ? [] : [first.row]), single.row, last.row];
   if ((typeof first === 'number' ? first : leftBy(first)) !== value)
     return { rows, sentence: `${head}, but ${replaced}, and ${madeOf(first, value, last)}.` };
   const seenFirst =
-    typeof first === 'number' || !isRead(first) ? '' : `, after ${describeFactWithAnswer(first)},`;
+    typeof first === 'number' || !isRead(first) ? '' : ` and after ${describeFactWithAnswer(first)}`;
   const again = `${notAgain(history, value)}${inversionOf(single, last)}`;
-  return { rows, sentence: `${head}, but ${replaced}${seenFirst} and ${again}.` };
+  return { rows, sentence: `${head}, but ${replaced}${seenFirst}, and ${again}.` };
 }
 
 /** That a value came of another one by cas operations, with nothing else in between. */
 function madeOf(first: Fact | number, value: number, { history }: Fact): string {
   const made = valueIn(history, value);
-  const chain = `${made} can only come, by a chain of cas operations, from`;
-  if (typeof first === 'number') return `${chain} the initial ${valueIn(history, first)}`;
-  return `${chain} ${valueIn(history, leftBy(first))}, which was there before that: ${describeFactWithAnswer(first)}`;
+  const chain = `${made} can only result from a chain of cas operations on`;
+  if (typeof first === 'number') return `${chain} the initial value ${valueIn(history, first)}`;
+  return `${chain} ${valueIn(history, leftBy(first))}, an earlier value (${describeFact(first)})`;
 }
 
 /** Of two zones each was there before the other: `first` ended before `later` began, `replacing` before `last` did. */
 function crossed(first: Fact, later: Fact, replacing: Fact, last: Fact): Proof {
-  const order = `${describeFactWithAnswer(later)}, after ${describeFactWithAnswer(first)}`;
+  const [old, newer] = [leftBy(first), leftBy(later)].map((value) => valueIn(last.history, value));
+  const order = `${describeFact(first)} completed before ${describeFact(later)} started`;
   return {
     rows: [first.row, later.row, replacing.row, last.row],
-    sentence: `${describeOutcome(operationOf(last))}, but ${known(replacing)}; ${order}: neither value can have come first.`,
+    sentence: `${describeOutcome(operationOf(last))}, but ${known(replacing, last)}. Also, ${order}, so ${old} would have to come both before and after ${newer}.`,
   };
 }

@@ -63,7 +63,7 @@ class CaseAnalysis {
     const cycle = this.cycleIn(assumed);
     if (cycle) return ++this.count > casesMax ? undefined : [{ assumed, cycle }];
     const open = this.pairs.filter((pair) => !assumed.some((other) => isSamePair(pair, other)));
-    if (open.length === 0) throw new Error('transactions that were refused have an order');
+    if (open.length === 0) throw new Error('the solver rejected transactions that have a valid order');
     // What is contradicted at once, one way or both, is no branch.
     const closed = ({ first, second, key }: Assumption): number =>
       [

@@ -55,4 +55,4 @@ export function searched(analysis: Analysis, promise: Promised, inferred: Verdic
 const shrinkingPart = 0.2;
 
 const stillOpen =
-  'the budget was used up: what was read refutes nothing, but whether the writes of which nobody saw what they replaced have an order is open';
+  'the check ran out of budget: the reads show no anomaly, but the search for an order of the blind writes did not finish';

@@ -49,8 +49,8 @@ export class Explainer {
     const by = reader.at(contradiction) ?? 0;
     const of = key.at(contradiction) ?? 0;
     const saw = this.saw(by, writer, named);
-    const lacking = this.isOfLists ? 'without' : 'as null, not as';
-    const told = `${saw.replace(/,$/, '')}, and yet it read ${this.key(of)} ${lacking} ${this.written(writer, of)}.`;
+    const lacking = this.isOfLists ? 'without' : 'as null instead of';
+    const told = `${saw.replace(/,$/, '')}, but it read ${this.key(of)} ${lacking} ${this.written(writer, of)}.`;
     const causal = later.at(contradiction) === initially ? 'WriteCOInitRead' : 'WriteCORead';
     return this.anomaly(this.kind(causal), named, told);
   }
@@ -67,7 +67,7 @@ export class Explainer {
     while (earlier?.at(at) !== txn || later?.at(at) !== next) at++;
     const by = reader?.at(at) ?? 0;
     const of = key?.at(at) ?? 0;
-    const values = `${this.written(next, of)}, not as ${this.written(txn, of)}`;
+    const values = `${this.written(next, of)} instead of ${this.written(txn, of)}`;
     return `${this.saw(by, txn, named)} and read ${this.key(of)} as ${values}`;
   }
 
@@ -80,7 +80,7 @@ export class Explainer {
     const wrote = this.isOfLists ? 'append' : 'write';
     const what =
       key === undefined
-        ? ', which came before in its session,'
+        ? ', which preceded it in its session,'
         : `'s ${wrote} of ${this.written(seen, key)} to ${this.key(key)}`;
     return `${named.of(by)} saw ${named.of(seen)}${what}${through}`;
   }

@@ -29,13 +29,13 @@ interface Level extends Phenomena {
 
 const levels: Readonly<Record<VisibilityLevel, Level>> = {
   'read-atomic': {
-    meaning: 'a transaction sees all or nothing of another one',
+    meaning: 'a transaction sees either all or none of another transaction’s writes',
     anomalies: [...dirt, 'internal'],
     classes: dependent,
     order: 'none',
   },
   'transactional-causal': {
-    meaning: 'a transaction sees all that led to what it sees, and all agree on the order of writes',
+    meaning: 'transactions see their whole causal past, and agree on the order of writes',
     anomalies: [...dirt, 'internal'],
     classes: dependent,
     order: 'process',
@@ -87,8 +87,8 @@ function decided(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budg
 
 /** A version that was replaced is not read any more (Bailis et al.), but the list still shows what was appended with it. */
 const buried =
-  'a list shows an append of a transaction of which other appends are missing, but others have appended to it since; ' +
-  'whether that is read atomic depends on the definition';
+  'a transaction saw only some of another transaction’s appends, but the one that it saw was not the last in its list; ' +
+  'definitions of read atomic disagree on this case';
 
 interface VisibilityCheck {
   readonly analysis: Analysis;

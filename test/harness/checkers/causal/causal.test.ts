@@ -91,7 +91,7 @@ p0  |- x: read -> 5 -|`;
 spec: cas-register
 p0  |- x: write 1 -|  |- x: cas [1, 2] -> false -|`);
     assert.equal(verdicts.get('cc')?.valid, 'unknown');
-    assert.match(verdicts.get('cc')?.reason ?? '', /^1 cas did not match/);
+    assert.match(verdicts.get('cc')?.reason ?? '', /a cas that did not match, .*\(1 in this history\)/);
     assert.equal(verdicts.get('sequential')?.valid, false);
   });
 
@@ -103,7 +103,7 @@ spec: set
 p0  |- add 1 -|`);
     const { valid, reason } = causal('cc', set).check(History.of(history), unlimited);
     assert.equal(valid, 'unknown');
-    assert.match(reason ?? '', /needs reads, writes and cas/);
+    assert.match(reason ?? '', /supports only read, write and cas/);
   });
 
   it('are unknown, with a reason, when the budget is used up', () => {

@@ -33,8 +33,7 @@ describe('explanations of what the search refuses', () => {
     );
     assert.equal(
       explanation,
-      'read of x by process 0 (ops 6–7) answered 1, but 2 was written and acknowledged before it began (ops 4–5) ' +
-        'and nothing wrote 1 again.',
+      'read of x by process 0 (ops 6–7) returned 1, but write 2 on x by process 1 (ops 4–5) was acknowledged before the read started, and 1 was not written again.',
     );
     assert.deepEqual(ops, [0, 1, 2, 3, 4, 5, 6, 7]);
     assert.deepEqual(prefix, [
@@ -52,8 +51,7 @@ describe('explanations of what the search refuses', () => {
     );
     assert.equal(
       explanation,
-      'cas [1,3] by process 0 (ops 8–9) succeeded, but 3 was written and acknowledged before it began (ops 5–7) ' +
-        'and nothing wrote 1 again.',
+      'cas [1,3] by process 0 (ops 8–9) succeeded, but write 3 by process 1 (ops 5–7) was acknowledged before the cas started, and 1 was not written again.',
     );
     assert(ops.includes(8));
     const refused = anomalyIn(
@@ -62,8 +60,7 @@ describe('explanations of what the search refuses', () => {
     );
     assert.equal(
       refused.explanation,
-      'cas [1,2] by process 1 (ops 6–7) answered false, but whenever it could have taken effect, the state was 1; ' +
-        'it contradicts read by process 0 (ops 4–5) answered 1.',
+      'cas [1,2] by process 1 (ops 6–7) returned false, but the state at that point had to be 1; this conflicts with read by process 0 (ops 4–5) returning 1.',
     );
   });
 
@@ -81,7 +78,7 @@ describe('explanations of what the search refuses', () => {
     const { explanation, ops, prefix = [] } = anomalyIn(`p0  ${writes} |- write 2 -| |- read -> 1 -|`);
     assert.match(
       explanation,
-      /but 2 was written and acknowledged before it began .* and nothing wrote 1 again\./,
+      /but write 2 .* was acknowledged before the read started, and 1 was not written again\./,
     );
     // The last writes of the value, what replaced it, and the read: not all the writes, though each takes part.
     assert.deepEqual(
@@ -106,19 +103,17 @@ describe('explanations of what special cases refuse', () => {
     [
       register,
       'p0  |- write 1 -| |- write 2 -| |- read -> 1 -|  |- write 3 -| |- read -> 9 -|',
-      'read by process 0 (ops 4–5) answered 1, but 2 was written and acknowledged before it began (ops 2–3) ' +
-        'and nothing wrote 1 again.',
+      'read by process 0 (ops 4–5) returned 1, but write 2 by process 0 (ops 2–3) was acknowledged before the read started, and 1 was not written again.',
     ],
     [
       queue,
       'p0  |- enqueue 1 -| |- enqueue 2 -| |- dequeue null -> 2 -| |- dequeue null -> 9 -| |- dequeue null -> 1 -|',
-      'dequeue by process 0 (ops 4–5) answered 2, but 1 stood before 2, because enqueue 1 by process 0 (ops 0–1) ' +
-        'had ended before enqueue 2 by process 0 (ops 2–3) began, and 1 had not been dequeued by then.',
+      'dequeue by process 0 (ops 4–5) returned 2, but 1 was ahead of 2 in the queue: enqueue 1 by process 0 (ops 0–1) completed before enqueue 2 by process 0 (ops 2–3) started, and 1 had not been dequeued by then.',
     ],
     [
       set,
       'p0  |- add 1 -| |- read -> [] -| |- add 2 -| |- read -> [9] -|',
-      'read by process 0 (ops 2–3) did not have 1, but it was added and acknowledged before that began (ops 0–1).',
+      'read by process 0 (ops 2–3) is missing 1, but add 1 by process 0 (ops 0–1) was acknowledged before the read started.',
     ],
   ];
   for (const [spec, drawing, sentence] of wrong)
@@ -134,7 +129,10 @@ describe('explanations of what special cases refuse', () => {
         'p1                 |------------- write 2 ------------|',
       ].join('\n'),
     );
-    assert.match(explanation, /^read by process 0 \(ops 5–6\) answered 1, but process 0 had read 2/);
+    assert.match(
+      explanation,
+      /^read by process 0 \(ops 5–6\) returned 1, but the earlier read by process 0 \(ops 2–4\) had already seen 2/,
+    );
     assert.deepEqual(ops, [0, 1, 2, 4, 5, 6]);
   });
 
@@ -148,7 +146,7 @@ describe('explanations of what special cases refuse', () => {
     );
     assert.equal(
       explanation,
-      'read by process 0 (ops 3–4) answered 2, but no operation had written 2: a garbage read.',
+      'read by process 0 (ops 3–4) returned 2, but no operation had written 2 (a garbage read).',
     );
     assert.deepEqual(ops, [3, 4]);
   });
@@ -164,8 +162,7 @@ describe('explanations of histories whose spec fails', () => {
       [
         {
           explanation:
-            'no order explains the answers for the whole object up to event 5, and the search for a reason failed: ' +
-            "the spec kv failed at 'append': kv appends strings, not 5.",
+            "the operations on the object up to op 5 have no linearization; no explanation is available because the spec kv threw an error on 'append': kv can only append strings, not 5.",
           ops: [5],
         },
       ],
@@ -174,7 +171,7 @@ describe('explanations of histories whose spec fails', () => {
 });
 
 describe('what an explanation costs', () => {
-  const caveat = ' (The budget cut the search short: an earlier or smaller contradiction may exist.)';
+  const caveat = ' (The search ran out of budget; an earlier or smaller counterexample may exist.)';
 
   /** A budget that counts what is spent of it and of its parts. */
   class Counted implements Budget {
@@ -254,9 +251,9 @@ describe('what an explanation costs', () => {
     }
     const history = History.of(ops);
     const whole = told(history, register, unlimited).anomaly.explanation;
-    assert.match(whole, /^read of x by process 0 \(ops 79994–79995\) answered 39994, but /);
+    assert.match(whole, /^read of x by process 0 \(ops 79994–79995\) returned 39994, but /);
     const spent = told(history, register, nodeBudget(0)).anomaly.explanation;
     assert(spent.endsWith(caveat), spent);
-    assert.match(spent, /^read of x by process 0 \(ops \d+–\d+\) answered \d+, but /);
+    assert.match(spent, /^read of x by process 0 \(ops \d+–\d+\) returned \d+, but /);
   });
 });

@@ -57,7 +57,7 @@ describe('the linearizability checker', () => {
       ['easy'],
     );
     assert.equal(verdict.stats['undecidedKeys'], 1);
-    assert.equal(verdict.reason, 'the budget was used up before 1 key was decided: hard');
+    assert.equal(verdict.reason, 'the check ran out of budget; no result for 1 key: hard');
   });
 
   it('says unknown, and why, when the budget is used up', () => {
@@ -97,7 +97,7 @@ describe('the linearizability checker', () => {
     const checker = linearizable(register, { memoryWordsMax: 100 });
     const small = checker.check(History.of(recorder.history), { spend: () => ++calls < 2 });
     assert.equal(small.valid, 'unknown');
-    assert.match(small.reason ?? '', /1 key was decided: hard/);
+    assert.match(small.reason ?? '', /no result for 1 key: hard/);
   });
 
   it('counts very many violated keys, but looks for the operations of the first ones only', () => {
@@ -118,9 +118,9 @@ describe('the linearizability checker', () => {
     );
     assert.match(
       anomalies[0]?.explanation ?? '',
-      /answered 1, but 2 was written and acknowledged before it began/,
+      /returned 1, but write 2 .* was acknowledged before the read started/,
     );
-    assert.match(anomalies[63]?.explanation ?? '', /answered 1, but whenever .* the state was 2/);
+    assert.match(anomalies[63]?.explanation ?? '', /returned 1, but the state at that point had to be 2/);
     assert.deepEqual(anomalies[64]?.ops, [8 * 64 + 7]);
   });
 
@@ -156,7 +156,7 @@ describe('the linearizability checker', () => {
     assert.equal(valid, false);
     assert.match(
       reason,
-      /the spec kv failed at 'append': kv appends strings, not 5 before 1 key was decided: strange/,
+      /the spec kv threw an error on 'append': kv can only append strings, not 5; no result for 1 key: strange/,
     );
     assert.deepEqual(
       anomalies.map(({ key }) => key),

@@ -51,7 +51,7 @@ const drawings: readonly {
     `,
     says: {
       sequential:
-        'process 2 read [2,1] of x (ops 8–9), and process 0 read [1] of x (ops 4–6): neither list begins with the other.',
+        'process 2 read [2,1] from x (ops 8–9), and process 0 read [1] from x (ops 4–6): neither list is a prefix of the other.',
     },
   },
   {
@@ -59,9 +59,10 @@ const drawings: readonly {
     drawing: 'p0  |- x: append 1 -|  |- x: read -> [] -|',
     says: {
       sequential:
-        'process 0 appended 1 to x (ops 0–1), then read [] of x (ops 2–3); process 0 read [] of x (ops 2–3), without 1, so before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
-      ccv: 'process 0 read [] of x (ops 2–3), without 1, although it depends on that append: process 0 appended 1 to x (ops 0–1).',
-      'read-your-writes': 'process 0 appended 1 to x (ops 0–1), and then read [] of x (ops 2–3), without 1.',
+        'process 0 appended 1 to x (ops 0–1), then read [] from x (ops 2–3); process 0 read [] from x (ops 2–3), which is missing 1 and so happened before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
+      ccv: 'process 0 read [] from x (ops 2–3), which is missing 1 although that append is in its causal past: process 0 appended 1 to x (ops 0–1).',
+      'read-your-writes':
+        'process 0 appended 1 to x (ops 0–1), and then read [] from x (ops 2–3), which is missing 1.',
     },
   },
   {
@@ -72,9 +73,10 @@ const drawings: readonly {
     `,
     says: {
       sequential:
-        'process 0 appended 1 to x (ops 0–1), and process 1 read [1] of x (ops 2–3), which shows it; process 1 read [1] of x (ops 2–3), then read [] of x (ops 4–5); process 1 read [] of x (ops 4–5), without 1, so before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
-      ccv: 'process 1 read [] of x (ops 4–5), without 1, although it depends on that append: process 0 appended 1 to x (ops 0–1).',
-      'monotonic-reads': 'process 1 read [1] of x (ops 2–3), and then read [] of x (ops 4–5), without 1.',
+        'process 0 appended 1 to x (ops 0–1), and process 1 read [1] from x (ops 2–3), which includes it; process 1 read [1] from x (ops 2–3), then read [] from x (ops 4–5); process 1 read [] from x (ops 4–5), which is missing 1 and so happened before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
+      ccv: 'process 1 read [] from x (ops 4–5), which is missing 1 although that append is in its causal past: process 0 appended 1 to x (ops 0–1).',
+      'monotonic-reads':
+        'process 1 read [1] from x (ops 2–3), and then read [] from x (ops 4–5), which is missing 1.',
     },
   },
   {
@@ -85,10 +87,10 @@ const drawings: readonly {
     `,
     says: {
       sequential:
-        'process 0 appended 1 to x (ops 0–1), then appended 2 to x (ops 2–3); 2 comes before 1 in a list, so process 0 appended 2 to x (ops 2–3) before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
-      ccv: 'process 0 appended 1 to x (ops 0–1), then appended 2 to x (ops 2–3); 2 comes before 1 in a list, so process 0 appended 2 to x (ops 2–3) before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
+        'process 0 appended 1 to x (ops 0–1), then appended 2 to x (ops 2–3); 2 precedes 1 in a list, so process 0 appended 2 to x (ops 2–3) before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
+      ccv: 'process 0 appended 1 to x (ops 0–1), then appended 2 to x (ops 2–3); 2 precedes 1 in a list, so process 0 appended 2 to x (ops 2–3) before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
       'monotonic-writes':
-        'process 0 appended 1 to x (ops 0–1), then appended 2 to x (ops 2–3), but process 1 read [2,1] of x (ops 4–5), in which 1 comes later.',
+        'process 0 appended 1 to x (ops 0–1), then appended 2 to x (ops 2–3), but process 1 read [2,1] from x (ops 4–5), in which 1 comes later.',
     },
   },
   {
@@ -102,7 +104,7 @@ const drawings: readonly {
       sequential: '',
       ccv: '',
       'writes-follow-reads':
-        'process 1 read [1] of x (ops 2–3), then appended 2 to x (ops 4–5), but process 2 read [2] of x (ops 6–7), in which 1 is missing.',
+        'process 1 read [1] from x (ops 2–3), then appended 2 to x (ops 4–5), but process 2 read [2] from x (ops 6–7), in which 1 is missing.',
     },
   },
   {
@@ -113,23 +115,23 @@ const drawings: readonly {
     `,
     says: {
       sequential: '',
-      ccv: 'process 1 read [] of x (ops 6–7), without 1, although it depends on that append: process 0 appended 1 to x (ops 0–1).',
+      ccv: 'process 1 read [] from x (ops 6–7), which is missing 1 although that append is in its causal past: process 0 appended 1 to x (ops 0–1).',
     },
   },
   {
     title: 'a failed append that is read',
     drawing: 'p0  |- x: append 1 -x  |- x: read -> [1] -|',
     says: {
-      sequential: 'process 0 read [1] of x (ops 2–3), but no operation had appended 1: a garbage read.',
-      ccv: 'process 0 read [1] of x (ops 2–3), but no operation had appended 1: a garbage read.',
+      sequential: 'process 0 read [1] from x (ops 2–3), but no operation had appended 1 (a garbage read).',
+      ccv: 'process 0 read [1] from x (ops 2–3), but no operation had appended 1 (a garbage read).',
     },
   },
   {
     title: 'an append that was applied twice',
     drawing: 'p0  |- x: append 1 -|  |- x: read -> [1, 1] -|',
     says: {
-      sequential: 'process 0 read [1,1] of x (ops 2–3), which shows 1 twice.',
-      ccv: 'process 0 read [1,1] of x (ops 2–3), which shows 1 twice.',
+      sequential: 'process 0 read [1,1] from x (ops 2–3), which contains 1 twice.',
+      ccv: 'process 0 read [1,1] from x (ops 2–3), which contains 1 twice.',
     },
   },
 ];

@@ -83,11 +83,11 @@ describe('object checkers and whatever stands in a history', () => {
   it('an answer of the wrong form decides nothing', () => {
     assert.deepEqual(verdictOf(setFull(named('set')), history(['read', null, 7])), [
       'unknown',
-      'read by process 0 (ops 0–1) answered 7, which is not a list',
+      'read by process 0 (ops 0–1) returned 7, which is not a list',
     ]);
     assert.deepEqual(verdictOf(counterBounds(named('counter')), history(['read', null, 'many'])), [
       'unknown',
-      'read by process 0 (ops 0–1) answered many, which is not a number',
+      'read by process 0 (ops 0–1) returned many, which is not a number',
     ]);
   });
 
@@ -95,12 +95,12 @@ describe('object checkers and whatever stands in a history', () => {
     const fraction = history(['add', 0.1, null], ['add', 0.2, null], ['read', null, 0.3]);
     assert.deepEqual(verdictOf(counterBounds(named('counter')), fraction), [
       'unknown',
-      'the amount of add 0.1 by process 0 (ops 0–1) is not a whole number',
+      'the amount of add 0.1 by process 0 (ops 0–1) is not an integer',
     ]);
     const huge = history(['add', 9e15, null], ['add', 9e15, null], ['read', null, 18e15]);
     assert.deepEqual(verdictOf(counterBounds(named('counter')), huge), [
       'unknown',
-      'the amounts are too large to be added up exactly',
+      'the amounts are too large to sum exactly',
     ]);
   });
 
@@ -120,7 +120,7 @@ describe('object checkers and whatever stands in a history', () => {
     assert(checker);
     assert.deepEqual(verdictOf(checker, history(['enqueue', null, null], ['dequeue', null, null])), [
       'unknown',
-      'null was enqueued, and dequeuing it looks the same as an empty queue',
+      'null was enqueued, and a dequeue of null cannot be distinguished from an empty queue',
     ]);
   });
 
@@ -135,7 +135,9 @@ describe('object checkers and whatever stands in a history', () => {
     const { anomalies } = setFull(named('set'), { initial: [1, 2] }).check(gone, unlimited);
     assert.deepEqual(
       anomalies.map(({ explanation }) => explanation),
-      ['1 was there from the start, yet read by process 0 (ops 0–1) misses it, and no later read shows it'],
+      [
+        '1 was in the initial set, but read by process 0 (ops 0–1) is missing it, and no later read contains it',
+      ],
     );
     const bounds = counterBounds(named('counter'), { initial: 5 });
     assert.equal(verdictOf(bounds, history(['read', null, 5])), true);

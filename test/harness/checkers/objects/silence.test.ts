@@ -54,7 +54,7 @@ describe('what a node has that gave no answer in the end', () => {
       for (const event of gone) {
         const { valid, reason } = verdictOf(noLostWrites(spec), drawing, event);
         assert.equal(valid, 'unknown');
-        assert.match(reason ?? '', /n1 gave no answer in the end/);
+        assert.match(reason ?? '', /n1 did not respond to the final reads/);
       }
     });
   }

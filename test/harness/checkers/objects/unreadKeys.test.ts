@@ -24,7 +24,7 @@ describe('a key that no final read can get back', () => {
     assert.equal(valid, false);
     assert.match(
       anomalies[0]?.explanation ?? '',
-      /write 1 on x .* was acknowledged, but .* n1 and n2 answered 404/,
+      /write 1 on x .* was acknowledged, but .* n1 and n2 returned 404/,
     );
   });
 

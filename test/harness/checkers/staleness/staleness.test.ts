@@ -68,7 +68,7 @@ p1                                |- write 1 -|  |- read -> 1 -|`,
       regular(register),
       staleRead,
       'stale-read',
-      'read by process 1 (ops 4–5) answered 1, but 2 was written and acknowledged before it began (ops 2–3) and nothing wrote 1 again.',
+      "read by process 1 (ops 4–5) returned 1, but cas [1,2] by process 0 (ops 2–3) was acknowledged before the read started, and 1 was not written again.",
     );
   });
 
@@ -79,7 +79,7 @@ p1                                |- write 1 -|  |- read -> 1 -|`,
 p0  |- x: write 1 -|
 p1                    |- x: read -> null -|`,
       'stale-read',
-      'read of x by process 1 (ops 2–3) answered null, but 1 was written and acknowledged before it began (ops 0–1) and nothing removed it.',
+      'read of x by process 1 (ops 2–3) returned null, but write 1 on x by process 0 (ops 0–1) was acknowledged before the read started, and the value was not deleted in between.',
     );
   });
 
@@ -91,7 +91,7 @@ p0  |- write 1 -|       |- write 3 -|
 p1     |---------------- write 2 -----------|
 p2                                             |- read -> 1 -|`,
       'stale-read',
-      'read by process 2 (ops 6–7) answered 1, but 3 was written and acknowledged before it began (ops 3–4) and nothing wrote 1 again.',
+      'read by process 2 (ops 6–7) returned 1, but write 3 by process 0 (ops 3–4) was acknowledged before the read started, and 1 was not written again.',
     );
   });
 
@@ -102,14 +102,14 @@ p2                                             |- read -> 1 -|`,
 p0                  |- write 1 -|
 p1  |- read -> 1 -|`,
       'future-read',
-      'read by process 1 (ops 0–1) answered 1, but 1 was first written after that: write 1 by process 0 (ops 2–3).',
+      'read by process 1 (ops 0–1) returned 1, but 1 was not written until later, by write 1 by process 0 (ops 2–3).',
     );
     refuses(
       regular(register),
       `
 p0  |- write 7 -x  |- read -> 7 -|`,
       'garbage-read',
-      'read by process 0 (ops 2–3) answered 7, but 7 was only written by an operation that failed: write 7 by process 0 (ops 0–1).',
+      'read by process 0 (ops 2–3) returned 7, but 7 was only written by write 7 by process 0 (ops 0–1), which failed.',
     );
   });
 
@@ -119,7 +119,7 @@ p0  |- write 7 -x  |- read -> 7 -|`,
       `
 p0  |- write 1 -|  |- write 2 -|  |- cas [1,3] -|`,
       'stale-read',
-      'cas [1,3] by process 0 (ops 4–5) succeeded, but 2 was written and acknowledged before it began (ops 2–3) and nothing wrote 1 again.',
+      'cas [1,3] by process 0 (ops 4–5) succeeded, but write 2 by process 0 (ops 2–3) was acknowledged before the cas started, and 1 was not written again.',
     );
   });
 
@@ -130,7 +130,7 @@ p0  |- write 1 -|  |- write 2 -|  |- cas [1,3] -|`,
       {
         valid: 'unknown',
         reason:
-          'this check needs reads, writes and cas of single values, and the history has other operations',
+          'this check supports only read, write and cas on single values, and the history has other operations',
       },
     );
   });
@@ -153,7 +153,7 @@ describe('k-atomicity', () => {
       `
 p0  |- write 1 -|  |- write 2 -|  |- write 3 -|  |- read -> 1 -|`,
       'not-2-atomic',
-      'read by process 0 (ops 6–7) answered 1, but write 2 by process 0 (ops 2–3) and write 3 by process 0 (ops 4–5) came after what it saw and had ended before it began.',
+      'read by process 0 (ops 6–7) returned 1, but write 2 by process 0 (ops 2–3) and write 3 by process 0 (ops 4–5) overwrote that value before the read started.',
     );
   });
 
@@ -193,7 +193,7 @@ describe('Δ-atomicity', () => {
       deltaAtomic(2, register),
       staleRead,
       'staler-than-delta',
-      'read by process 1 (ops 4–5) answered 1, but 2 was written and acknowledged before it began (ops 2–3), 3 ms earlier (at most 2 ms are allowed), and nothing wrote 1 again.',
+      'read by process 1 (ops 4–5) returned 1, but write 2 by process 0 (ops 2–3) was acknowledged before the read started (3 ms before; the limit is 2 ms), and 1 was not written again.',
     );
   });
 
@@ -204,7 +204,7 @@ describe('Δ-atomicity', () => {
 p0  |- write 1 -|  |- write 1 -|  |- read -> 1 -|`,
     );
     assert.equal(valid, 'unknown');
-    assert.match(reason ?? '', /^1 key has a cas, or reads of values that were written several times/);
+    assert.match(reason ?? '', /needs unique writes and no cas, which rules out 1 key$/);
   });
 });
 

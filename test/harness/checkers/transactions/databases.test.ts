@@ -170,10 +170,7 @@ describe('a cycle planted in a clean history', () => {
 
   it('nothing is decided without any budget', () => {
     const { valid, reason } = isolation('serializable', listAppend).check(History.of([]), nodeBudget(0));
-    assert.deepEqual(
-      { valid, reason },
-      { valid: 'unknown', reason: 'the budget was used up before the check began' },
-    );
+    assert.deepEqual({ valid, reason }, { valid: 'unknown', reason: 'the check ran out of budget' });
   });
 });
 

@@ -65,12 +65,12 @@ describe('isolation', () => {
       [
         rwRegister,
         serial([['w', 'x', null]]),
-        'op 0 writes null, which is also the initial value: reads cannot tell the two apart',
+        'op 0 writes null, which is also the initial value: reads cannot distinguish the two',
       ],
       [
         listAppend,
         serial([['append', 'x', 1]], [['append', 'x', 1]]),
-        '1 was written twice to x (ops 0 and 2): its readers cannot be matched to one write',
+        '1 was written twice to x (ops 0 and 2), so reads of it cannot be matched to a write',
       ],
       [register, serial([['r', 'x', null]]), 'register histories have no transactions'],
     ];
@@ -162,7 +162,7 @@ describe('isolation', () => {
       [
         [
           'G-single',
-          "Let T1 = [r y → [], append z 1, append x 1] by process 0 (ops 0–2), T2 = [r z → [], append y 1, append x 2] by process 1 (ops 1–3). If T1 < T2, then T2 < T1, too, because T2 read z as [], without T1's append of 1. If T2 < T1, then T1 < T2, too, because T1 read y as [], without T2's append of 1. So no order of them explains what they saw.",
+          "Let T1 = [r y → [], append z 1, append x 1] by process 0 (ops 0–2), T2 = [r z → [], append y 1, append x 2] by process 1 (ops 1–3). If T1 < T2, then T2 < T1, too, because T2 read z as [], without T1's append of 1. If T2 < T1, then T1 < T2, too, because T1 read y as [], without T2's append of 1. So no order of these transactions explains their reads.",
         ],
       ],
     );
@@ -198,7 +198,7 @@ describe('isolation', () => {
       [
         [
           'cyclic-versions-process',
-          "process 0's transaction (ops 0–1) had x at 1 before process 0's transaction (ops 2–3) had it at 2; process 0's transaction (ops 2–3) had x at 2 before process 0's transaction (ops 4–5) had it at 1: no order of the values of x agrees with the order of sessions.",
+          "process 0's transaction (ops 0–1) accessed x = 1 before process 0's transaction (ops 2–3) accessed x = 2; process 0's transaction (ops 2–3) accessed x = 2 before process 0's transaction (ops 4–5) accessed x = 1: no version order of x is consistent with session order.",
         ],
       ],
     );
@@ -211,7 +211,10 @@ describe('isolation', () => {
         History.of(history),
         nodeBudget(nodes),
       );
-      assert.equal(valid === 'unknown' ? reason?.startsWith('the budget was used up') : nodes > 4_500, true);
+      assert.equal(
+        valid === 'unknown' ? reason?.startsWith('the check ran out of budget') : nodes > 4_500,
+        true,
+      );
     }
   });
 

@@ -23,7 +23,7 @@ describe('what transactions on lists see', () => {
     assert.equal(whole.valid, true);
     const [anomaly] = verdictOf('read-atomic', writer, 'p1  |- r x -> [1], r y -> [] -|').anomalies;
     assert.equal(anomaly?.kind, 'fractured-read');
-    assert.match(anomaly.explanation, /T1 saw T2's append of 1 to x, and yet it read y without 2\.$/);
+    assert.match(anomaly.explanation, /T1 saw T2's append of 1 to x, but it read y without 2\.$/);
   });
 
   it('what is missing of an older element: a matter of definition, but not of causes', () => {
@@ -31,7 +31,7 @@ describe('what transactions on lists see', () => {
     const late = 'p2                                                      |- r x -> [1,3], r y -> [] -|';
     const { valid, reason = '' } = verdictOf('read-atomic', ...lines, late);
     assert.equal(valid, 'unknown');
-    assert.match(reason, /depends on the definition/);
+    assert.match(reason, /definitions of read atomic disagree/);
     assert.equal(verdictOf('transactional-causal', ...lines, late).valid, false);
   });
 
@@ -40,7 +40,7 @@ describe('what transactions on lists see', () => {
     const [anomaly] = verdictOf('transactional-causal', session).anomalies;
     assert.match(
       anomaly?.explanation ?? '',
-      /T1 saw T2, which came before in its session, and yet it read x without 1/,
+      /T1 saw T2, which preceded it in its session, but it read x without 1/,
     );
     assert.equal(verdictOf('read-atomic', session).valid, true);
   });

@@ -33,14 +33,14 @@ describe('npm run check', () => {
     assert.equal(exitCode, 1);
     assert.match(
       stdout,
-      /linearizable is violated\n {4}non-linearizable: read of x by process 0 \(ops 4–5\) answered 1, but 2 was written/,
+      /linearizable is violated\n {4}non-linearizable: read of x by process 0 \(ops 4–5\) returned 1, but write 2 .* was acknowledged/,
     );
   });
 
   it('exits with 2 when the budget is used up', async () => {
     const { exitCode, stdout } = await check(file('a.jsonl', lines(hard)), '--budget', '0.05');
     assert.equal(exitCode, 2);
-    assert.match(stdout, /linearizable is undecided: the budget was used up before 1 key was decided: x/);
+    assert.match(stdout, /linearizable is undecided: the check ran out of budget; no result for 1 key: x/);
   });
 
   it('draws the operations that suffice, and says how far the history was right and what held', async () => {
@@ -133,7 +133,7 @@ describe('npm run check', () => {
     assert.equal(exitCode, 2);
     assert.deepEqual(schemaProblems('check', rows), []);
     assert.equal(rows[0]?.valid, 'unknown');
-    assert.match(rows[0]?.reasons[0] ?? '', /^linearizable: the budget was used up/);
+    assert.match(rows[0]?.reasons[0] ?? '', /^linearizable: the check ran out of budget/);
   });
 
   it('Ctrl-C leaves the verdicts on the files before, and ends a search in the middle', async () => {
@@ -188,7 +188,7 @@ describe('npm run check', () => {
     const path = file('a.jsonl', lines(stale));
     assert(!(await check(path)).stdout.includes('undecided'));
     const { stdout } = await check(path, '--guarantee', 'strongest');
-    assert.match(stdout, /\n {2}undecided: convergence: there is nothing to compare/);
+    assert.match(stdout, /\n {2}undecided: convergence: nothing to compare/);
   });
 
   it('prints what its page shows', async () => {
@@ -244,7 +244,7 @@ describe('npm run check', () => {
     assert.equal(exitCode, 1);
     assert.match(
       stdout,
-      /acknowledged at event 1, while the lock was held from the start, and no release was ever/,
+      /\(ops 0–1\) succeeded while the initial owner held the lock, and it was never released/,
     );
   });
 });

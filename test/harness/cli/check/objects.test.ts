@@ -273,7 +273,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       verdict('client,op,value', ['1,add,"1,5"', '2,add,"2,5"', `2,read,"${seen}"`]);
     assert.deepEqual([await weighed('4'), await weighed('3,5')], [true, false], 'decimal commas');
     assert.deepEqual([await balance('5.00'), await balance('5.50')], [true, false]);
-    await assert.rejects(balance('"1,500"'), /counts numbers, not "1,500"/, 'which may be a thousand');
+    await assert.rejects(balance('"1,500"'), /must be a number, not "1,500"/, 'which may be a thousand');
     const words = (status: string, seen: string): Promise<unknown> =>
       verdict('cliente,operación,clave,valor,estado', [
         'a,escribir,x,1,éxito',

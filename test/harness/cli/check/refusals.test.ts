@@ -100,12 +100,12 @@ describe('npm run check', () => {
     const odd = file('b.jsonl', lines(parseDrawing('p0  |- add 1 -|  |- add one -|').history));
     await assert.rejects(
       check(odd, '--spec', 'counter'),
-      /b\.jsonl:3: counter: a counter counts numbers, not "one"/,
+      /b\.jsonl:3: counter: a counter value must be a number, not "one"/,
     );
     const answered = file('d.jsonl', lines(parseDrawing('p0  |- add 1 -|  |- read -> one -|').history));
     await assert.rejects(
       check(answered, '--spec', 'counter'),
-      /d\.jsonl:4: counter: a counter counts numbers/,
+      /d\.jsonl:4: counter: a counter value must be a number/,
     );
     const unknown = file('c.jsonl', lines(parseDrawing('p0  |- fly -|').history));
     await assert.rejects(check(unknown), /no spec has all the operations fly/);
@@ -144,13 +144,13 @@ describe('npm run check', () => {
       assert.equal((await check(path, ...flags)).exitCode, 0);
       await assert.rejects(
         check(path, ...flags, '--initial', '1'),
-        /a\.jsonl: --initial: [a-z-]+ always begins with nothing, an initial value makes no sense$/,
+        /a\.jsonl: --initial: [a-z-]+ always starts empty and takes no initial value$/,
       );
     }
     const counted = file('b.jsonl', lines(parseDrawing('p0  |- add 1 -|  |- read -> 1 -|').history));
     await assert.rejects(
       check(counted, '--initial', 'many'),
-      /b\.jsonl: --initial: no initial value of counter: a counter counts numbers, not "many"$/,
+      /b\.jsonl: --initial: invalid initial value for counter: a counter value must be a number, not "many"$/,
     );
   });
 
