@@ -1,6 +1,6 @@
 /**
  * The four session guarantees (Terry et al. 1994), decided from what sessions have read: the definitions are in the
- * files of their names, and README.md says how they relate to the literature.
+ * files of their names, and ../causal/README.md says how they relate to the literature.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
