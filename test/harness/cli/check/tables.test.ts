@@ -258,9 +258,9 @@ describe('npm run check on tables', () => {
       ['start_s,latency_us', '0 999 0.0015 9'],
       ['begin (ms),end', '0 0.999 1.5 2'],
     ] as const)
-      assert.equal(await told(names, times), '1 version and 0.501 ms at most', times);
-    assert.equal(await told('start,end', '1 2 3 4'), '1 version at most');
-    assert.equal(await told('start_ms,latency_us', '0 999 1.5 500'), '1 version and 0.501 ms at most');
+      assert.equal(await told(names, times), 'at most 1 version and 0.501 ms', times);
+    assert.equal(await told('start,end', '1 2 3 4'), 'at most 1 version');
+    assert.equal(await told('start_ms,latency_us', '0 999 1.5 500'), 'at most 1 version and 0.501 ms');
     await assert.rejects(told('start,latency', '0 9 15 5'), /a\.csv:2: expected units in start and latency/);
     // It may be midnight.
     await assert.rejects(
