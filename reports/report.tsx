@@ -3,6 +3,7 @@
  * the same bytes. Each panel is a file in panels/, each plot one in plots/; data/ derives what they show.
  */
 import { renderToString } from 'preact-render-to-string';
+import { describeTarget } from '../harness/contract/target.ts';
 import { anomaliesOf } from './data/anomalies.ts';
 import { columnsOf } from './data/columns.ts';
 import { faultPlotsOf } from './data/faultPlots.ts';
@@ -16,9 +17,11 @@ import { Checks } from './panels/checks.tsx';
 import { EnvironmentPanel } from './panels/environment.tsx';
 import { Guide } from './panels/guide.tsx';
 import { Overview } from './panels/overview.tsx';
-import { headline, VerdictStrip } from './panels/verdict.tsx';
+import { headline, VerdictHeader } from './panels/verdict.tsx';
 import { Violations } from './panels/violations.tsx';
 import { Patterns } from './plots/patterns.tsx';
+import { en } from './story/en.ts';
+import { explainFirst } from './story/explanation.ts';
 
 export type { Environment, ReportInput } from './data/view.ts';
 
@@ -27,25 +30,26 @@ export function renderReport(input: ReportInput): string {
   const view = viewOf(input);
   const { config, results } = view;
   const anomalies = anomaliesOf(view);
+  const explanation = results.valid === false ? explainFirst(en, results, anomalies) : undefined;
   const faults = faultPlotsOf([
     ...Object.keys(results.faults).map((name) => visible(name, 40)),
     ...view.bands.map(({ fault }) => fault),
   ]);
-  // Figures of a program that could not be asked say nothing.
-  const isJudged = results.problem === undefined;
+  // Metrics mean nothing if the program could not be tested.
+  const isChecked = results.problem === undefined;
   const body = renderToString(
     <>
       <Patterns faults={[...faults.values()]} />
       <Navigation
         valid={results.valid}
-        headline={headline(view, anomalies)}
+        headline={headline({ view, explanation })}
         hasViolations={anomalies.length > 0}
-        isJudged={isJudged}
+        isChecked={isChecked}
       />
       <main>
-        <VerdictStrip view={view} anomalies={anomalies} />
+        <VerdictHeader view={view} explanation={explanation} />
         <Violations view={view} anomalies={anomalies} faults={faults} />
-        {isJudged && (
+        {isChecked && (
           <>
             {anomalies.length === 0 && <SlowestOperation view={view} faults={faults} />}
             <Overview view={view} anomalies={anomalies} faults={faults} />
@@ -54,11 +58,10 @@ export function renderReport(input: ReportInput): string {
           </>
         )}
         <EnvironmentPanel view={view} />
-        {isJudged && <Guide />}
+        {isChecked && <Guide />}
       </main>
     </>,
   );
-  const system = config.submission?.manifest.name ?? config.model;
-  const title = `${headline(view, anomalies)} · ${system} · ${config.workload} · seed ${config.seed}`;
+  const title = `${headline({ view, explanation })} · ${describeTarget(config).name} · ${config.workload} · seed ${config.seed}`;
   return documentOf({ title: visible(title), body, columns: columnsOf(view.operations) });
 }

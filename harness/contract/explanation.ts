@@ -1,6 +1,21 @@
-/** A violation in words, as the terminal and the report show it. */
+/** A violation in words, as the terminal, the report and CI reporters show it. */
+
+export interface Row {
+  readonly label: string;
+  readonly text: string;
+}
+
 export interface Explanation {
+  /** `Not linearizable: stale read on k8` */
+  readonly headline: string;
+  /** The checks that found this violation. */
+  readonly checkers: readonly string[];
+  /** How many other violations the run has. Checkers stop after a limit, so this is a lower bound. */
+  readonly others: number;
+  /** What happened, and the fault that bears on it. */
   readonly what: string;
-  /** In reading order. */
-  readonly rows: readonly { readonly label: string; readonly text: string }[];
+  /** The likely cause and the fix, if known; for a database, whether it promises the guarantee. */
+  readonly rows: readonly Row[];
+  /** What the violated guarantee requires. Absent if the check that failed is not a guarantee. */
+  readonly definition?: Row;
 }

@@ -110,17 +110,3 @@ export interface Results {
   readonly warnings: readonly string[];
   readonly repro: string;
 }
-
-/** What became of the claim of a run, after its name and a comma. */
-export function claimInWords(held: Results['guarantee']['claimHeld']): string {
-  switch (held) {
-    case true:
-      return 'it held in this run';
-    case false:
-      return 'it was violated';
-    case 'unknown':
-      return 'the result is unknown';
-    default:
-      return 'it was not checked';
-  }
-}

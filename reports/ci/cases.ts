@@ -1,4 +1,5 @@
-/** A verdict as build servers know it: suites of cases that passed, failed, were skipped, or could not be run. */
+/** Verdicts in the form that CI servers expect: suites of test cases that passed, failed, were skipped or had an error. */
+import type { Explanation } from '../../harness/contract/explanation.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { Verdict } from '../../harness/contract/verdict.ts';
 
@@ -8,9 +9,9 @@ export interface Case {
   readonly name: string;
   readonly outcome: CaseOutcome;
   readonly seconds: number;
-  /** Why it did not pass, in a line. */
+  /** Why it did not pass, in one line. */
   readonly message?: string;
-  /** What helps to understand that. */
+  /** Further lines: advice, and how to reproduce the failure. */
   readonly detail?: string;
 }
 
@@ -19,8 +20,8 @@ export interface Suite {
   readonly cases: readonly Case[];
 }
 
-/** A run: a case for each check that decides its verdict. */
-export function suiteOfRun(results: Results, seconds: number, what?: string): Suite {
+/** One test case for each check that decides the run. The check that the explanation is about fails with its text. */
+export function suiteOfRun(results: Results, seconds: number, explanation?: Explanation): Suite {
   const { model, submission = model, workload, seed, checkers, guarantee, problem, repro } = results;
   const name = `${submission} ${workload} seed ${seed}`;
   if (problem !== undefined) {
@@ -37,16 +38,16 @@ export function suiteOfRun(results: Results, seconds: number, what?: string): Su
   const deciding = Object.entries(checkers).filter(isDeciding);
   const cases = deciding.map(([check, verdict], at) => ({
     name: check,
-    // The run is one, and its time must not be counted for each check.
+    // CI servers add up the times of cases, so only the first one gets the duration of the run.
     seconds: at === 0 ? seconds : 0,
-    ...outcomeOf(verdict, `${what === undefined ? '' : `${what}\n`}repeat it with ${repro}`),
+    ...outcomeOf(verdict, repro, explanation?.checkers.includes(check) ? explanation : undefined),
   }));
-  const [reason = 'undecided'] = results.reasons;
-  const isTold = results.valid === true || cases.some(({ outcome }) => outcome !== 'passed');
+  const [reason = 'unknown'] = results.reasons;
+  const showsVerdict = results.valid === true || cases.some(({ outcome }) => outcome !== 'passed');
   return {
     name,
     cases:
-      isTold && cases.length > 0
+      showsVerdict && cases.length > 0
         ? cases
         : [...cases, { name: 'verdict', outcome: verdictOutcome(results), seconds: 0, message: reason }],
   };
@@ -59,9 +60,14 @@ function verdictOutcome({ valid }: Results): CaseOutcome {
 
 function outcomeOf(
   { valid, anomalies, reason }: Verdict,
-  detail: string,
+  repro: string,
+  explanation: Explanation | undefined,
 ): Pick<Case, 'outcome' | 'message' | 'detail'> {
   if (valid === true) return { outcome: 'passed' };
-  if (valid === 'unknown') return { outcome: 'skipped', message: reason ?? 'undecided' };
-  return { outcome: 'failed', message: anomalies[0]?.explanation ?? 'violated', detail };
+  if (valid === 'unknown') return { outcome: 'skipped', message: reason ?? 'unknown' };
+  const message = explanation
+    ? `${explanation.headline}. ${explanation.what}`
+    : (anomalies[0]?.explanation ?? 'violated');
+  const advice = explanation?.rows.map(({ label, text }) => `${label}: ${text}.`) ?? [];
+  return { outcome: 'failed', message, detail: [...advice, `Reproduce: ${repro}`].join('\n') };
 }

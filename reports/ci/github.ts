@@ -16,7 +16,7 @@ export function githubSummary(suites: readonly Suite[]): string {
       [
         `### ${markdown(name)}`,
         '',
-        '| | check | |',
+        '| | check | details |',
         '|---|---|---|',
         ...cases.map(
           (one) => `| ${signs[one.outcome]} | ${markdown(one.name)} | ${markdown(one.message ?? '')} |`,
@@ -27,15 +27,15 @@ export function githubSummary(suites: readonly Suite[]): string {
     .join('\n');
 }
 
-/** Commands of the workflow, a line each. */
+/** One `::error` workflow command per failed case. */
 export function githubAnnotations(suites: readonly Suite[]): string {
   return suites
-    .flatMap(({ name, cases }) => cases.filter(isWrong).map((one) => annotationOf(name, one)))
+    .flatMap(({ name, cases }) => cases.filter(isFailure).map((one) => annotationOf(name, one)))
     .map((line) => `${line}\n`)
     .join('');
 }
 
-function isWrong({ outcome }: Case): boolean {
+function isFailure({ outcome }: Case): boolean {
   return outcome === 'failed' || outcome === 'error';
 }
 
@@ -44,12 +44,12 @@ function annotationOf(suite: string, { name, message = '', detail = '' }: Case):
   return `::error title=${title}::${data(`${message}\n${detail}`.trim())}`;
 }
 
-/** A line end would begin another command. */
+/** An unescaped newline would start another command. */
 function data(text: string): string {
   return legible(text).replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }
 
-/** On one line of a table, and without any markup of its own. */
+/** Escapes text for one table cell. */
 function markdown(text: string): string {
   return legible(text)
     .replace(/[\\`*_{}[\]()#+!|~-]/g, '\\$&')

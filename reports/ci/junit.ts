@@ -1,4 +1,4 @@
-/** JUnit XML, which Jenkins, GitLab, GitHub, Azure and CodeGrade read. Source: the Surefire schema, and what these servers take. */
+/** JUnit XML, which Jenkins, GitLab, GitHub, Azure and CodeGrade read. It follows the Surefire schema. */
 import { legible } from '../data/text.ts';
 import type { Case, Suite } from './cases.ts';
 
@@ -17,7 +17,7 @@ export function junitXml(name: string, suites: readonly Suite[]): string {
   ].join('\n');
 }
 
-/** The elements that stand for outcomes; a test that passed has none. */
+/** The child element for each outcome; a passing case has none. */
 const elements = { failed: 'failure', error: 'error', skipped: 'skipped' } as const;
 
 function caseOf(

@@ -1,91 +1,81 @@
-/** The anomalies of all checkers in the order in which a reader wants them: the plainest first, of several the earliest. */
+/** The violations that decide a run, each with its diagnosis, the most informative first. */
 import { guarantees } from '../../nodes/kernel/model.ts';
-import type { Results } from '../../harness/contract/results.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
-import { emptyNodes, refuseAlone, wasExchanged } from '../story/answers.ts';
-import { plainnessOf } from '../story/causes.ts';
-import { storyOf, type Story } from '../story/story.ts';
+import { contextOf, type Checked } from '../story/context.ts';
+import { diagnose, rankOf, type Diagnosis } from '../story/diagnosis.ts';
+import { observationsOf } from '../story/witness.ts';
 import type { Happenings, TimedOperation } from './view.ts';
 
 export interface FoundAnomaly {
-  /** From 1; the page's `#violation-1`. */
+  /** Counts from 1, as in the page's `#violation-1`. */
   readonly number: number;
   /** Every checker that found it. */
   readonly checkers: readonly string[];
   readonly anomaly: Anomaly;
-  /** The operations that prove it, in the order of their invocations. */
+  /** The operations that prove it, in invocation order. */
   readonly offending: readonly TimedOperation[];
-  /** The minimal sub-history that fails the same check, in the order of invocations; empty when there is none. */
+  /** A minimal sub-history that fails the same check and contains the witness, in invocation order; else empty. */
   readonly minimal: readonly TimedOperation[];
-  /** When the last of them was completed; null when its events are not in the history. */
+  /** When the last offending operation completed; null if its events are not in the history. */
   readonly timeNs: number | null;
-  readonly story: Story;
+  readonly diagnosis: Diagnosis;
 }
 
-/** What was decided, and of what. */
-export interface JudgedHistory extends Pick<Happenings, 'operations' | 'bands'> {
-  readonly results: Pick<Results, 'checkers' | 'system'> & {
-    readonly guarantee: Pick<Results['guarantee'], 'claimed' | 'judged'>;
-  };
+export interface CheckedHistory extends Pick<Happenings, 'operations' | 'bands'> {
+  readonly results: Checked;
 }
-
-/** Levels of systems that act as if there was one copy of the data. */
-const ofOneCopy = /serializable|linearizable|regular|^sequential/;
 
 /**
- * What refutes what was asked. Levels imply each other, so several checkers often find the same thing: it is shown once.
- * What refutes a level that nobody asked for stands beside its check alone.
+ * Guarantees imply each other, so several checkers often report the same anomaly; it is listed once. Violations of
+ * guarantees that the run did not require are left out.
  */
-export function anomaliesOf(view: JudgedHistory): FoundAnomaly[] {
+export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
   const { judged } = view.results.guarantee;
-  const isFurther = (name: string): boolean =>
+  const isOptional = (name: string): boolean =>
     guarantees.some((level) => level === name) && !judged.some((level) => level === name);
-  const found = new Map<string, { anomaly: Anomaly; checkers: string[] }>();
+  const byIdentity = new Map<string, { anomaly: Anomaly; checkers: string[] }>();
   for (const [checker, verdict] of Object.entries(view.results.checkers)) {
-    if (isFurther(checker)) continue;
+    if (isOptional(checker)) continue;
     for (const anomaly of verdict.anomalies) {
       const identity = JSON.stringify([anomaly.key ?? null, anomaly.ops, anomaly.explanation]);
-      const known = found.get(identity);
+      const known = byIdentity.get(identity);
       if (known) known.checkers.push(checker);
-      else found.set(identity, { anomaly, checkers: [checker] });
+      else byIdentity.set(identity, { anomaly, checkers: [checker] });
     }
   }
-  const byEvent = operationsByEvent(
-    view,
-    [...found.values()].map(({ anomaly }) => anomaly),
-  );
-  const { guarantee, system } = view.results;
-  // People rely on databases as if there was one copy, whatever these promise.
-  const isOneCopy =
-    system !== undefined || [...judged, ...guarantee.claimed].some((level) => ofOneCopy.test(level));
-  const byKey = operationsByKey(view, new Set([...found.values()].map(({ anomaly }) => anomaly.key)));
-  const circumstances = {
-    bands: view.bands,
-    empty: emptyNodes(found.size > 0 ? view.operations : []),
-    isApart: found.size > 0 && areApart(view),
-    isOneCopy,
-    refuseAlone: found.size > 0 && refuseAlone(view.operations, view.bands),
-  };
-  return [...found.values()]
+  const found = [...byIdentity.values()];
+  if (found.length === 0) return [];
+  const anomalies = found.map(({ anomaly }) => anomaly);
+  const byEvent = operationsByEvent(view, anomalies);
+  const byKey = operationsByKey(view, new Set(anomalies.map(({ key }) => key)));
+  const context = contextOf(view, view.results);
+  return found
     .map(({ anomaly, checkers }) => {
-      const place = located(anomaly, byEvent);
-      const ofKey = byKey.get(anomaly.key) ?? [];
-      const story = storyOf({ anomaly, offending: place.offending, ofKey, ...circumstances });
-      return { anomaly, checkers, ...place, story };
+      const { offending, minimal, timeNs } = located(anomaly, byEvent);
+      const diagnosis = diagnose({ anomaly, offending, ofKey: byKey.get(anomaly.key) ?? [] }, context);
+      return {
+        anomaly,
+        checkers,
+        offending,
+        minimal: isAbout(minimal, diagnosis) ? minimal : [],
+        timeNs,
+        diagnosis,
+      };
     })
     .sort(
       (a, b) =>
-        plainnessOf(a.story.tale) - plainnessOf(b.story.tale) ||
-        // Of many alike only some were made small.
+        rankOf(a.diagnosis) - rankOf(b.diagnosis) ||
+        // Checkers minimise only a few of many similar anomalies.
         Number(a.minimal.length === 0) - Number(b.minimal.length === 0) ||
         (a.timeNs ?? Infinity) - (b.timeNs ?? Infinity),
     )
     .map((item, at) => ({ number: at + 1, ...item }));
 }
 
-/** A clock that is wrong keeps nobody from the others. */
-function areApart({ bands, operations }: JudgedHistory): boolean {
-  return bands.every(({ fault }) => fault === 'clock') && !wasExchanged(operations);
+/** Minimisation can arrive at other operations than the ones in the explanation. Such a diagram would contradict the text. */
+function isAbout(minimal: readonly TimedOperation[], { witness }: Diagnosis): boolean {
+  const named = observationsOf(witness).slice(0, witness.kind === 'other' ? 1 : undefined);
+  return named.every(({ operation }) => minimal.includes(operation));
 }
 
 function located(
@@ -99,22 +89,20 @@ function located(
   return { offending, minimal: operationsOf(anomaly.minimal ?? []), timeNs };
 }
 
-/** The operations on each of these keys, in the order of their invocations. */
+/** The operations on each of these keys, in invocation order. */
 function operationsByKey(
-  { operations }: JudgedHistory,
+  { operations }: CheckedHistory,
   keys: ReadonlySet<string | undefined>,
 ): ReadonlyMap<string | undefined, readonly TimedOperation[]> {
   const byKey = new Map([...keys].map((key) => [key, [] as TimedOperation[]]));
-  if (keys.size > 0)
-    for (const operation of operations) byKey.get(operation.operation.invocation.key)?.push(operation);
+  for (const operation of operations) byKey.get(operation.operation.invocation.key)?.push(operation);
   return byKey;
 }
 
 /** The operations that the events named by the anomalies belong to. */
-function operationsByEvent(view: JudgedHistory, anomalies: readonly Anomaly[]): Map<number, TimedOperation> {
+function operationsByEvent(view: CheckedHistory, anomalies: readonly Anomaly[]): Map<number, TimedOperation> {
   const wanted = new Set(anomalies.flatMap(({ ops, minimal = [] }) => [...ops, ...minimal]));
   const byEvent = new Map<number, TimedOperation>();
-  if (wanted.size === 0) return byEvent;
   for (const operation of view.operations) {
     const completion = operation.operation.completion?.index;
     if (wanted.has(operation.index)) byEvent.set(operation.index, operation);

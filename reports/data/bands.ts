@@ -1,7 +1,7 @@
 /**
  * When each fault was active, as the nemesis recorded it (harness/faults/nemesis.ts): `start-FAULT` and `stop-FAULT` with the
- * entry's number. Whatever has no end was active until the history ended. A node that ended by itself is drawn like a
- * fault, until everything is healed.
+ * entry's number. A fault that never stops lasts until the end of the history. A node that exited unexpectedly is
+ * treated as a fault until the cluster is healed.
  */
 import type { Op } from '../../harness/contract/event.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
@@ -19,6 +19,8 @@ export interface Band {
   readonly nodes: readonly string[];
   /** Those that it kept from a majority of nodes. */
   readonly cutOff: readonly string[];
+  /** The leader when it started, if known. */
+  readonly leader: string | undefined;
   /** All that the nemesis recorded of its start. */
   readonly detail: string;
   /** The history's event with which it began. */
@@ -73,8 +75,8 @@ function beginning(op: Op, fault: string): OpenBand {
 }
 
 /** `isolate-leader n3 (hold)`, `minority n1 n4`. */
-function labelsOf(fields: JsonObject): Pick<Band, 'label' | 'shortLabel' | 'nodes' | 'cutOff'> {
-  const { shape, target, nodes, node, mode } = fields;
+function labelsOf(fields: JsonObject): Pick<Band, 'label' | 'shortLabel' | 'nodes' | 'cutOff' | 'leader'> {
+  const { shape, target, nodes, node, mode, leader } = fields;
   const hit = namesIn(Array.isArray(nodes) ? nodes : [node ?? null]);
   const text = (words: readonly (Json | undefined)[]): string =>
     visible(words.filter((word) => typeof word === 'string').join(' '), 60);
@@ -84,10 +86,11 @@ function labelsOf(fields: JsonObject): Pick<Band, 'label' | 'shortLabel' | 'node
     shortLabel: text(hit),
     nodes: hit.map((name) => visible(name, 30)),
     cutOff: minorityOf(fields).map((name) => visible(name, 30)),
+    leader: typeof leader === 'string' ? visible(leader, 30) : undefined,
   };
 }
 
-/** Of two groups that do not hear each other, the smaller one. A node that hears both (a bridge) cuts nobody off. */
+/** The smaller side of a partition. With a bridge node that reaches both sides, no node is cut off. */
 function minorityOf({ groups, bridge }: JsonObject): readonly string[] {
   if (!Array.isArray(groups) || bridge !== undefined) return [];
   const [one = [], other = []] = (groups as readonly Json[]).map(namesIn);

@@ -8,15 +8,15 @@ export interface Blamed {
 }
 
 /**
- * Of the offending operations that have no place in the longest legal prefix the one that ends first. Without a prefix the
- * one that ends last: until then nobody could tell.
+ * The first offending operation to complete that is not in the longest legal prefix. Without a prefix, the last one to
+ * complete: the history was valid until then.
  */
 export function culpritOf({ anomaly, offending }: Blamed): TimedOperation | undefined {
   const placed = new Set(anomaly.prefix?.map((step) => step.op));
-  const answered = offending.filter(({ outcome }) => outcome === 'ok');
-  const unplaced = answered.filter(({ index }) => !placed.has(index));
+  const succeeded = offending.filter(({ outcome }) => outcome === 'ok');
+  const unplaced = succeeded.filter(({ index }) => !placed.has(index));
   if (placed.size > 0 && unplaced.length > 0)
     return unplaced.reduce((first, next) => (next.endNs < first.endNs ? next : first));
-  if (answered.length === 0) return offending.at(-1);
-  return answered.reduce((last, next) => (next.endNs >= last.endNs ? next : last));
+  if (succeeded.length === 0) return offending.at(-1);
+  return succeeded.reduce((last, next) => (next.endNs >= last.endNs ? next : last));
 }

@@ -18,7 +18,7 @@ export function outcomeOf(operation: Operation): Outcome {
   return type === undefined || type === 'invoke' ? 'open' : type;
 }
 
-/** What was asked and, if known, answered. Visible text; the caller's renderer escapes it. */
+/** The request and, if known, the response. The text is sanitised but not HTML-escaped. */
 export function describeOperation(operation: Operation, lengthMax?: number): string {
   const { invocation, completion } = operation;
   const f = visible(invocation.f, 40);
@@ -29,21 +29,28 @@ export function describeOperation(operation: Operation, lengthMax?: number): str
     const [from = null, to = null] = invocation.value as readonly Json[];
     return `cas ${show(from)} → ${show(to)}${failed}`;
   }
-  const question = visible(
+  const argument = visible(
     spelled(invocation.value, (value) => describeAsked({ f: invocation.f, value })),
     lengthMax,
   );
-  const asked = invocation.value === null ? f : `${f} ${question}`;
-  if (outcome !== 'ok' || completion === undefined) return `${asked}${failed}`;
+  const request = invocation.value === null ? f : `${f} ${argument}`;
+  if (outcome !== 'ok' || completion === undefined) return `${request}${failed}`;
   const micros = spelled(completion.value, (value) => describeMicros(value, true) ?? '');
   if (f === 'txn' && micros !== '') return `${f} ${visible(micros, lengthMax)}`;
-  // A write repeats what was written; a read answers what the invocation did not know.
+  // A write echoes its argument, which is not worth repeating.
   const same = JSON.stringify(invocation.value) === JSON.stringify(completion.value);
-  const isTold = invocation.value === null || (!same && completion.value !== null);
-  return isTold ? `${asked} → ${visible(spelled(completion.value, describeAnswer), lengthMax)}` : asked;
+  const hasResult = invocation.value === null || (!same && completion.value !== null);
+  return hasResult
+    ? `${request} → ${visible(spelled(completion.value, describeAnswer), lengthMax)}`
+    : request;
 }
 
-/** The same for a picture: of long lists the ends, of what a reader knows anyway nothing. */
+/** The request alone: `write 5`, `cas 3 → 5`. */
+export function describeRequest({ invocation }: Operation): string {
+  return describeOperation({ invocation }, 60).replace(/ \?$/, '');
+}
+
+/** A short form for diagrams: long lists lose their middle, and transactions their name. */
 export function labelOf(operation: Operation, lengthMax: number): string {
   const text = describeOperation(operation, 300).replace(/^txn /, '');
   return beginning(text.replace(/\[([^[\]]*)\]/g, withoutMiddle).replace(/\{([^{}]*)\}/g, dense), lengthMax);
@@ -78,7 +85,7 @@ function spelled(value: Json, spell: (value: Json) => string): string {
 /** What the outcome means, in words. */
 export const outcomeMeaning: Readonly<Record<Outcome, string>> = {
   ok: 'took effect',
-  fail: 'did not take effect, and never will',
-  info: 'unclear: may take effect later, or never',
-  open: 'still open when the history ends',
+  fail: 'did not take effect',
+  info: 'outcome unknown: may take effect later, or never',
+  open: 'still pending at the end of the history',
 };

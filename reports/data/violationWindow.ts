@@ -5,8 +5,7 @@
 import type { Process } from '../../harness/contract/event.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { FoundAnomaly } from './anomalies.ts';
-import { answersOf } from '../story/tale.ts';
-import { culpritOf } from './culprit.ts';
+import { observationsOf } from '../story/witness.ts';
 import type { ReportView, TimedOperation } from './view.ts';
 
 export const shownMax = 16;
@@ -31,22 +30,33 @@ export function violationWindowOf(view: ReportView, found: FoundAnomaly): Violat
     ({ operation, outcome }) =>
       outcome !== 'fail' && (anomaly.key === undefined || operation.invocation.key === anomaly.key),
   );
-  const culprit = culpritOf(found);
+  const named = namedIn(found);
+  const [culprit] = named;
   const offending = new Set(nearest(found.offending, culprit, offendingMax));
-  if (culprit) offending.add(culprit);
-  for (const { operation } of answersOf(found.story.tale)) offending.add(operation);
+  for (const operation of named) offending.add(operation);
   const others = candidates.filter((operation) => !offending.has(operation));
   const isLater = ({ startNs }: TimedOperation): boolean => culprit !== undefined && startNs > culprit.endNs;
   const later = nearest(others.filter(isLater), culprit, laterMax);
-  const room = Math.max(4, shownMax - offending.size - later.length);
-  const earlier = nearest(fewOfEachProcess(others.filter((operation) => !isLater(operation))), culprit, room);
+  const slots = Math.max(4, shownMax - offending.size - later.length);
+  const earlier = nearest(
+    fewOfEachProcess(others.filter((operation) => !isLater(operation))),
+    culprit,
+    slots,
+  );
   const shown = [...offending, ...earlier, ...later].sort((a, b) => a.index - b.index);
   const { key } = anomaly;
   const ofKey = candidates.length > 0 || key === undefined ? candidates.length : transactionsOn(key, view);
   return { shown, offending, culprit, ofKey };
 }
 
-/** Transactions have no key of their own: how many name this one. */
+/** The operations that the explanation names, starting with the one that it blames. */
+function namedIn({ diagnosis: { witness } }: FoundAnomaly): readonly TimedOperation[] {
+  const named = observationsOf(witness).map(({ operation }) => operation);
+  if (witness.kind === 'diverged' && witness.write) return [...named, witness.write.operation];
+  return witness.kind === 'other' ? named.slice(0, 1) : named;
+}
+
+/** Transactions have no key of their own, so this counts those that access the key. */
 function transactionsOn(key: string, { operations }: ReportView): number {
   return operations.filter(({ operation: { invocation }, outcome }) => {
     const { value } = invocation;
@@ -58,16 +68,18 @@ function transactionsOn(key: string, { operations }: ReportView): number {
   }).length;
 }
 
-/** Of a minimal sub-history so many operations are drawn. */
+/** The most operations of a minimal sub-history that are drawn. */
 const minimalMax = 24;
 
-/** The minimal sub-history alone; undefined when there is none. `ofKey` counts all of its operations. */
+/**
+ * The minimal sub-history alone; `ofKey` counts all of its operations. Undefined if there is none, or if it is the long
+ * list of additions behind a counter or a set, where the witness says more than a sample would.
+ */
 export function minimalWindowOf(found: FoundAnomaly): ViolationWindow | undefined {
-  const { minimal } = found;
-  if (minimal.length === 0) return undefined;
-  const blamed = culpritOf(found);
-  const isThere = blamed !== undefined && minimal.includes(blamed);
-  const culprit = isThere ? blamed : culpritOf({ ...found, offending: minimal });
+  const { minimal, diagnosis } = found;
+  const isBulky = diagnosis.witness.kind !== 'other' && minimal.length > offendingMax;
+  if (minimal.length === 0 || isBulky) return undefined;
+  const [culprit] = namedIn(found);
   const shown = [...nearest(minimal, culprit, minimalMax)].sort((a, b) => a.index - b.index);
   return { shown, offending: new Set(culprit ? [culprit] : []), culprit, ofKey: minimal.length };
 }

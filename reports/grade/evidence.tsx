@@ -9,7 +9,7 @@ import type { FaultPlot } from '../data/faultPlots.ts';
 import { viewOf, type ReportView } from '../data/view.ts';
 import { minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
 import { SwimLanes } from '../plots/swimLanes.tsx';
-import type { Tale } from '../story/tale.ts';
+import type { Witness } from '../story/witness.ts';
 import type { GradeWords } from './words.ts';
 
 /** The stored run of a failed trial. */
@@ -41,7 +41,7 @@ export function Picture({
   readonly faults: ReadonlyMap<string, FaultPlot>;
   readonly words: GradeWords;
 }): JSX.Element | null {
-  const minimal = found.story.tale.kind === 'sum' ? undefined : minimalWindowOf(found);
+  const minimal = minimalWindowOf(found);
   const window = minimal ?? violationWindowOf(view, found);
   if (window.shown.length === 0) return null;
   const of = minimal === undefined ? 'surroundings' : 'minimal';
@@ -54,12 +54,12 @@ export function Picture({
 }
 
 /** What a correct system could have returned; undefined if there are many possibilities. */
-export function expectedValue(tale: Tale): string | undefined {
-  switch (tale.kind) {
-    case 'older':
-      return valueInWords(tale.newer.value);
+export function expectedValue(witness: Witness): string | undefined {
+  switch (witness.kind) {
+    case 'stale':
+      return witness.isElement ? undefined : valueInWords(witness.newer.value);
     case 'sum':
-      return `${tale.side === 'less' ? '≥' : '≤'} ${tale.earlier ? valueInWords(tale.earlier.value) : tale.bound}`;
+      return `${witness.side === 'less' ? '≥' : '≤'} ${witness.earlier ? valueInWords(witness.earlier.value) : witness.bound}`;
     default:
       return undefined;
   }

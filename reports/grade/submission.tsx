@@ -38,8 +38,8 @@ interface Shown {
 
 /** An earlier item with the same likely cause, since one bug may cost several items. */
 function firstLike({ proof }: Shown, all: readonly Shown[]): ItemGrade | undefined {
-  const cause = proof?.found.story.cause;
-  const first = all.find((each) => each.proof?.found.story.cause === cause);
+  const cause = proof?.found.diagnosis.cause;
+  const first = all.find((each) => each.proof?.found.diagnosis.cause === cause);
   return cause === undefined || first?.proof === proof ? undefined : first?.item;
 }
 
@@ -156,7 +156,7 @@ function LostItem({
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
   const why = item.why === undefined ? '' : words.said(textIn(item.why, language));
-  const right = proof && expectedValue(proof.found.story.tale);
+  const right = proof && expectedValue(proof.found.diagnosis.witness);
   const printed = proof && printedError(proof);
   const advice = trial?.advice?.[language] ?? trial?.advice?.['en'] ?? [];
   return (

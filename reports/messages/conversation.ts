@@ -1,22 +1,22 @@
-/** What a node and others said to each other while a client waited for it. */
+/** The requests that a node made to its peers and to services while a client waited. */
 import type { TimedOperation } from '../data/view.ts';
-import { answerOf } from '../story/answers.ts';
+import { observationOf } from '../story/observations.ts';
 import { bodyOf, isClient, transitsOf, type FindMessages, type Transit } from './transit.ts';
 
-/** A request of a node with its answer, or one that was stopped. */
+/** A node's request, with its reply unless a fault stopped it. */
 export interface Exchange {
   readonly request: Transit;
   readonly reply: Transit | undefined;
   readonly tookNs: number;
 }
 
-/** Of one operation. */
+/** Per operation. */
 const exchangesMax = 4;
 const chainMax = 6;
 
-/** What the node asked others while the client waited, in the order in which it did. */
+/** The node's exchanges during the operation, in the order sent. */
 export function exchangesDuring(operation: TimedOperation, find: FindMessages): readonly Exchange[] {
-  const { node } = answerOf(operation);
+  const { node } = observationOf(operation);
   if (node === undefined) return [];
   const isOf = (line: string): boolean =>
     line.includes(`"from":${JSON.stringify(node)},`) || line.includes(`"to":${JSON.stringify(node)},`);
@@ -38,8 +38,8 @@ export function exchangesDuring(operation: TimedOperation, find: FindMessages): 
 }
 
 /**
- * What tells most of what was asked during some operations: where they met, at a key of which several of them heard, and that one
- * has changed; else what took longest.
+ * The most informative exchanges of some operations: those on a key that several of them accessed and one of them changed,
+ * or else the slowest.
  */
 export function decisiveOf(
   operations: readonly (readonly Exchange[])[],
@@ -66,7 +66,7 @@ export function decisiveOf(
     .flatMap(bothOf);
 }
 
-/** Whether the name of a place has that of the key in it, as `log_1_7` has k1: others were asked for other operations. */
+/** Whether a storage key mentions the client's key, as `log_1_7` mentions k1. The rest belong to other operations. */
 function names(place: string, key: string | undefined): boolean {
   const name = key?.replace(/^\D+/, '') ?? '';
   return name !== '' && place.split(/[^\p{L}\p{N}]+|(?<=\p{L})(?=\p{N})/u).includes(name);
@@ -83,21 +83,21 @@ export function placeOf(request: Transit): string | undefined {
 }
 
 /**
- * Where nodes do not number what they ask: the last message that the node heard before it answered, the last that its sender had
- * heard before, and so on, back to the request.
+ * For programs that do not number their requests: the last message that the node received before it responded, the last
+ * one that its sender received before that, and so on back to the client's request.
  */
 export function lastBefore(operation: TimedOperation, find: FindMessages): readonly Transit[] {
   const between = transitsOf(find(operation.startNs, operation.endNs, () => true)).filter(
     ({ from, to, sentNs }) => !isClient(from) && !isClient(to) && from !== to && sentNs >= operation.startNs,
   );
   const chain: Transit[] = [];
-  let [node, untilNs] = [answerOf(operation).node, operation.endNs];
+  let [node, untilNs] = [observationOf(operation).node, operation.endNs];
   while (chain.length < chainMax) {
-    const heard = between.filter(
+    const received = between.filter(
       ({ to, arrivalsNs: [atNs] }) => to === node && atNs !== undefined && atNs < untilNs,
     );
-    if (heard.length === 0) break;
-    const last = heard.reduce((one, other) =>
+    if (received.length === 0) break;
+    const last = received.reduce((one, other) =>
       (other.arrivalsNs[0] ?? 0) > (one.arrivalsNs[0] ?? 0) ? other : one,
     );
     chain.push(last);

@@ -1,4 +1,4 @@
-/** Draws a space–time diagram: a line for each who takes part, time down, an arrow for each message. */
+/** Draws a space–time diagram: one vertical line per participant, and one arrow per message. */
 import type { JSX } from 'preact';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds, duration, plural } from '../data/format.ts';
@@ -21,7 +21,7 @@ const headSize = 7;
 export function MessageDiagram({ picture, faults, title }: DiagramProps): JSX.Element {
   const layout = layOut(picture);
   const { width, height, lanes, arrows } = layout;
-  const description = `${plural(arrows.length, 'message')} between ${lanes.map(({ lane }) => visible(lane.id, 30)).join(', ')}; time runs down.`;
+  const description = `${plural(arrows.length, 'message')} between ${lanes.map(({ lane }) => visible(lane.id, 30)).join(', ')}; time runs downwards.`;
   return (
     <div class="scroll" tabindex={0} role="group" aria-label={title}>
       <svg

@@ -1,21 +1,21 @@
-/** What the messages say of a value that a read did not show: in one sentence, and only what is certain. */
+/** Says why a read lacked a value, in a sentence or two, but only when the message log proves it. */
 import { atSeconds, count, listed } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { answerOf } from '../story/answers.ts';
+import { observationOf } from '../story/observations.ts';
 import type { Overwriting } from './overwriting.ts';
 import type { Trace } from './trace.ts';
 import {
   isClient,
   mayBeAbout,
-  mayTell,
+  mayCarry,
   transitsOf,
   type FindMessages,
   type Subject,
   type Transit,
 } from './transit.ts';
 
-/** Services that may answer from the past. */
+/** Services that may return stale values. */
 const lagging: readonly string[] = ['seq-kv', 'lww-kv'];
 
 export function findingOf(trace: Trace, find: FindMessages): string | undefined {
@@ -24,69 +24,66 @@ export function findingOf(trace: Trace, find: FindMessages): string | undefined 
   const [writer] = operations;
   if (subject === undefined || blamed === undefined || writer === undefined || blamed === writer)
     return undefined;
-  const { node } = answerOf(blamed);
+  const { node } = observationOf(blamed);
   if (node === undefined) return undefined;
-  const what = inWords(subject);
+  const what = describeSubject(subject);
   const name = visible(node, 30);
   const known = told.findLast((one) => one.node === node);
   if (known !== undefined && known.fromNs < blamed.startNs) {
-    const how = node === answerOf(writer).node ? 'taken' : 'been told';
-    const since =
-      known.toNs < blamed.endNs
-        ? `. Its process ended at ${atSeconds(known.toNs)}, and the next one answered`
-        : ', and answered';
-    return `${name} had ${how} ${what} at ${atSeconds(known.fromNs)}${since} without it.`;
+    const received = `${name} ${node === observationOf(writer).node ? 'accepted' : 'received'} ${what} at ${atSeconds(known.fromNs)}`;
+    return known.toNs < blamed.endNs
+      ? `${received}. Its process ended at ${atSeconds(known.toNs)}, and after the restart it did not return the value.`
+      : `${received}, but did not return it.`;
   }
   if (known !== undefined)
-    return `${name} was told ${what} only at ${atSeconds(known.fromNs)}, while it was being asked.`;
+    return `${name} did not receive ${what} until ${atSeconds(known.fromNs)}, during the read.`;
   if (!isComplete(subject, writer.startNs, blamed, find)) return undefined;
   const service = told.find((one) => lagging.includes(one.node))?.node;
-  const hasAsked = transits.some(
+  const hasQueried = transits.some(
     ({ from, to, sentNs }) => from === node && to === service && sentNs > writer.endNs,
   );
-  if (service !== undefined && hasAsked)
-    return `${name} asked ${service}, which had been told ${what} and answered from before that. It is allowed to: it is not linearizable.`;
+  if (service !== undefined && hasQueried)
+    return `${name} read from ${service}, which had stored ${what} but returned an earlier state. It may do that, because it is not linearizable.`;
   const lostThere = lost.filter(({ to }) => to === node);
   const others = [...new Set(told.slice(1).map((one) => visible(one.node, 30)))];
   if (others.length === 0)
     return lost.length === 0
-      ? `${visible(answerOf(writer).node ?? '', 30)} told nobody ${what} before ${name} answered.`
-      : `Nobody was told ${what}: ${lostInWords(lost)}, and it was not sent again before ${name} answered.`;
+      ? `${visible(observationOf(writer).node ?? '', 30)} did not send ${what} to any node before the read.`
+      : `No other node received ${what}: ${notDelivered(lost)}.`;
   return lostThere.length === 0
-    ? `${listed(others)} ${others.length === 1 ? 'was' : 'were'} told ${what}, and nobody sent it to ${name} before that answered.`
-    : `${name} was never told ${what}: ${lostInWords(lostThere)}, and it was not sent again before ${name} answered.`;
+    ? `${listed(others)} received ${what}, but no node sent it to ${name} before the read.`
+    : `${name} never received ${what}: ${notDelivered(lostThere)}.`;
 }
 
 function overwritten({ key, lost, by }: Overwriting): string {
-  const [one, other] = [lost, by].map((operation) => visible(answerOf(operation).node ?? '', 30));
+  const [one, other] = [lost, by].map((operation) => visible(observationOf(operation).node ?? '', 30));
   const name = typeof key === 'string' ? visible(key, 40) : visibleJson(key, 40);
-  return `${other} read ${name}, ${one} wrote to it, and ${other} wrote over that: what ${one} had added was lost.`;
+  return `${other} read ${name}, then ${one} updated it, then ${other} overwrote that update. The addition at ${one} was lost.`;
 }
 
-/** Some may have been held, and have come later. */
-function lostInWords({ length }: readonly Transit[]): string {
-  return length === 1
-    ? 'the message with it did not arrive'
-    : `${count(length)} messages with it did not arrive`;
+/** A held message may still have arrived after the read, so this does not say "dropped". */
+function notDelivered({ length }: readonly Transit[]): string {
+  const messages = length === 1 ? 'the message' : `${count(length)} messages`;
+  return `${messages} carrying it did not arrive, and it was not sent again before the read`;
 }
 
-function inWords({ value, key }: Subject): string {
+function describeSubject({ value, key }: Subject): string {
   const text = visibleJson(value, 40);
   return key === undefined ? text : `${text} for ${visible(key, 40)}`;
 }
 
 /**
- * Whether the journal reaches to the answer, and no message that arrived may have had the value in a way that we do not
- * understand: in text that was cut, or under another name.
+ * Whether the log extends to the read's response, and no delivered message could have carried the value unrecognised,
+ * in truncated text or under another name.
  */
 function isComplete(subject: Subject, fromNs: number, blamed: TimedOperation, find: FindMessages): boolean {
-  const mayHave = mayTell(subject);
-  const isDoubtful = (line: string): boolean =>
+  const mayHave = mayCarry(subject);
+  const isAmbiguous = (line: string): boolean =>
     line.includes('"fate":"arrived"') && (line.includes('"message":"') || mayHave(line));
-  const doubtful = transitsOf(find(fromNs, blamed.endNs, isDoubtful)).filter(
+  const ambiguous = transitsOf(find(fromNs, blamed.endNs, isAmbiguous)).filter(
     (transit) => !isClient(transit.from) && !isClient(transit.to) && mayBeAbout(transit, subject),
   );
-  const { node = '' } = answerOf(blamed);
-  const isAnswer = (line: string): boolean => line.includes(`"from":${JSON.stringify(node)},"to":"c`);
-  return find(blamed.startNs, blamed.endNs, isAnswer).length > 0 && doubtful.length === 0;
+  const { node = '' } = observationOf(blamed);
+  const isResponse = (line: string): boolean => line.includes(`"from":${JSON.stringify(node)},"to":"c`);
+  return find(blamed.startNs, blamed.endNs, isResponse).length > 0 && ambiguous.length === 0;
 }

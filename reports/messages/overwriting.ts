@@ -1,10 +1,10 @@
 /**
- * How additions get lost in a service: a node reads the sum, another one writes a larger one, and the first writes over it what
- * it makes of the old sum.
+ * Finds a lost update in a storage service: one node reads the sum, another writes a larger one, and the first overwrites it
+ * with a value computed from the old sum.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { answerOf, isRead } from '../story/answers.ts';
+import { observationOf, isRead } from '../story/observations.ts';
 import { bothOf, exchangesDuring, placeOf, type Exchange } from './conversation.ts';
 import { bodyOf, isClient, transitsOf, type FindMessages, type Transit } from './transit.ts';
 
@@ -68,12 +68,12 @@ function servedNs({ arrivalsNs: [atNs = 0] }: Transit): number {
   return atNs;
 }
 
-/** The only one that went on at the node; of several nobody knows which of them wrote. */
+/** The only addition in progress at the node. With several, the write cannot be attributed. */
 function additionOf(write: Transit, operations: readonly TimedOperation[]): TimedOperation | undefined {
   const [only, another] = operations.filter(
     (one) =>
       !isRead(one) &&
-      answerOf(one).node === write.from &&
+      observationOf(one).node === write.from &&
       one.startNs <= write.sentNs &&
       one.endNs >= servedNs(write),
   );

@@ -1,4 +1,4 @@
-/** The messages around the first violation; where nothing is violated, those of the slowest operation. */
+/** The message diagram of the first violation, or of the slowest operation if the run has no violation. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
@@ -6,7 +6,7 @@ import { duration } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { ReportView } from '../data/view.ts';
 import { PrintedBy } from '../panels/printed.tsx';
-import { answerOf } from '../story/answers.ts';
+import { observationOf } from '../story/observations.ts';
 import { MessageDiagram } from './diagram.tsx';
 import { findingOf } from './finding.ts';
 import { pictureOf } from './picture.ts';
@@ -17,7 +17,6 @@ interface MessagesProps {
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }
 
-/** What nodes told each other of a violation. */
 export function ViolationMessages({
   view,
   found,
@@ -30,7 +29,7 @@ export function ViolationMessages({
   const finding = findingOf(trace, messages);
   return (
     <>
-      <h4>What the nodes told each other</h4>
+      <h4>Messages between the nodes</h4>
       {finding !== undefined && <p class="explanation">{finding}</p>}
       <MessageDiagram
         picture={pictureOf(trace, bands)}
@@ -53,7 +52,7 @@ export function SlowestOperation({ view, faults }: MessagesProps): JSX.Element |
       <h2>{title}</h2>
       <MessageDiagram picture={pictureOf(trace, bands)} faults={faults} title={title} />
       <Legend trace={trace} />
-      <PrintedBy view={view} moments={[{ node: answerOf(trace.blamed).node, endNs }]} />
+      <PrintedBy view={view} moments={[{ node: observationOf(trace.blamed).node, endNs }]} />
     </section>
   );
 }
@@ -61,13 +60,13 @@ export function SlowestOperation({ view, faults }: MessagesProps): JSX.Element |
 function Legend({ trace: { subject, transits } }: { readonly trace: Trace }): JSX.Element {
   return (
     <p class="note">
-      Each line is a node, a client (dotted) or a service (dashed); time runs down, and an arrow is a message.
-      The order is exact, lengths are not.
+      Vertical lines are nodes, clients (dotted) and services (dashed), and arrows are messages. Time runs
+      downwards, in order but not to scale.
       {subject !== undefined &&
-        ` A thick line: the node has been told ${visibleJson(subject.value, 40)}${subject.key === undefined ? '' : ` for ${visible(subject.key, 40)}`}.`}{' '}
+        ` A thick line means that the node has received ${visibleJson(subject.value, 40)}${subject.key === undefined ? '' : ` for ${visible(subject.key, 40)}`}.`}{' '}
       {transits.some(({ arrivalsNs }) => arrivalsNs.length === 0) &&
-        '✕ ends a message that did not arrive by then. '}
-      Only messages that matter here are drawn; messages.jsonl has all.
+        '✕ marks a message that did not arrive in time. '}
+      Only the relevant messages are shown; the rest are in messages.jsonl.
     </p>
   );
 }

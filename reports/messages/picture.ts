@@ -1,17 +1,17 @@
-/** What a space–time diagram has to show of a trace: who takes part, and arrows between them with their words. */
+/** The content of a space–time diagram: its participants, and the labelled arrows between them. */
 import { sameValue } from '../../harness/specs/describe.ts';
 import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
 import type { Band } from '../data/bands.ts';
-import { describeOperation, labelOf, outcomeMeaning } from '../data/describe.ts';
+import { describeOperation, describeRequest, labelOf, outcomeMeaning } from '../data/describe.ts';
 import { atSeconds, duration } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { answerOf, isRead } from '../story/answers.ts';
-import type { Told, Trace } from './trace.ts';
-import { bodyOf, contentOf, tells, type Subject, type Transit } from './transit.ts';
+import { observationOf, isRead } from '../story/observations.ts';
+import type { Knowledge, Trace } from './trace.ts';
+import { bodyOf, contentOf, carries, type Subject, type Transit } from './transit.ts';
 
 export interface Lane {
-  /** As messages have it; of a client its process. */
+  /** The name used in messages; for a client, its process. */
   readonly id: string;
   readonly kind: 'client' | 'node' | 'service';
 }
@@ -21,10 +21,10 @@ export interface Arrow {
   readonly to: string;
   readonly startNs: number;
   readonly endNs: number;
-  /** What clients ask and hear, what tells the value, and what else nodes say. */
+  /** Client requests and responses, messages that carry the value, and other messages. */
   readonly kind: 'request' | 'answer' | 'telling' | 'message';
   readonly isStopped: boolean;
-  /** Of the operation to look at, and why. */
+  /** Set on the arrows of the highlighted operation. */
   readonly emphasis: 'wrong' | 'slow' | undefined;
   readonly label: string;
   readonly title: string;
@@ -34,7 +34,7 @@ export interface Picture {
   /** From left to right. */
   readonly lanes: readonly Lane[];
   readonly arrows: readonly Arrow[];
-  readonly told: readonly Told[];
+  readonly told: readonly Knowledge[];
   readonly bands: readonly Band[];
 }
 
@@ -60,7 +60,7 @@ function clientOf({ operation }: TimedOperation): string {
 
 /** The value goes from left to right, from the first client to the last one; the others stand between, as they come in. */
 function lanesOf({ operations, transits }: Trace): readonly Lane[] {
-  const nodes = operations.flatMap((operation) => answerOf(operation).node ?? []);
+  const nodes = operations.flatMap((operation) => observationOf(operation).node ?? []);
   const [first, last] = [nodes[0], nodes.at(-1)];
   const clients = [...new Set(operations.map(clientOf))];
   const others = [...new Set([...nodes, ...transits.flatMap(({ from, to }) => [from, to])])]
@@ -85,15 +85,14 @@ function isNode(name: string): boolean {
 
 function clientArrows(timed: TimedOperation, { blamed, subject, isViolation }: Trace): readonly Arrow[] {
   const { operation, startNs, endNs, outcome } = timed;
-  const { node } = answerOf(timed);
+  const { node } = observationOf(timed);
   if (node === undefined) return [];
   const client = clientOf(timed);
   const took = `${atSeconds(startNs)} to ${atSeconds(endNs)} (${duration(endNs - startNs)})`;
   const title = `${describeOperation(operation, titleLengthMax)} by ${client}, ${took}; ${outcomeMeaning[outcome]}`;
   const emphasis: Arrow['emphasis'] = timed !== blamed ? undefined : isViolation ? 'wrong' : 'slow';
   const both = { isStopped: false, emphasis, title };
-  // It marks what has no answer.
-  const asked = labelOf({ invocation: operation.invocation }, 60).replace(/ \?$/, '');
+  const sent = describeRequest(operation);
   const request: Arrow = {
     ...both,
     from: client,
@@ -101,15 +100,15 @@ function clientArrows(timed: TimedOperation, { blamed, subject, isViolation }: T
     startNs,
     endNs: startNs,
     kind: 'request',
-    label: asked,
+    label: sent,
   };
-  if (outcome === 'open' || outcome === 'info') return [{ ...request, label: `${asked}, no answer` }];
-  const label = outcome === 'fail' ? 'refused' : answerText(timed, subject);
+  if (outcome === 'open' || outcome === 'info') return [{ ...request, label: `${sent}, no response` }];
+  const label = outcome === 'fail' ? 'rejected' : responseText(timed, subject);
   return [request, { ...both, from: node, to: client, startNs: endNs, endNs, kind: 'answer', label }];
 }
 
-/** Of a long list what it lacks says more than its beginning. */
-function answerText(timed: TimedOperation, subject: Subject | undefined): string {
+/** For a long list, whether it has the value matters more than its first elements. */
+function responseText(timed: TimedOperation, subject: Subject | undefined): string {
   const { invocation, completion } = timed.operation;
   const { value = null } = completion ?? {};
   if (invocation.f === 'txn') return labelOf(timed.operation, 60);
@@ -118,7 +117,7 @@ function answerText(timed: TimedOperation, subject: Subject | undefined): string
   const elements = `${value.length} values`;
   if (subject === undefined) return elements;
   const has = (value as readonly Json[]).includes(subject.value);
-  return `${elements}, ${has ? 'with' : 'no'} ${visibleJson(subject.value, 20)}`;
+  return `${elements}, ${has ? 'including' : 'missing'} ${visibleJson(subject.value, 20)}`;
 }
 
 function typeOf(transit: Transit): string {
@@ -137,16 +136,16 @@ function inShort(transit: Transit): string {
   return [typeOf(transit), ...held].join(' ');
 }
 
-/** What was added last mostly stands at the end of a list. */
+/** The newest element of a list is usually the last. */
 function endOf(member: Json): string {
   if (!Array.isArray(member) || member.length < 3) return visibleJson(member, 20);
   return `[…,${visibleJson((member as readonly Json[]).at(-1) ?? null, 20)}]`;
 }
 
-/** One for each time that it arrived, or the one that shows where it ended. */
+/** One arrow per delivery, or one that shows where the message was stopped. */
 function messageArrows(transit: Transit, subject: Subject | undefined): readonly Arrow[] {
   const { from, to, sentNs, arrivalsNs, stoppedNs, message } = transit;
-  const isTelling = subject !== undefined && tells(transit, subject);
+  const isTelling = subject !== undefined && carries(transit, subject);
   const label = isTelling ? `${typeOf(transit)} ${visibleJson(subject.value, 20)}` : inShort(transit);
   const text = typeof message === 'string' ? message : JSON.stringify(fieldsOf(message)['body'] ?? message);
   const arrow = {
@@ -166,7 +165,7 @@ function messageArrows(transit: Transit, subject: Subject | undefined): readonly
     ...arrow,
     endNs,
     isStopped: false,
-    label: at > 0 ? `${label} again` : stoppedNs === undefined ? label : `${label}, held back`,
+    label: at > 0 ? `${label}, duplicate` : stoppedNs === undefined ? label : `${label}, delayed`,
     title: `${sent}, arrived ${duration(endNs - sentNs)} later: ${said}`,
   }));
 }

@@ -1,19 +1,20 @@
 /**
- * The few messages that tell how a value got lost, or why an operation took long: those by which nodes came to know the value,
- * those that were stopped before, and what the nodes asked others while clients waited for them.
+ * Selects the few messages that show how a value was lost, or why an operation was slow: those that first delivered the
+ * value to each node, those that were dropped on the way, and the requests that nodes made while clients waited.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { answerOf, isRead, lackOf } from '../story/answers.ts';
-import { answersOf, type Answer, type Tale } from '../story/tale.ts';
+import { observationOf, isRead } from '../story/observations.ts';
+import { hits, isCrash } from '../story/relevantFault.ts';
+import { observationsOf, type Observation, type Witness } from '../story/witness.ts';
 import { decisiveOf, exchangesDuring, lastBefore } from './conversation.ts';
 import { overwritingIn, overwritingMessages, type Overwriting } from './overwriting.ts';
 import {
   isClient,
-  mayTell,
-  tells,
+  mayCarry,
+  carries,
   transitsOf,
   type FindMessages,
   type Subject,
@@ -21,53 +22,50 @@ import {
 } from './transit.ts';
 
 export interface Trace {
-  /** In the order of their invocations. */
+  /** In invocation order. */
   readonly operations: readonly TimedOperation[];
-  /** The one to look at, and why. */
+  /** The operation to highlight: the wrong one if `isViolation`, else the slow one. */
   readonly blamed: TimedOperation | undefined;
   readonly isViolation: boolean;
   readonly subject: Subject | undefined;
   readonly transits: readonly Transit[];
-  /** Of the messages with the value all that were lost on their way to who did not know it. */
+  /** All messages with the value that were lost on the way to a node that lacked it. */
   readonly lost: readonly Transit[];
-  readonly told: readonly Told[];
+  readonly told: readonly Knowledge[];
   readonly overwriting?: Overwriting;
 }
 
-/** A node that has been told the value, until its process ended. */
-export interface Told {
+/** The interval in which a node had the value: from its arrival until the process ended. */
+export interface Knowledge {
   readonly node: string;
   readonly fromNs: number;
   readonly toNs: number;
 }
 
-/** Where to look. */
 export interface Sources {
   readonly operations: readonly TimedOperation[];
   readonly bands: readonly Band[];
   readonly find: FindMessages;
 }
 
-/** Of more only those are shown that lead to the node that did not know. */
-const tellingMax = 8;
+/** With more deliveries than this, only the chain that leads to the reader is shown. */
+const deliveriesMax = 8;
 const toReaderMax = 1;
 const provingMax = 3;
 /** How long after the slowest operation its value is followed. */
 const followedNs = 1e9;
 
-/** Of a violation. */
 export function traceOf(
-  { story: { tale }, anomaly, offending }: Pick<FoundAnomaly, 'story' | 'anomaly' | 'offending'>,
+  { diagnosis: { witness }, anomaly, offending }: Pick<FoundAnomaly, 'diagnosis' | 'anomaly' | 'offending'>,
   sources: Sources,
 ): Trace {
   const { operations } = sources;
-  const answers = answersOf(tale);
-  const lost = lostIn(tale, anomaly.key, operations);
-  const blamed = lost?.reader ?? answers[0]?.operation ?? offending.at(-1);
-  // What a checker tells in its own words is proved by all of its operations.
-  const proof = tale.kind === 'told' ? offending : answers.map(({ operation }) => operation);
+  const observed = observationsOf(witness);
+  const lost = lostIn(witness, anomaly.key, operations);
+  const blamed = lost?.reader ?? observed[0]?.operation ?? offending.at(-1);
+  const proof = observed.map(({ operation }) => operation);
   const overwriting =
-    tale.kind === 'sum' && tale.side === 'less' ? overwritingIn(operations, sources.find) : undefined;
+    witness.kind === 'sum' && witness.side === 'less' ? overwritingIn(operations, sources.find) : undefined;
   if (overwriting !== undefined && blamed !== undefined) {
     const transits = overwritingMessages(overwriting, blamed, sources.find);
     const shown = inOrder([overwriting.lost, overwriting.by, blamed]);
@@ -78,7 +76,7 @@ export function traceOf(
   return { ...traced(shown, blamed, lost, sources, lost?.reader.endNs), isViolation: true };
 }
 
-/** Of the operation that took longest, where nothing is violated. */
+/** The trace of the slowest successful operation, for runs without a violation. */
 export function traceOfSlowest(sources: Sources): Trace | undefined {
   const { operations } = sources;
   const done = operations.filter(({ outcome }) => outcome === 'ok');
@@ -86,8 +84,8 @@ export function traceOfSlowest(sources: Sources): Trace | undefined {
   const slowest = done.reduce((one, other) =>
     other.endNs - other.startNs > one.endNs - one.startNs ? other : one,
   );
-  const { value: asked, key } = slowest.operation.invocation;
-  const value = writtenBy(asked);
+  const { value: requested, key } = slowest.operation.invocation;
+  const value = writtenBy(requested);
   const isWrite = !isRead(slowest) && isPlain(value);
   const subject = isWrite
     ? { value, key: hasKeys(operations) ? key : undefined, writer: slowest }
@@ -100,30 +98,26 @@ interface Lost extends Subject {
   readonly reader: TimedOperation;
 }
 
-/** What the blamed read lacks, and who had written it. */
+/** The value that the blamed read lacks, and the operation that wrote it. */
 function lostIn(
-  tale: Tale,
+  witness: Witness,
   key: string | undefined,
   operations: readonly TimedOperation[],
 ): Lost | undefined {
-  const [value, lacking, having] = missedIn(tale) ?? [];
-  if (value === undefined || !isPlain(value) || !lacking || !having) return undefined;
-  const writer = writerOf(value, key, having, operations);
-  return writer && { value, key: hasKeys(operations) ? key : undefined, writer, reader: lacking.operation };
+  if (witness.kind !== 'stale' && witness.kind !== 'diverged') return undefined;
+  const source = witness.kind === 'stale' ? witness.newer : (witness.write ?? witness.other);
+  const value = (witness.kind === 'diverged' ? witness.missing[0] : undefined) ?? source.value;
+  const writer = isPlain(value) ? writerOf(value, key, source, operations) : undefined;
+  return (
+    writer && { value, key: hasKeys(operations) ? key : undefined, writer, reader: witness.read.operation }
+  );
 }
 
-function missedIn(tale: Tale): readonly [Json | undefined, Answer, Answer] | undefined {
-  if (tale.kind !== 'older' && tale.kind !== 'disagree') return undefined;
-  const lack = tale.kind === 'disagree' ? tale.lack : lackOf([tale.read, tale.newer]);
-  if (lack !== undefined) return [lack.values[0], lack.lacking, lack.having];
-  return tale.kind === 'older' ? [tale.newer.value, tale.read, tale.newer] : undefined;
-}
-
-/** The last one before it was known. */
+/** The last write of the value before it was observed. */
 function writerOf(
   value: Json,
   key: string | undefined,
-  { operation }: Answer,
+  { operation }: Observation,
   operations: readonly TimedOperation[],
 ): TimedOperation | undefined {
   if (!isRead(operation)) return operation;
@@ -139,16 +133,16 @@ function writerOf(
   });
 }
 
-/** Of a cas that is the second of its two values. */
-function writtenBy(asked: Json): Json {
-  return Array.isArray(asked) ? ((asked as readonly Json[]).at(-1) ?? null) : asked;
+/** A cas writes the second of its two values. */
+function writtenBy(requested: Json): Json {
+  return Array.isArray(requested) ? ((requested as readonly Json[]).at(-1) ?? null) : requested;
 }
 
 function isPlain(value: Json): boolean {
   return typeof value === 'number' || typeof value === 'string';
 }
 
-/** Where there is one object only, programs do not name it. */
+/** When there is only one object, messages do not name it. */
 function hasKeys(operations: readonly TimedOperation[]): boolean {
   const [first] = operations;
   return operations.some(({ operation }) => operation.invocation.key !== first?.operation.invocation.key);
@@ -168,11 +162,11 @@ function traced(
   const operations = inOrder(shown);
   const spread = subject === undefined ? undefined : spreadOf(subject, blamed, sources, toNs);
   const exchanges = operations.map((operation) => exchangesDuring(operation, sources.find));
-  const asked = decisiveOf(exchanges, blamed?.operation.invocation.key);
-  const isSilent = asked.length === 0 && (spread?.transits ?? []).length === 0;
+  const requested = decisiveOf(exchanges, blamed?.operation.invocation.key);
+  const isSilent = requested.length === 0 && (spread?.transits ?? []).length === 0;
   const last = isSilent && blamed !== undefined ? lastBefore(blamed, sources.find) : [];
   const transits = new Map(
-    [...(spread?.transits ?? []), ...asked, ...last].map((transit) => [
+    [...(spread?.transits ?? []), ...requested, ...last].map((transit) => [
       `${transit.from} ${transit.to} ${transit.sentNs}`,
       transit,
     ]),
@@ -187,7 +181,7 @@ function traced(
   };
 }
 
-/** How nodes came to know a value: who was told it first by whom, and what was stopped on its way to those who did not know. */
+/** How a value spread: its first delivery to each node, and the messages that were dropped before that. */
 function spreadOf(
   subject: Subject & { readonly writer: TimedOperation },
   blamed: TimedOperation | undefined,
@@ -195,17 +189,17 @@ function spreadOf(
   toNs: number,
 ): Pick<Trace, 'transits' | 'told' | 'lost'> {
   const { writer } = subject;
-  const telling = transitsOf(find(writer.startNs, toNs, mayTell(subject))).filter(
-    (transit) => !isClient(transit.from) && !isClient(transit.to) && tells(transit, subject),
+  const carrying = transitsOf(find(writer.startNs, toNs, mayCarry(subject))).filter(
+    (transit) => !isClient(transit.from) && !isClient(transit.to) && carries(transit, subject),
   );
-  const told: Told[] = [];
+  const told: Knowledge[] = [];
   const learn = (node: string, fromNs: number): void => {
-    const end = bands.find((band) => band.fromNs > fromNs && endsProcess(band, node));
+    const end = bands.find((band) => band.fromNs > fromNs && isCrash(band) && hits(band, node));
     told.push({ node, fromNs, toNs: end?.fromNs ?? Infinity });
   };
-  learn(answerOf(writer).node ?? '', writer.startNs);
+  learn(observationOf(writer).node ?? '', writer.startNs);
   const endOf = ({ arrivalsNs: [atNs], stoppedNs, sentNs }: Transit): number => atNs ?? stoppedNs ?? sentNs;
-  const news = telling
+  const news = carrying
     .toSorted((a, b) => endOf(a) - endOf(b))
     .filter((transit) => {
       const atNs = endOf(transit);
@@ -213,28 +207,21 @@ function spreadOf(
       if (isNews && transit.arrivalsNs.length > 0) learn(transit.to, atNs);
       return isNews;
     });
-  const reader = blamed === undefined || blamed === writer ? undefined : answerOf(blamed).node;
+  const reader = blamed === undefined || blamed === writer ? undefined : observationOf(blamed).node;
   return {
-    transits: news.length <= tellingMax ? news : leadingTo(reader, news),
+    transits: news.length <= deliveriesMax ? news : leadingTo(reader, news),
     told,
     lost: news.filter(({ arrivalsNs }) => arrivalsNs.length === 0),
   };
 }
 
-/** Faults that take from a node what it has in memory. */
-const ending: readonly string[] = ['kill', 'stop', 'restart-all', 'exited'];
-
-function endsProcess({ fault, nodes }: Band, node: string): boolean {
-  return ending.includes(fault) && (nodes.includes(node) || fault === 'restart-all');
-}
-
-/** Those to the node that did not know, and those by which their senders knew; where nobody read, the first. */
+/** The messages to the reader, and those that delivered the value to their senders. Without a reader, the first few. */
 function leadingTo(reader: string | undefined, news: readonly Transit[]): readonly Transit[] {
-  if (reader === undefined) return news.slice(0, tellingMax);
+  if (reader === undefined) return news.slice(0, deliveriesMax);
   const kept = new Set(news.filter(({ to }) => to === reader).slice(0, toReaderMax));
   for (const { from } of kept) {
     const source = news.find(({ to, arrivalsNs }) => to === from && arrivalsNs.length > 0);
     if (source !== undefined) kept.add(source);
   }
-  return kept.size === 0 ? news.slice(0, tellingMax) : [...kept];
+  return kept.size === 0 ? news.slice(0, deliveriesMax) : [...kept];
 }

@@ -1,15 +1,15 @@
-/** A message on its way, from the lines that tell what became of it; and whether a value was in it. */
+/** Messages reassembled from the lines of messages.jsonl, and whether a message carries a given value. */
 import type { CarriedMessage } from '../../harness/contract/carriedMessage.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
 
 export interface Transit extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs' | 'message'> {
-  /** When it came; more than once where it was repeated, never where it was lost, or came after the time that was looked at. */
+  /** Several if it was duplicated; none if it was lost, or arrived after the interval examined. */
   readonly arrivalsNs: readonly number[];
   /** When a fault stopped it. */
   readonly stoppedNs: number | undefined;
 }
 
-/** What became of messages between two times, of those whose line is wanted. */
+/** The log entries between two times whose raw line passes the filter. */
 export type FindMessages = (
   fromNs: number,
   toNs: number,
@@ -39,24 +39,24 @@ export function bodyOf({ message }: Transit): { readonly [member: string]: Json 
   return fieldsOf(fieldsOf(message)['body']);
 }
 
-/** A value that nodes tell each other, under its key if it has one. */
+/** The value being traced, with its key if messages name one. */
 export interface Subject {
   readonly value: Json;
   readonly key: string | undefined;
 }
 
-/** No body begins earlier in a line: times and names stand before it. */
+/** Times and names come first in a line, so no body starts before this column. */
 const bodyAt = 60;
 
-/** Whether a line may be about it: a quick look, for millions of them. */
-export function mayTell({ value }: Subject): (line: string) => boolean {
+/** A cheap filter on raw lines, since a log can have millions. */
+export function mayCarry({ value }: Subject): (line: string) => boolean {
   const text = JSON.stringify(value);
   const escaped = text.replaceAll(/[$()*+./?[\\\]^{|}]/g, String.raw`\$&`);
   const alone = new RegExp(`(?<![\\w.-])${escaped}(?![\\w.])`);
   return (line) => line.includes(text, bodyAt) && alone.test(line.slice(line.indexOf('"message":')));
 }
 
-/** What numbers messages, and so says nothing. */
+/** Fields that only number messages. */
 const numbering: readonly string[] = ['msg_id', 'in_reply_to'];
 
 /** The body without its numbers. */
@@ -68,24 +68,24 @@ export function contentOf(transit: Transit): JsonObject {
 
 /** Under a key, so deep is its value: `{"key": 1, "value": {"is": 5, "since": 17}}`. */
 const depthMax = 2;
-/** What members are called that hold a key, and those that hold its value. Others are terms, versions, lengths. */
+/** Field names for a key and for its value. Others are terms, versions, lengths. */
 const keyName = /^k(ey)?$/i;
 const valueName = /^(v|val|value|to|new.*)$/i;
 
-/** Of a message whose middle is missing, whether one of its ends has the value. */
-export function tells(transit: Transit, subject: Subject): boolean {
+/** For a truncated message, only the two ends that were kept are searched. */
+export function carries(transit: Transit, subject: Subject): boolean {
   const { message } = transit;
   if (typeof message === 'string')
-    return subject.key === undefined && mayTell(subject)(`"message":${message}`);
+    return subject.key === undefined && mayCarry(subject)(`"message":${message}`);
   const content = contentOf(transit);
   return subject.key === undefined
     ? holds(content, subject.value, Infinity)
     : holdsUnder(content, subject.key, subject.value);
 }
 
-/** Whether it does not tell the value as we know it, and yet may do so in a way of its own. */
+/** Whether the message may carry the value in an encoding that `carries` does not recognise. */
 export function mayBeAbout(transit: Transit, subject: Subject): boolean {
-  if (tells(transit, subject)) return false;
+  if (carries(transit, subject)) return false;
   const { key, value } = subject;
   if (typeof transit.message === 'string' || key === undefined) return true;
   const names = namesOf(key);

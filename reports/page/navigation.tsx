@@ -1,4 +1,4 @@
-/** The strip that stays on top while reading: the verdict, and where the panels are. */
+/** The sticky navigation bar: the verdict and links to the panels. */
 import type { JSX } from 'preact';
 import { validityClass, VerdictIcon } from '../panels/validity.tsx';
 import type { Validity } from '../../harness/contract/verdict.ts';
@@ -7,23 +7,23 @@ export function Navigation({
   valid,
   headline,
   hasViolations,
-  isJudged,
+  isChecked,
 }: {
   readonly valid: Validity;
   readonly headline: string;
   readonly hasViolations: boolean;
-  readonly isJudged: boolean;
+  readonly isChecked: boolean;
 }): JSX.Element {
   const ofRun = [
-    ['overview', 'Over time'],
+    ['overview', 'Timeline'],
     ['checks', 'Checks'],
     ['faults', 'Faults'],
   ] as const;
   const places = [
-    ...(hasViolations ? [['violations', 'What went wrong'] as const] : []),
-    ...(isJudged ? ofRun : []),
+    ...(hasViolations ? [['violations', 'Violations'] as const] : []),
+    ...(isChecked ? ofRun : []),
     ['environment', 'Environment'] as const,
-    ...(isJudged ? [['guide', 'Guide'] as const] : []),
+    ...(isChecked ? [['guide', 'Glossary'] as const] : []),
   ];
   return (
     <nav aria-label="Panels">

@@ -246,7 +246,7 @@ export const script = String.raw`'use strict';
     title.textContent = tables.fs[f[i]] + (key[i] ? ' ' + tables.keys[key[i]] : '') + ': ' + outcomes[outcome[i]];
     const lines = [
       'event ' + index[i] + (node[i] ? ' · ' + tables.nodes[node[i]] : ''),
-      (start[i] / 1e6).toFixed(3) + ' s · ' + (outcome[i] === 3 ? 'never answered' : time(latency[i])),
+      (start[i] / 1e6).toFixed(3) + ' s · ' + (outcome[i] === 3 ? 'no response' : time(latency[i])),
     ];
     tip.replaceChildren(title, ...lines.map((line) => {
       const row = document.createElement('div');

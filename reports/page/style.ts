@@ -42,7 +42,7 @@ header.undecided{border-top-color:var(--undecided)}
 .valid h1{color:var(--good)}
 .invalid h1{color:var(--bad)}
 .undecided h1{color:var(--undecided)}
-.story{font-size:1.05rem;margin:.35rem 0 0;overflow-wrap:anywhere;max-width:75ch}
+.lead{font-size:1.05rem;margin:.35rem 0 0;overflow-wrap:anywhere;max-width:75ch}
 .advice{margin:.7rem 0 0;max-width:80ch}
 .advice>div{display:grid;grid-template-columns:6.5rem 1fr;gap:0 12px;padding:2px 0}
 .advice dt{color:var(--muted)}

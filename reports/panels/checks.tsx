@@ -1,4 +1,4 @@
-/** What was judged, by whom, with what result; and which guarantees the history leaves standing. */
+/** The result of every check, and the status of every guarantee. */
 import type { JSX } from 'preact';
 import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
 import type { Results } from '../../harness/contract/results.ts';
@@ -18,28 +18,28 @@ export function Checks({
 }): JSX.Element {
   const { checkers, guarantee } = view.results;
   const rows = Object.entries(checkers).sort(([, a], [, b]) => rank(a) - rank(b));
-  const isFurther = (name: string): boolean =>
-    guarantees.some((level) => level === name) && !isAsked(guarantee, name);
-  const further = rows.filter(([name]) => isFurther(name));
+  const isOptional = (name: string): boolean =>
+    guarantees.some((level) => level === name) && !isRequired(guarantee, name);
+  const optional = rows.filter(([name]) => isOptional(name));
   return (
     <section id="checks">
       <h2>Checks</h2>
       <Guarantees view={view} />
-      <CheckTable view={view} anomalies={anomalies} rows={rows.filter(([name]) => !isFurther(name))} />
+      <CheckTable view={view} anomalies={anomalies} rows={rows.filter(([name]) => !isOptional(name))} />
       {rows.length === 0 && <p class="note">Nothing was checked.</p>}
       <NotMeasured view={view} />
-      {further.length > 0 && (
+      {optional.length > 0 && (
         <details>
-          <summary>{plural(further.length, 'check')} of levels that nobody asked for</summary>
-          <CheckTable view={view} anomalies={anomalies} rows={further} />
+          <summary>{plural(optional.length, 'check')} of guarantees that this run does not require</summary>
+          <CheckTable view={view} anomalies={anomalies} rows={optional} />
         </details>
       )}
     </section>
   );
 }
 
-/** Whether a level was claimed, or judged. */
-function isAsked({ claimed, judged }: Results['guarantee'], name: string): boolean {
+/** Whether a guarantee was claimed or selected for checking. */
+function isRequired({ claimed, judged }: Results['guarantee'], name: string): boolean {
   return [...claimed, ...judged].some((level) => level === name);
 }
 
@@ -60,7 +60,7 @@ function CheckTable({
             <th scope="col">check</th>
             <th scope="col">verdict</th>
             <th scope="col">what it checks</th>
-            <th scope="col">figures</th>
+            <th scope="col">statistics</th>
           </tr>
         </thead>
         <tbody>
@@ -87,11 +87,11 @@ function CheckTable({
   );
 }
 
-/** The figures that the top of the page lacks, each with the reason. */
+/** The metrics that are missing from the header, each with the reason. */
 function NotMeasured({ view: { results } }: { readonly view: ReportView }): JSX.Element | null {
   const { convergedMs, lost, staleReads } = results.figures?.whyNot ?? {};
   const reasons = [
-    ...(convergedMs === undefined ? [] : [`time until nodes agreed (${convergedMs})`]),
+    ...(convergedMs === undefined ? [] : [`convergence time (${convergedMs})`]),
     ...(lost === undefined ? [] : [`lost writes (${lost})`]),
     ...(staleReads === undefined ? [] : [`stale reads (${staleReads})`]),
   ];
@@ -100,7 +100,7 @@ function NotMeasured({ view: { results } }: { readonly view: ReportView }): JSX.
   );
 }
 
-/** How far the history was right, of violations that no legal order describes. */
+/** How much of the history passed, for checkers that report no valid order. */
 function HeldUntil({
   view,
   verdict,
@@ -113,9 +113,7 @@ function HeldUntil({
   const at = view.history[heldUntil];
   return (
     <p>
-      {at
-        ? `It held until event ${heldUntil}, at ${atSeconds(at.timeNs)}.`
-        : 'It failed from the first event.'}
+      {at ? `Held until event ${heldUntil}, at ${atSeconds(at.timeNs)}.` : 'Failed from the first event.'}
     </p>
   );
 }
@@ -170,7 +168,7 @@ function Guarantees({ view }: { readonly view: ReportView }): JSX.Element {
   const { claimed, judged, held, violated, undecided, strongestHeld } = guarantee;
   const rows = [
     { name: 'claimed', levels: claimed },
-    { name: 'judged in this run', levels: judged },
+    { name: 'checked in this run', levels: judged },
     { name: 'strongest that held', levels: strongestHeld },
   ];
   const marked: readonly MarkedLevel[] = [
@@ -178,7 +176,7 @@ function Guarantees({ view }: { readonly view: ReportView }): JSX.Element {
     ...undecided.map((level) => ({ level, mark: '?', outcome: 'undecided' })),
     ...held.map((level) => ({ level, mark: '✓', outcome: 'valid' })),
   ];
-  const further = marked.filter(({ level }) => !isAsked(guarantee, level));
+  const optional = marked.filter(({ level }) => !isRequired(guarantee, level));
   return (
     <>
       <dl class="guarantees">
@@ -189,11 +187,11 @@ function Guarantees({ view }: { readonly view: ReportView }): JSX.Element {
           </div>
         ))}
       </dl>
-      <Levels view={view} marked={marked.filter(({ level }) => isAsked(guarantee, level))} />
-      {further.length > 0 && (
+      <Levels view={view} marked={marked.filter(({ level }) => isRequired(guarantee, level))} />
+      {optional.length > 0 && (
         <details class="further">
-          <summary>{plural(further.length, 'level')} that nobody asked for</summary>
-          <Levels view={view} marked={further} />
+          <summary>{plural(optional.length, 'other guarantee')}</summary>
+          <Levels view={view} marked={optional} />
         </details>
       )}
     </>
@@ -214,7 +212,7 @@ function Levels({
   readonly marked: readonly MarkedLevel[];
 }): JSX.Element {
   return (
-    <ul class="levels" aria-label="Levels: ✗ violated, ? undecided, ✓ not refuted by this history">
+    <ul class="levels" aria-label="Guarantees: ✗ violated, ? unknown, ✓ no violation found">
       {marked.map(({ level, mark, outcome }) => (
         <li key={level} class={`level ${outcome}`}>
           {mark} {visible(level, 60)}
@@ -225,7 +223,7 @@ function Levels({
   );
 }
 
-/** How a level is known that no check of its own decided. */
+/** The guarantee whose verdict decides this one, if it was not checked directly. */
 function Implication({
   view,
   level,
@@ -236,5 +234,5 @@ function Implication({
   const { impliedBy = {}, held } = view.results.guarantee;
   const by = impliedBy[level];
   if (by === undefined) return null;
-  return <small>{held.includes(level) ? ` follows from ${by}` : ` needs ${by}`}</small>;
+  return <small>{held.includes(level) ? ` implied by ${by}` : ` requires ${by}`}</small>;
 }

@@ -9,8 +9,7 @@ import type { ReportView } from '../data/view.ts';
 const scheduleMax = 200;
 
 export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.Element {
-  const { schedule, submission, system, maelstrom, ...config } = view.config;
-  const { folder = '', manifest = null } = submission ?? {};
+  const { schedule, ...config } = view.config;
   return (
     <section id="environment">
       <h2>Environment and configuration</h2>
@@ -21,22 +20,7 @@ export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.E
         />
         <Facts
           name="Configuration"
-          facts={[
-            ...Object.entries(config).flatMap(([name, value]) => factsOf(name, value)),
-            ...(system === undefined
-              ? []
-              : factsOf('system', { system: system.given, 'version of it': system.version })),
-            ...(maelstrom === undefined
-              ? []
-              : factsOf('maelstrom', {
-                  program: [maelstrom.program, ...maelstrom.args].join(' '),
-                  workload: maelstrom.workload,
-                  topology: maelstrom.topology,
-                })),
-            ...(manifest === null
-              ? []
-              : factsOf('submission', { folder, 'submission.json': JSON.stringify(manifest) })),
-          ]}
+          facts={Object.entries(config).flatMap(([name, value]) => factsOf(name, value))}
         />
       </div>
       {schedule.length > 0 && <Schedule view={view} />}
@@ -44,21 +28,15 @@ export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.E
   );
 }
 
-/** A value as rows: lists on one line, options a row each. */
-function factsOf(name: string, value: Json): (readonly [name: string, value: string])[] {
+/** A field of config.json as rows. A list takes one row; an object takes a row per field, as `options.reads` does. */
+function factsOf(name: string, value: unknown): (readonly [name: string, value: string])[] {
+  const text = (item: unknown): string => (typeof item === 'string' ? item : visibleJson(item as Json, 400));
   if (value === null) return [[name, '–']];
-  if (typeof value !== 'object') return [[name, String(value)]];
-  if (Array.isArray(value))
-    return [
-      [
-        name,
-        value.map((item) => (typeof item === 'string' ? item : visibleJson(item as Json))).join(', ') ||
-          'none',
-      ],
-    ];
-  return Object.entries(value).map(([option, setting]) => [
-    option,
-    typeof setting === 'string' ? setting : visibleJson(setting),
+  if (Array.isArray(value)) return [[name, value.map(text).join(', ') || 'none']];
+  if (typeof value !== 'object') return [[name, text(value)]];
+  return Object.entries(value).map(([field, setting]) => [
+    name === 'options' ? field : `${name} ${field}`,
+    text(setting),
   ]);
 }
 
@@ -89,7 +67,7 @@ function Schedule({ view }: { readonly view: ReportView }): JSX.Element {
   const { schedule } = view.config;
   return (
     <details>
-      <summary>The schedule of faults: {plural(schedule.length, 'planned fault')}</summary>
+      <summary>Fault schedule: {plural(schedule.length, 'planned fault')}</summary>
       {schedule.length > scheduleMax && (
         <p class="note">
           Showing {scheduleMax} of {schedule.length}.
@@ -98,7 +76,7 @@ function Schedule({ view }: { readonly view: ReportView }): JSX.Element {
       <table class="figures">
         <thead>
           <tr>
-            {['entry', 'fault', 'at', 'for', 'parameters'].map((name) => (
+            {['entry', 'fault', 'start', 'duration', 'parameters'].map((name) => (
               <th key={name} scope="col">
                 {name}
               </th>

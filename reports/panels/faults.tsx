@@ -1,4 +1,4 @@
-/** What the faults did: a pass says little if none took effect, or if no client was active while they lasted. */
+/** The effect of each fault. A pass means little if no fault took effect while clients were active. */
 import type { JSX } from 'preact';
 import type { FaultReport } from '../../harness/contract/results.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
@@ -19,7 +19,7 @@ export function Faults({ view, faults }: FaultsProps): JSX.Element {
   const quiet = progressWithoutFaults(view);
   return (
     <section id="faults">
-      <h2>What the faults did</h2>
+      <h2>Faults</h2>
       {results.warnings.map((warning, at) => (
         <p key={at} class="warning">
           <b>⚠ </b>
@@ -27,13 +27,13 @@ export function Faults({ view, faults }: FaultsProps): JSX.Element {
         </p>
       ))}
       {Object.keys(results.faults).length === 0 ? (
-        <p class="note">No faults were injected, so this run shows nothing about partitions or crashes.</p>
+        <p class="note">No faults were injected, so this run says nothing about partitions or crashes.</p>
       ) : (
         <FaultTable view={view} faults={faults} quiet={quiet} />
       )}
-      <h3>Events of the run</h3>
+      <h3>Event counts</h3>
       {Object.keys(results.probes).length === 0 ? (
-        <p class="note">Nothing was counted.</p>
+        <p class="note">No events were counted.</p>
       ) : (
         <Stats stats={results.probes} />
       )}
@@ -48,8 +48,8 @@ const columns = [
   'no target',
   'hit the leader',
   'time active',
-  'ok/s during it',
-  'not ok during it',
+  'ok per second',
+  'failed or unknown',
 ];
 
 function FaultTable({ view, faults, quiet }: FaultsProps & { readonly quiet: Progress }): JSX.Element {

@@ -1,49 +1,52 @@
-/** How to read the page, for somebody who sees one for the first time. */
+/** The glossary at the end of the report, for readers who have only this page. */
 import type { JSX } from 'preact';
 
 const entries: readonly (readonly [term: string, meaning: string])[] = [
   [
     'No violation found',
-    'Every check passed on what was recorded. That is evidence, not a proof: another run, another seed or another fault may still show a violation.',
+    'The recorded history passed every check. This is evidence, not proof: another seed or another fault may still expose a violation.',
   ],
   [
-    'Undecided',
-    'A check ran out of its budget, or there was nothing to judge. The reason is given with the check. Undecided never counts as a pass.',
+    'Unknown',
+    'A check ran out of time, or the history gave it nothing to check. The reason appears next to the check. Unknown is never a pass.',
   ],
-  ['ok', 'The operation took effect, and this is what it answered.'],
-  ['fail', 'The operation did not take effect and never will: the answer says so, or it was a read.'],
+  ['ok', 'The operation took effect and returned the result shown.'],
+  [
+    'fail',
+    'The operation did not take effect: the node rejected it, or it was a read that returned no result.',
+  ],
   [
     'info',
-    'The outcome is unknown: there was no answer, or one that leaves it open. The operation may take effect at any later time, or never. Its process never acts again.',
+    'The outcome is unknown, for example after a timeout. The operation may take effect at any later time, or never, so its process is retired.',
   ],
   [
     'process',
-    'A client that performs one operation at a time. The name after an operation is the node that received it.',
+    'A client that performs one operation at a time. In diagrams, the name after an operation is the node that received it.',
   ],
-  ['ops 12–15', 'The events of history.jsonl with which an operation began and ended, by their numbers.'],
+  ['ops 12–15', "The indices in history.jsonl of an operation's invocation and completion."],
   [
-    'the longest legal order',
-    'The longest sequence of operations that the checker could explain: in real-time order, and with every answer right. The violation is the operation that cannot follow.',
-  ],
-  [
-    'alone violate the guarantee',
-    'The smallest part of the history that was found to fail the same check: whatever else happened, these operations are enough.',
+    'longest valid order',
+    'The longest sequence of operations that respects real time and explains every result. The violation is the operation that cannot come next.',
   ],
   [
-    'levels',
-    'Guarantees imply each other: a linearizable history is also sequential, and one that is not sequential is not linearizable either. So many levels are decided without a check of their own.',
+    'minimal counterexample',
+    'The smallest set of operations found that fails the same check without the rest of the history.',
+  ],
+  [
+    'implied by, requires',
+    'Guarantees form a hierarchy. A linearizable history is also sequential, so one check can decide several guarantees.',
   ],
   [
     'latency plot',
-    'Each mark is an operation, placed by when it began and how long it took (logarithmic scale). Shaded areas show active faults.',
+    'Each mark is one operation, placed by its start time and its latency (logarithmic scale). Shaded areas are active faults.',
   ],
-  ['took effect (faults)', 'The fault changed something in the cluster; its target existed.'],
+  ['took effect (faults)', 'The fault found its target and changed the cluster while clients were active.'],
 ];
 
 export function Guide(): JSX.Element {
   return (
     <section id="guide">
-      <h2>How to read this page</h2>
+      <h2>Glossary</h2>
       <dl class="guide">
         {entries.map(([term, meaning]) => (
           <div key={term}>

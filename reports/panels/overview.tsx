@@ -28,17 +28,17 @@ export function Overview({
   const kept = new Set(anomalies.slice(0, 50).flatMap(({ offending }) => offending));
   return (
     <section id="overview">
-      <h2>The run over time</h2>
+      <h2>Timeline</h2>
       {view.malformed !== null && (
-        <p class="warning">The history is malformed, so nothing is drawn: {view.malformed}</p>
+        <p class="warning">The history is malformed, so it cannot be plotted: {view.malformed}</p>
       )}
       {view.operations.length === 0 ? (
-        <p class="note">There are no operations to draw.</p>
+        <p class="note">The history has no operations.</p>
       ) : (
         <>
           <p class="note zoom-note" id="zoom-note" hidden>
-            Drag across the plots to zoom in, double-click (or press Escape) to see everything; point at a
-            mark to see its operation.
+            Drag across a plot to zoom in, and double-click or press Escape to reset. Hover over a mark to see
+            its operation.
           </p>
           <div class="scroll" tabindex={0} role="group" aria-label="Plots of the run over time">
             <div class="stack" id="stack">

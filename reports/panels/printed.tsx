@@ -1,10 +1,10 @@
-/** What the nodes of a violation had printed at that moment, on demand. */
+/** The last output of the nodes in a violation, in collapsed sections. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { atSeconds } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { ReportView } from '../data/view.ts';
-import { answersOf } from '../story/tale.ts';
+import { observationsOf } from '../story/witness.ts';
 
 const lineLengthMax = 300;
 
@@ -15,11 +15,13 @@ export function Printed({
   readonly view: ReportView;
   readonly found: FoundAnomaly;
 }): JSX.Element {
-  const moments = answersOf(found.story.tale).map(({ node, operation: { endNs } }) => ({ node, endNs }));
+  const moments = observationsOf(found.diagnosis.witness)
+    .slice(0, 2)
+    .map(({ node, operation: { endNs } }) => ({ node, endNs }));
   return <PrintedBy view={view} moments={moments} />;
 }
 
-/** What each of these nodes had printed by its time. */
+/** The output of each node up to the given time. */
 export function PrintedBy({
   view: { printedBy },
   moments,
@@ -36,7 +38,7 @@ export function PrintedBy({
       {printed.map(({ node = '', endNs, lines: { stdout, stderr } }) => (
         <details key={`${node} ${endNs}`}>
           <summary>
-            What {visible(node, 30)} had printed by {atSeconds(endNs)}
+            Output of {visible(node, 30)} up to {atSeconds(endNs)}
           </summary>
           <Lines of="stdout" lines={stdout} />
           <Lines of="stderr" lines={stderr} />

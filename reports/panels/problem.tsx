@@ -1,11 +1,11 @@
-/** Why there was nothing to judge: the requests that were not understood, or the last words of a program that did not start. */
+/** Why the program could not be tested: the requests that it did not understand, or its output if it failed to start. */
 import type { JSX } from 'preact';
 import { visible } from '../data/text.ts';
 import type { ReportView } from '../data/view.ts';
 
 const lineLengthMax = 1000;
 
-/** The headline has said the first line. */
+/** The first line is already in the header. */
 export function ProblemText({ view: { results } }: { readonly view: ReportView }): JSX.Element | null {
   const [, ...lines] = results.problem?.explanation.split('\n') ?? [];
   return lines.length === 0 ? null : (

@@ -1,4 +1,4 @@
-/** What the challenges of Maelstrom measure, and whether one is solved. */
+/** The metrics of Maelstrom runs, and whether a challenge is solved. */
 import type { JSX } from 'preact';
 import type { Results } from '../../harness/contract/results.ts';
 import { count } from '../data/format.ts';
@@ -10,7 +10,7 @@ export function Challenge({ results: { traffic } }: { readonly results: Results 
   const { challenge, missed = [] } = traffic ?? {};
   if (challenge === undefined && missed.length === 0) return null;
   return (
-    <p class="story">
+    <p class="lead">
       {challenge !== undefined && (
         <b>{`Challenge ${challenge.name}, ${challenge.title}: ${challenge.isSolved ? 'solved' : 'not solved'}. `}</b>
       )}
@@ -19,7 +19,7 @@ export function Challenge({ results: { traffic } }: { readonly results: Results 
   );
 }
 
-/** How many operations succeeded stands there already. */
+/** Availability is left out, because the outcome bar shows it. */
 export function trafficFacts({ traffic }: Results): readonly FactProps[] {
   const { messagesPerOperation = null, spreadMs = null } = traffic ?? {};
   const ms = (time: number): string => `${count(Math.round(time))} ms`;
@@ -31,9 +31,9 @@ export function trafficFacts({ traffic }: Results): readonly FactProps[] {
       ? []
       : [
           {
-            name: 'every node had a value after',
+            name: 'median time to reach all nodes',
             value: ms(spreadMs.median),
-            more: `${ms(spreadMs.max)} at most`,
+            more: `max ${ms(spreadMs.max)}`,
           },
         ]),
   ];

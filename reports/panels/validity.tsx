@@ -6,7 +6,7 @@ const looks = {
   true: { word: 'no violation found', className: 'valid', path: 'M7 16.5L13 22.5L25 9.5' },
   false: { word: 'violated', className: 'invalid', path: 'M9 9L23 23M23 9L9 23' },
   unknown: {
-    word: 'undecided',
+    word: 'unknown',
     className: 'undecided',
     path: 'M11.5 12.5a4.5 4.5 0 1 1 6.5 4c-1.5.9-2 1.7-2 3.2M16 23.8v.2',
   },
@@ -24,7 +24,7 @@ export function validityClass(valid: Validity): string {
   return lookOf(valid).className;
 }
 
-/** A tick in a circle, a cross in an octagon, a question mark in a square: in a diamond it looks like a character that is missing. */
+/** A tick in a circle, a cross in an octagon, or a question mark in a square (in a diamond it would look like U+FFFD). */
 export function VerdictIcon({
   valid,
   size,

@@ -1,47 +1,47 @@
-/** The top of the page, made for one glance: what was found, on what, how to see it again. */
+/** The header of the report: the verdict, what was tested, and how to reproduce the run. */
 import type { JSX } from 'preact';
-import { claimInWords } from '../../harness/contract/results.ts';
-import type { FoundAnomaly } from '../data/anomalies.ts';
+import type { Explanation } from '../../harness/contract/explanation.ts';
+import { describeTarget } from '../../harness/contract/target.ts';
+import type { Validity } from '../../harness/contract/verdict.ts';
 import { capitalised, count, listed, percent, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { ReportView } from '../data/view.ts';
 import { en } from '../story/en.ts';
-import { explanationOf } from '../story/explanation.ts';
-import { inWords } from '../story/inWords.ts';
 import { Fact, type FactProps } from './fact.tsx';
 import { Challenge, trafficFacts } from './traffic.tsx';
 import { verdictWord, VerdictIcon, validityClass } from './validity.tsx';
 import { ProblemText } from './problem.tsx';
 
-export function VerdictStrip({
-  view,
-  anomalies,
-}: {
+interface VerdictProps {
   readonly view: ReportView;
-  readonly anomalies: readonly FoundAnomaly[];
-}): JSX.Element {
+  /** Of the first violation, if there is one. */
+  readonly explanation: Explanation | undefined;
+}
+
+export function VerdictHeader({ view, explanation }: VerdictProps): JSX.Element {
   const { config, results } = view;
+  const { facts } = describeTarget(config);
   return (
     <header class={`verdict ${validityClass(results.valid)}`} id="verdict">
       <div class="verdict-head">
         <VerdictIcon valid={results.valid} size={56} />
         <div>
-          <h1>{headline(view, anomalies)}</h1>
-          <p class="story">{story(view, anomalies)}</p>
+          <h1>{headline({ view, explanation })}</h1>
+          <p class="lead">{explanation ? visible(explanation.what, 600) : leadOf(view)}</p>
           <Challenge results={results} />
-          <Advice view={view} anomalies={anomalies} />
+          {explanation && <Advice explanation={explanation} />}
         </div>
       </div>
       <ProblemText view={view} />
       <dl class="facts">
-        {config.submission !== undefined && (
-          <Fact name="submission" value={visible(config.submission.manifest.name)} />
-        )}
-        <Fact
-          name={config.system === undefined ? 'model' : 'system'}
-          value={[config.model, config.system?.version ?? ''].join(' ').trim()}
-          more={optionsText(view)}
-        />
+        {facts.map(([name, value], at) => (
+          <Fact
+            key={name}
+            name={name}
+            value={value}
+            more={at === facts.length - 1 ? optionsText(view) : ''}
+          />
+        ))}
         <Fact name="workload" value={config.workload} />
         <Fact name="nodes" value={String(config.nodes)} />
         {config.latency !== undefined && <Fact name="latency" value={config.latency} />}
@@ -53,7 +53,7 @@ export function VerdictStrip({
       </dl>
       {results.problem === undefined && <OutcomeBar view={view} />}
       <div class="repro">
-        <span>Run it again</span>
+        <span>Reproduce</span>
         <code id="repro">{visible(results.repro, 1000)}</code>
         <button type="button" id="copy" hidden>
           Copy
@@ -63,65 +63,64 @@ export function VerdictStrip({
   );
 }
 
-/** The promise that is broken, what that usually comes from, and what to try. */
-function Advice({
-  view,
-  anomalies: [first],
-}: {
-  readonly view: ReportView;
-  readonly anomalies: readonly FoundAnomaly[];
-}): JSX.Element | null {
-  if (first === undefined) return null;
+function Advice({ explanation: { rows, definition } }: { readonly explanation: Explanation }): JSX.Element {
   return (
     <dl class="advice">
-      {explanationOf(en, view.results, first.story).rows.map(({ label, text }) => (
+      {[...rows, ...(definition ? [definition] : [])].map(({ label, text }) => (
         <div key={label}>
           <dt>{label}</dt>
-          <dd>{text}</dd>
+          <dd>{visible(text, 600)}</dd>
         </div>
       ))}
     </dl>
   );
 }
 
-/** The levels that were judged, and the checkers that stand for claimed levels which this workload cannot judge. */
-function judgedBy({ results }: ReportView): readonly string[] {
+/** The guarantees that were checked, and the checkers that stand in for those that this workload cannot check. */
+function checksOf({ results }: ReportView): readonly string[] {
   const { judged, instead = {} } = results.guarantee;
   return [...new Set([...judged, ...Object.values(instead).flat()])];
 }
 
-/** What was judged, what held, and the figures of the run; a claim that was not judged comes last. */
+const claimStatuses = new Map<Validity | null | undefined, string>([
+  [true, 'no violation found'],
+  [false, 'violated'],
+  ['unknown', 'unknown'],
+  [null, 'not checked'],
+]);
+
+/** What was checked, what held, and the metrics of the run. A claim that was not checked comes last. */
 function factsOf(view: ReportView): readonly FactProps[] {
   const { claimed, claimHeld, strongestHeld } = view.results.guarantee;
-  // Results of old do not say what became of the claim.
-  const more = claimed.length === 0 || claimHeld === undefined ? '' : claimInWords(claimHeld);
-  const claim = { name: 'claim', value: listed(claimed) || 'nothing', more };
-  const judged = { name: 'judged against', value: listed(judgedBy(view)) || 'its own checks' };
+  // Older results have no `claimHeld`.
+  const more = claimed.length === 0 ? '' : (claimStatuses.get(claimHeld) ?? '');
+  const claim = { name: 'claim', value: listed(claimed) || 'none', more };
+  const checked = { name: 'checked against', value: listed(checksOf(view)) || "the workload's checks" };
   const strongest = { name: 'strongest that held', value: listed(strongestHeld) };
-  const isJudged = claimHeld !== null;
+  const isChecked = claimHeld !== null;
   return [
-    ...(judged.value === claim.value ? [] : [judged]),
-    ...(isJudged ? [claim] : []),
-    ...(strongestHeld.length === 0 || strongest.value === judged.value ? [] : [strongest]),
-    ...figuresOf(view),
+    ...(checked.value === claim.value ? [] : [checked]),
+    ...(isChecked ? [claim] : []),
+    ...(strongestHeld.length === 0 || strongest.value === checked.value ? [] : [strongest]),
+    ...metricsOf(view),
     ...trafficFacts(view.results),
-    ...(isJudged ? [] : [claim]),
+    ...(isChecked ? [] : [claim]),
   ];
 }
 
-/** What the run shows of convergence, losses and staleness; the checks say why a figure is missing. */
-function figuresOf({ results: { figures } }: ReportView): readonly FactProps[] {
+/** Convergence time, lost writes and stale reads. The checks panel says why one is missing. */
+function metricsOf({ results: { figures } }: ReportView): readonly FactProps[] {
   const { convergedMs = null, lost = null, staleReads = null } = figures ?? {};
   return [
-    ...(convergedMs === null ? [] : [{ name: 'nodes agreed after', value: `${count(convergedMs)} ms` }]),
-    ...(lost === null ? [] : [{ name: 'writes lost', value: lost === 0 ? 'none' : count(lost) }]),
+    ...(convergedMs === null ? [] : [{ name: 'convergence time', value: `${count(convergedMs)} ms` }]),
+    ...(lost === null ? [] : [{ name: 'lost writes', value: lost === 0 ? 'none' : count(lost) }]),
     ...(staleReads === null
       ? []
       : [{ name: 'stale reads', value: `${count(staleReads.stale)} of ${count(staleReads.reads)}` }]),
   ];
 }
 
-/** The options that the repro line spells out: the others are what the model does anyway. */
+/** The options that appear in the repro command. The others have their default values. */
 function optionsText({ config, results }: ReportView): string {
   const options = Object.entries(config.options)
     .map(([name, value]) => `${name}=${value}`)
@@ -129,32 +128,18 @@ function optionsText({ config, results }: ReportView): string {
   return [...options, ...(config.bug === null ? [] : [`bug=${config.bug}`])].join(' ');
 }
 
-/** The finding itself. A pass is never "correct": a history can only fail to show a violation. */
-export function headline({ results }: ReportView, anomalies: readonly FoundAnomaly[]): string {
+/** A pass is never called "correct": a history can only fail to show a violation. */
+export function headline({ view: { results }, explanation }: VerdictProps): string {
   const { ok, fail, info } = results.operations;
-  switch (results.valid) {
-    case true:
-      return capitalised(en.headline.clean(ok + fail + info));
-    case 'unknown':
-      return capitalised(results.problem ? en.headline.unjudged() : en.headline.undecided());
-    case false: {
-      const { judged, violated: levels } = results.guarantee;
-      // Of levels that nobody asked for nothing is said up here: then it was a check of the objects that failed.
-      const violated = judged.find((level) => levels.includes(level)) ?? anomalies[0]?.checkers[0];
-      return capitalised(
-        violated === undefined ? en.headline.violated() : en.headline.broken(visible(violated)),
-      );
-    }
-  }
+  if (explanation) return visible(explanation.headline);
+  if (results.valid === true) return capitalised(en.headline.clean(ok + fail + info));
+  if (results.valid === false) return capitalised(en.headline.violated());
+  return capitalised(results.problem ? en.headline.unchecked() : en.headline.unknown());
 }
 
-/** What happened, in a sentence or two. */
-function story(view: ReportView, anomalies: readonly FoundAnomaly[]): string {
-  const { results } = view;
-  const [first] = anomalies;
-  // The panel below has the others, and the whole explanation.
-  if (results.valid === false && first) return visible(inWords(en, first.story).what, 600);
-  // It begins with a name.
+/** The sentence under the headline, when there is no violation to explain. */
+function leadOf({ results, bands }: ReportView): string {
+  // This reason starts with the program's name, which must not be capitalised.
   if (results.problem !== undefined) return `${visible(results.reasons[0] ?? '', 300)}.`;
   if (results.valid !== true)
     return (
@@ -162,13 +147,11 @@ function story(view: ReportView, anomalies: readonly FoundAnomaly[]): string {
         .map((reason) => `${capitalised(visible(reason, 300))}.`.replace(/\.\.$/, '.'))
         .join(' ') || verdictWord(results.valid)
     );
-  const { judged: asked, held } = results.guarantee;
-  const levels = listed(asked.filter((level) => held.includes(level)).map((level) => visible(level)));
-  const judged = levels === '' ? 'Every check passed' : `Nothing in this history contradicts ${levels}`;
-  const bands = view.bands.length;
-  return bands === 0
-    ? `${judged}. No fault was active while it was recorded.`
-    : `${judged}, with ${plural(bands, 'fault')} injected while it was recorded.`;
+  const { judged, held } = results.guarantee;
+  const levels = listed(judged.filter((level) => held.includes(level)).map((level) => visible(level)));
+  const passed =
+    levels === '' ? 'The history passed every check' : `The history passed the checks for ${levels}`;
+  return `${passed}, with ${bands.length === 0 ? 'no faults' : plural(bands.length, 'fault')} injected.`;
 }
 
 /** The share of each outcome, in words and as a bar. */
@@ -195,7 +178,7 @@ function OutcomeBar({ view }: { readonly view: ReportView }): JSX.Element {
         <title id="outcomes-t">Operations by outcome</title>
         <desc id="outcomes-d">{text}</desc>
         {parts.map(({ name, number, from }) => (
-          // What happened at all stays visible, however rare.
+          // A rare outcome still gets a visible sliver.
           <rect
             key={name}
             class={`bars ${name}`}

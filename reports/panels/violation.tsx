@@ -1,4 +1,4 @@
-/** A counterexample: what is wrong in prose, the operations around it as a picture, and the same as tables. */
+/** One violation: its description, diagrams of its operations, and the same operations as tables. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { describeOperation, outcomeMeaning } from '../data/describe.ts';
@@ -9,7 +9,7 @@ import { paragraphs, visible } from '../data/text.ts';
 import type { ReportView, TimedOperation } from '../data/view.ts';
 import { minimalWindowOf, violationWindowOf, type ViolationWindow } from '../data/violationWindow.ts';
 import { en } from '../story/en.ts';
-import { inWords } from '../story/inWords.ts';
+import { describeViolation } from '../story/explanation.ts';
 import { ViolationMessages } from '../messages/panel.tsx';
 import { Printed } from './printed.tsx';
 import { SwimLanes } from '../plots/swimLanes.tsx';
@@ -20,15 +20,11 @@ interface ViolationProps {
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }
 
-/** One violation: explanation, picture, tables. */
 export function Violation({ view, found, faults }: ViolationProps): JSX.Element {
   const window = violationWindowOf(view, found);
   return (
     <article id={`violation-${found.number}`}>
-      {found.story.tale.kind !== 'told' && (
-        <p class="explanation">{visible(inWords(en, found.story).what, 1000)}</p>
-      )}
-      <Proof found={found} />
+      <Description found={found} />
       {found.number === 1 && <ViolationMessages view={view} found={found} faults={faults} />}
       <Minimal view={view} found={found} faults={faults} />
       {window.shown.length > 0 && <SwimLanes view={view} found={found} window={window} faults={faults} />}
@@ -46,13 +42,16 @@ export function Violation({ view, found, faults }: ViolationProps): JSX.Element 
   );
 }
 
-/** The words of the checker: with processes and events, for who looks them up. */
-function Proof({ found }: { readonly found: FoundAnomaly }): JSX.Element {
-  const isTold = found.story.tale.kind === 'told';
+/** The header of the page already describes the first violation. The checker's own text adds processes and event numbers. */
+function Description({ found }: { readonly found: FoundAnomaly }): JSX.Element {
+  const isDescribed = found.diagnosis.witness.kind !== 'other';
   return (
     <>
+      {isDescribed && found.number > 1 && (
+        <p class="explanation">{visible(describeViolation(en, found), 1000)}</p>
+      )}
       {paragraphs(found.anomaly.explanation).map((paragraph, at) => (
-        <p key={at} class={isTold ? 'explanation' : 'explanation note'}>
+        <p key={at} class={isDescribed && found.number > 1 ? 'explanation note' : 'explanation'}>
           {capitalised(paragraph)}
         </p>
       ))}
@@ -61,28 +60,18 @@ function Proof({ found }: { readonly found: FoundAnomaly }): JSX.Element {
   );
 }
 
-/** The contradiction alone, without the operations that it does not need. */
 function Minimal({ view, found, faults }: ViolationProps): JSX.Element | null {
   const window = minimalWindowOf(found);
   if (window === undefined) return null;
   const { shown, ofKey } = window;
-  // A few of many terms add up to nothing.
-  if (found.story.tale.kind === 'sum' && shown.length < ofKey)
-    return (
-      <p class="note">
-        This read and the {count(ofKey - 1)} additions before it prove that; here are the operations around
-        it.
-      </p>
-    );
-  const all = plural(ofKey, 'operation');
   return (
     <>
       <h4>
-        {ofKey === 1 ? 'This operation alone violates' : `These ${all} alone violate`} the guarantee
-        {shown.length < ofKey && ` (showing ${shown.length} of them)`}
+        Minimal counterexample: {plural(ofKey, 'operation')}
+        {shown.length < ofKey && ` (showing ${shown.length})`}
       </h4>
       <SwimLanes view={view} found={found} window={window} faults={faults} of="minimal" />
-      <h4>With the operations around them</h4>
+      <h4>In context</h4>
     </>
   );
 }
@@ -95,9 +84,9 @@ function Caption({
   readonly window: ViolationWindow;
 }): JSX.Element {
   if (window.shown.length === 0)
-    return <p class="note">The events that prove it are not among the operations of this history.</p>;
+    return <p class="note">The operations that prove it are not in this history.</p>;
   const scope =
-    found.anomaly.key === undefined ? 'of the history' : `on key ${visible(found.anomaly.key, 60)}`;
+    found.anomaly.key === undefined ? 'in the history' : `on key ${visible(found.anomaly.key, 60)}`;
   return (
     <p class="note">
       Showing {window.shown.length} of {plural(window.ofKey, 'operation')} {scope}.
@@ -106,10 +95,10 @@ function Caption({
   );
 }
 
-/** Said once a page. */
+/** Shown with the first violation only. */
 const legend =
-  ' The order from left to right is exact, lengths are not: time without events is squeezed. Outlined operations prove the violation; ✗ marks the one that no order explains. Numbered points are the longest legal order, each with the state after it. ' +
-  'A dashed tail means that the operation may take effect later, or never.';
+  ' Time runs left to right, in order but not to scale. Outlined operations prove the violation, and ✗ marks the one to blame. ' +
+  'Numbered points are the longest valid order, each with the resulting state. A dashed tail means that the outcome is unknown.';
 
 /** The end of the longest legal order, and what could not follow it. */
 function LegalSteps({
@@ -127,12 +116,12 @@ function LegalSteps({
   return (
     <table class="steps">
       <caption>
-        The longest legal order
+        Longest valid order
         {first.from > 1 ? `: steps ${count(first.from)} to ${count(last.to)} of ${count(total)}` : ''}
       </caption>
       <thead>
         <tr>
-          {['step', 'operation', 'process', 'state after it'].map((name) => (
+          {['step', 'operation', 'process', 'resulting state'].map((name) => (
             <th key={name} scope="col">
               {name}
             </th>
@@ -168,7 +157,7 @@ function WindowTable({ window }: { readonly window: ViolationWindow }): JSX.Elem
   if (window.shown.length === 0) return null;
   return (
     <details>
-      <summary>These operations as a table</summary>
+      <summary>Show as a table</summary>
       <table>
         <thead>
           <tr>

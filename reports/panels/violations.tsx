@@ -1,14 +1,14 @@
-/** What went wrong: the first violation in full, some more on demand, the rest as a list; every cut says so. */
+/** The violations: the first in full, a few more collapsed, and the rest as a list. */
 import type { JSX } from 'preact';
-import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { atSeconds, count, plural } from '../data/format.ts';
+import { atSeconds, capitalised, count, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { ReportView } from '../data/view.ts';
+import { anomalyName } from '../story/explanation.ts';
 import { Violation } from './violation.tsx';
 
-/** Anomalies that get a picture, and those that get at least a line. */
+/** How many anomalies get a diagram, and how many get at least a line. */
 export const detailedMax = 5;
 const listedMax = 50;
 
@@ -23,10 +23,10 @@ export function Violations({ view, anomalies, faults }: ViolationsProps): JSX.El
   const others = anomalies.slice(detailedMax, listedMax);
   return (
     <section id="violations">
-      <h2>What went wrong</h2>
+      <h2>Violations</h2>
       {anomalies.length > detailedMax && (
         <p class="note">
-          Showing {detailedMax} of {count(anomalies.length)} violations, the plainest first.
+          Showing {detailedMax} of {count(anomalies.length)} violations, the most informative first.
         </p>
       )}
       {anomalies.slice(0, detailedMax).map((found) => (
@@ -51,7 +51,7 @@ export function Violations({ view, anomalies, faults }: ViolationsProps): JSX.El
           </ol>
           {anomalies.length > listedMax && (
             <p class="note">
-              Showing {listedMax} of {count(anomalies.length)}; results.json has them all.
+              Showing {listedMax} of {count(anomalies.length)}; the rest are in results.json.
             </p>
           )}
         </details>
@@ -64,7 +64,7 @@ function Heading({ found }: { readonly found: FoundAnomaly }): JSX.Element {
   const { anomaly, timeNs } = found;
   return (
     <>
-      <b>{visible(nameOfAnomaly(anomaly.kind), 60)}</b>
+      <b>{visible(capitalised(anomalyName(found)), 60)}</b>
       {anomaly.key !== undefined && <> on key {visible(anomaly.key, 60)}</>}
       {timeNs !== null && <> at {atSeconds(timeNs)}</>}
     </>

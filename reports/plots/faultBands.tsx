@@ -113,7 +113,7 @@ function HealLabel({ stage }: { readonly stage: Stage }): JSX.Element | null {
       text-anchor="middle"
       data-at={Math.round(stage.healedNs / 1e3)}
     >
-      all healed
+      healed
     </text>
   );
 }

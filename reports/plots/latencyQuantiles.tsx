@@ -37,7 +37,7 @@ export function LatencyQuantiles({
     <Frame
       stage={stage}
       id="quantiles"
-      title={`Latency of ok operations, in windows of ${duration(first?.lengthNs ?? 0)}`}
+      title={`Latency percentiles of successful operations (${duration(first?.lengthNs ?? 0)} windows)`}
       description={describe(stage)}
       height={height}
       yTicks={latencyTicks(y)}
@@ -79,7 +79,7 @@ function describe(stage: Stage): string {
   const figures = quantiles.map(
     ({ share, name }) => `${name} ${duration(quantile(ascending, share) ?? NaN)}`,
   );
-  return `Quantiles of the latency of successful operations over time. Of the whole run: ${figures.join(', ')}.`;
+  return `Latency percentiles of successful operations over time. Whole run: ${figures.join(', ')}.`;
 }
 
 /** The names of the lines at their right ends, moved apart where they would cover each other. */

@@ -77,7 +77,7 @@ export function LatencyScatter({
         stage={stage}
         id="latency"
         title="Latency of each operation"
-        description={`${count(operations.length)} operations by time of invocation and latency, from ${duration(fromNs)} to ${duration(toNs)} on a logarithmic scale.`}
+        description={`${count(operations.length)} operations by invocation time and latency, from ${duration(fromNs)} to ${duration(toNs)} on a logarithmic scale.`}
         height={height}
         yTicks={latencyTicks(y)}
         labels={<ScatterLegend />}
@@ -90,8 +90,8 @@ export function LatencyScatter({
       </Frame>
       {partial && (
         <p class="note static-only">
-          Showing {count(shown.length)} of {count(operations.length)} operations: without script only a sample
-          is drawn, with the slowest of every moment.
+          Showing {count(shown.length)} of {count(operations.length)} operations. Without JavaScript, the plot
+          shows a sample that includes the slowest operation of each interval.
         </p>
       )}
     </div>

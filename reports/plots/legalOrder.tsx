@@ -43,7 +43,7 @@ export function LegalOrder({
             <tspan class="step-number">{step}</tspan> {beginning(state, stateLengthMax)}
           </text>
           <title>
-            {said(`step ${step} of the longest legal order; the state after it is ${visible(state, 200)}`)}
+            {said(`step ${step} of the longest valid order; the state is then ${visible(state, 200)}`)}
           </title>
         </g>
       ))}

@@ -22,9 +22,9 @@ const bandHeight = 24;
 const leftMargin = 112;
 const drawingWidthMin = 1020;
 const barWidthMin = 18;
-/** Made a third smaller, it can still be read. */
+/** A diagram this wide is still legible when scaled down by a third. */
 const phoneWidthMax = 540;
-/** Of the label of a fault, at most. */
+/** An upper bound, for the labels of faults. */
 const characterWidth = 6.6;
 
 export interface SwimLanesProps {
@@ -34,15 +34,15 @@ export interface SwimLanesProps {
   readonly faults: ReadonlyMap<string, FaultPlot>;
   /** What the picture shows: what surrounds the violation with the legal order, or the minimal sub-history alone. */
   readonly of?: 'surroundings' | 'minimal';
-  /** Puts what is drawn into the language of the page. */
+  /** Translates labels into the language of the page. */
   readonly said?: (english: string) => string;
 }
 
-type Saying = Required<Pick<SwimLanesProps, 'said'>>;
+type Translating = Required<Pick<SwimLanesProps, 'said'>>;
 
-const asItIs = (english: string): string => english;
+const untranslated = (english: string): string => english;
 
-/** The few operations of a proof are drawn a second time for phones, if they fit there: a part of them would prove nothing. */
+/** A minimal counterexample gets a second layout for phones if all of it fits, since a part of it proves nothing. */
 export function SwimLanes(props: SwimLanesProps): JSX.Element {
   const { window, of } = props;
   const narrow = of === 'minimal' ? layoutOf(window, 0) : undefined;
@@ -68,11 +68,11 @@ interface DrawingProps extends SwimLanesProps {
 }
 
 function Drawing(props: DrawingProps): JSX.Element {
-  const { view, found, window, faults, layout, screen, of = 'surroundings', said = asItIs } = props;
+  const { view, found, window, faults, layout, screen, of = 'surroundings', said = untranslated } = props;
   const isMinimal = of === 'minimal';
   const id = `${isMinimal ? 'minimal' : 'lanes'}${screen === 'narrow' ? '-narrow' : ''}-${found.number}`;
-  const mattering = found.story.fault?.band;
-  const bands = bandRows(isMinimal ? [] : view.bands, window, mattering);
+  const relevant = found.diagnosis.fault?.band;
+  const bands = bandRows(isMinimal ? [] : view.bands, window, relevant);
   const top = head + bands.length * bandHeight;
   const height = top + layout.lanes.length * laneHeight + 8;
   return (
@@ -81,7 +81,9 @@ function Drawing(props: DrawingProps): JSX.Element {
       tabindex={0}
       role="group"
       aria-label={said(
-        isMinimal ? 'Timeline of the minimal sub-history' : 'Timeline of the operations around the violation',
+        isMinimal
+          ? 'Timeline of the minimal counterexample'
+          : 'Timeline of the operations around the violation',
       )}
     >
       <svg
@@ -92,7 +94,9 @@ function Drawing(props: DrawingProps): JSX.Element {
         aria-labelledby={`${id}-t ${id}-d`}
       >
         <title id={`${id}-t`}>
-          {said(`${isMinimal ? 'Minimal sub-history of' : 'Operations around'} violation ${found.number}`)}
+          {said(
+            `${isMinimal ? 'Minimal counterexample for' : 'Operations around'} violation ${found.number}`,
+          )}
         </title>
         <desc id={`${id}-d`}>{said(isMinimal ? minimalDescriptionOf(window) : descriptionOf(window))}</desc>
         <g transform={`translate(${leftMargin} 0)`}>
@@ -141,20 +145,22 @@ function nodeOf({ operation: { invocation, completion } }: TimedOperation): stri
 }
 
 function descriptionOf(window: ViolationWindow): string {
-  const culprit = window.culprit ? ` It ends with ${labelOf(window.culprit.operation, labelLengthMax)}.` : '';
-  return `${window.shown.length} operations as bars in lanes by process; ${window.offending.size} of them are outlined as part of the proof.${culprit} The table below lists them.`;
+  const culprit = window.culprit
+    ? ` The one to blame is ${labelOf(window.culprit.operation, labelLengthMax)}.`
+    : '';
+  return `${window.shown.length} operations, one lane per process; the ${window.offending.size} outlined ones prove the violation.${culprit}`;
 }
 
 function minimalDescriptionOf({ shown, ofKey }: ViolationWindow): string {
-  return `${shown.length} of ${ofKey} operations as bars in lanes by process; without the others of the history they fail the same check.`;
+  return `${shown.length} of ${ofKey} operations, one lane per process; they fail the check without the rest of the history.`;
 }
 
-/** What the rows are. They stay in sight where a part of the picture is scrolled away: the script of the page moves them. */
+/** The row labels. The page's script keeps them in view when the diagram is scrolled. */
 function Names({
   names,
   height,
   said,
-}: Saying & {
+}: Translating & {
   readonly names: readonly { readonly name: string; readonly y: number }[];
   readonly height: number;
 }): JSX.Element {
@@ -170,13 +176,13 @@ function Names({
   );
 }
 
-/** The times at which the offending operations begin and end; the first mark wins where two would overlap. */
+/** The start and end times of the offending operations; the first mark wins where two would overlap. */
 function Times({
   layout,
   window,
   height,
   said,
-}: Saying & {
+}: Translating & {
   readonly layout: LaneLayout;
   readonly window: ViolationWindow;
   readonly height: number;
@@ -224,16 +230,15 @@ function Times({
 type Bands = readonly Band[];
 
 /**
- * The faults that were active between the first and the last event of the picture, at most six; before them the one that
- * mattered, also if it had ended.
+ * The fault that bears on the violation, even if it had ended, then the faults active during the diagram. At most six.
  */
-function bandRows(all: Bands, window: ViolationWindow, mattering: Band | undefined): Bands {
+function bandRows(all: Bands, window: ViolationWindow, relevant: Band | undefined): Bands {
   const [first] = window.shown;
   const lastNs = Math.max(
     ...window.shown.map(({ endNs, startNs, outcome }) => (outcome === 'ok' ? endNs : startNs)),
   );
   const active = first ? activeIn(all, first.startNs, lastNs) : [];
-  return [...new Set([...(mattering ? [mattering] : []), ...active])].slice(0, 6);
+  return [...new Set([...(relevant ? [relevant] : []), ...active])].slice(0, 6);
 }
 
 function FaultRows({
@@ -241,7 +246,7 @@ function FaultRows({
   bands,
   faults,
   said,
-}: Saying & {
+}: Translating & {
   readonly layout: LaneLayout;
   readonly bands: Bands;
   readonly faults: ReadonlyMap<string, FaultPlot>;
@@ -299,7 +304,7 @@ function Bar({
   bar,
   window,
   said,
-}: Saying & { readonly bar: LaneBar; readonly window: ViolationWindow }): JSX.Element {
+}: Translating & { readonly bar: LaneBar; readonly window: ViolationWindow }): JSX.Element {
   const { operation, from, to, lane, unending } = bar;
   const { outcome, startNs, endNs, index } = operation;
   const { invocation } = operation.operation;

@@ -25,8 +25,8 @@ export function Throughput({
     <Frame
       stage={stage}
       id="throughput"
-      title={`Completed operations per second, in windows of ${duration(first?.lengthNs ?? 0)}`}
-      description={`${count(completed)} completed operations over time, stacked by outcome: ok below, fail and info above it.`}
+      title={`Throughput in operations per second (${duration(first?.lengthNs ?? 0)} windows)`}
+      description={`${count(completed)} completed operations over time, stacked by outcome: ok, then fail, then info.`}
       height={height}
       yTicks={y.ticks(3).map((value) => ({ y: y(value), text: count(value) }))}
       labels={<Legend />}

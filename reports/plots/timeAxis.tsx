@@ -1,4 +1,4 @@
-/** The x axis under the stack of plots: seconds since the run began. Redrawn by the script when the page is zoomed. */
+/** The x axis under the stack of plots: seconds since the start of the run. Redrawn by the script when the page is zoomed. */
 import type { JSX } from 'preact';
 import { left, plotWidth, round, width, type Stage } from './frame.tsx';
 
@@ -17,7 +17,7 @@ export function TimeAxis({ stage }: { readonly stage: Stage }): JSX.Element {
           ))}
         </g>
         <text class="tick" x={plotWidth / 2} y={36} text-anchor="middle">
-          seconds since the run began
+          seconds since the start of the run
         </text>
       </g>
     </svg>

@@ -1,9 +1,9 @@
 /** Where the violations lie in time: a diamond with a number each, which leads to its counterexample. */
 import type { JSX } from 'preact';
-import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { atSeconds, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
+import { anomalyName } from '../story/explanation.ts';
 import { left, plotWidth, round, width, type Stage } from './frame.tsx';
 
 /** More diamonds than this lie on top of each other. */
@@ -21,8 +21,8 @@ export function ViolationMarks({
 }): JSX.Element | null {
   const located = anomalies.filter(({ timeNs }) => timeNs !== null).slice(0, marksMax);
   if (located.length === 0) return null;
-  const first = located[0];
-  const description = `${plural(located.length, 'violation')}, the first at ${atSeconds(first?.timeNs ?? 0)}.`;
+  const firstNs = Math.min(...located.map(({ timeNs }) => timeNs ?? 0));
+  const description = `${plural(located.length, 'violation')}, the first at ${atSeconds(firstNs)}.`;
   return (
     <svg
       class="plot"
@@ -38,7 +38,7 @@ export function ViolationMarks({
           violations
         </text>
         <rect class="plot-edge" width={plotWidth} height={34} />
-        {located.map(({ number, anomaly, timeNs }) => (
+        {located.map(({ number, timeNs, ...found }) => (
           <a key={number} href={number <= detailed ? `#violation-${number}` : '#violations'}>
             <g
               class="violation-mark"
@@ -49,7 +49,7 @@ export function ViolationMarks({
               <text y={4.5} text-anchor="middle">
                 {number}
               </text>
-              <title>{`${number}: ${visible(nameOfAnomaly(anomaly.kind), 60)} at ${atSeconds(timeNs ?? 0)}`}</title>
+              <title>{`${number}: ${visible(anomalyName(found), 60)} at ${atSeconds(timeNs ?? 0)}`}</title>
             </g>
           </a>
         ))}

@@ -1,11 +1,11 @@
 /**
- * What the rest of the harness says, in another language: it says it in English, and a catalog has each sentence with gaps. A sentence
- * that no catalog knows stays as it is, and so does what a program has printed. Pure.
+ * Translates messages that the rest of the harness writes in English, using a catalog of templates. Text that matches no
+ * template, such as a program's own output, is left unchanged.
  */
 
 /**
- * English and its translation, the special before the general. In `{a}` stands any text, which is kept, in `{1}` a number, and in `<a>`
- * another phrase, which is translated as well.
+ * Pairs of English and translated templates, the more specific first. `{a}` matches any text and `{1}` a number, and both
+ * are copied; `<a>` matches a phrase that is translated in turn.
  */
 export type Catalog = readonly (readonly [english: string, other: string])[];
 

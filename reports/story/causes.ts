@@ -1,185 +1,204 @@
 /**
- * What a mistake of this kind usually comes from, by what was seen and by the fault that was near. The same signs may have
- * other causes, so sentences say "likely".
+ * The likely cause of a violation. A cause is named only if the history shows its mechanism and rules out the other
+ * common ones. Otherwise there is none: a wrong hint costs the reader more time than no hint.
  */
-import type { Band } from '../data/bands.ts';
-import { answersOf, type OlderTale, type Tale } from './tale.ts';
+import { sameValue } from '../../harness/specs/describe.ts';
+import type { Json } from '../../nodes/kernel/wire.ts';
+import type { RunContext } from './context.ts';
+import type { Proof } from './findWitness.ts';
+import { isBefore, isolationOf, isRead, missingFrom, observationOf, readNames } from './observations.ts';
+import { writesOf } from './registers.ts';
+import { crashesBetween, faultNearWrite, hits, skewDuring } from './relevantFault.ts';
+import type { Divergence, Observation, StaleRead, Witness, WrongOutcome, WrongSum } from './witness.ts';
 
-/** Mistakes that programs have; each language says what it is, and what to try. */
+/** Ordered by how directly each leads to the bug. The first violation of a run is the one with the earliest cause. */
 export const causes = [
-  'memory-only',
-  'acknowledges-early',
-  'reads-own-node',
-  'no-majority',
-  'does-not-wait',
-  'no-write-back',
-  'older-wins',
-  'clock-decides',
-  'not-sent-again',
-  'never-sent',
-  'newer-not-taken',
-  'no-common-order',
-  'sums-overwritten',
-  'counted-twice',
-  'in-two-steps',
-  'mixed-up',
-  'other-type',
+  'uncaught-error',
+  'type-changed',
+  'reads-find-nothing',
+  'no-replication',
+  'minority-write',
+  'failed-write-applied',
   'waits-for-all',
-  'breaks-off',
+  'deposed-leader',
+  'local-read',
+  'volatile-state',
+  'lost-in-failover',
+  'no-retransmission',
+  'lost-update',
+  'applied-twice',
+  'lagging-read',
+  'missing-dependency',
+  'wall-clock',
+  'no-tombstone',
+  'older-wins',
+  'no-total-order',
+  'check-then-act',
+  'no-write-back',
 ] as const;
 export type Cause = (typeof causes)[number];
 
-/** What was seen, as far as causes differ. */
-type Sign =
-  | 'always-empty'
-  | 'older-at-same-node'
-  | 'acknowledged-while-cut-off'
-  | 'answered-while-cut-off'
-  | 'older-than-acknowledged'
-  | 'older-than-majority'
-  | 'older-than-answered'
-  | 'went-back'
-  | 'older-for-client'
-  | 'lost-by-majority'
-  | 'lost-by-replicas'
-  | 'never-arrived'
-  | 'disagree'
-  | 'disagree-in-turn'
-  | 'apart'
-  | 'sum-less'
-  | 'sum-more'
-  | 'invented'
-  | 'retyped'
-  | 'not-refused'
-  | 'unanswered'
-  | 'broken-off'
-  | 'gone'
-  | 'given-twice';
-
-/** Causes that take a certain fault; `otherwise` is what is left. */
-type ByFault = Readonly<Partial<Record<string, Cause>>> & { readonly otherwise: Cause };
-
-/** Faults that end a process: what it had only in memory is gone. */
-const forgets = {
-  kill: 'memory-only',
-  stop: 'memory-only',
-  'restart-all': 'memory-only',
-  disk: 'memory-only',
-  exited: 'memory-only',
-} as const;
-const misled = { clock: 'clock-decides' } as const;
-
-/** The plainest signs come first: they lead straight to the mistake. */
-const likely: Readonly<Record<Sign, ByFault>> = {
-  'not-refused': { otherwise: 'acknowledges-early' },
-  'broken-off': { otherwise: 'breaks-off' },
-  unanswered: { otherwise: 'waits-for-all' },
-  retyped: { otherwise: 'other-type' },
-  'always-empty': { otherwise: 'never-sent' },
-  apart: { otherwise: 'never-sent' },
-  'older-at-same-node': { ...forgets, ...misled, otherwise: 'acknowledges-early' },
-  'sum-less': { ...forgets, otherwise: 'sums-overwritten' },
-  'acknowledged-while-cut-off': { otherwise: 'acknowledges-early' },
-  'answered-while-cut-off': { otherwise: 'reads-own-node' },
-  'lost-by-majority': { ...forgets, ...misled, otherwise: 'acknowledges-early' },
-  'lost-by-replicas': { ...forgets, ...misled, otherwise: 'older-wins' },
-  'never-arrived': { otherwise: 'not-sent-again' },
-  'older-than-majority': { ...forgets, ...misled, otherwise: 'no-majority' },
-  'older-than-acknowledged': { ...misled, otherwise: 'no-majority' },
-  'older-for-client': { ...misled, otherwise: 'does-not-wait' },
-  'disagree-in-turn': { ...misled, otherwise: 'newer-not-taken' },
-  disagree: { ...misled, otherwise: 'no-common-order' },
-  invented: { otherwise: 'mixed-up' },
-  'sum-more': { otherwise: 'counted-twice' },
-  'went-back': { ...forgets, ...misled, otherwise: 'no-write-back' },
-  'older-than-answered': { ...misled, otherwise: 'no-write-back' },
-  gone: { ...forgets, otherwise: 'acknowledges-early' },
-  'given-twice': { ...forgets, ...misled, partition: 'no-majority', otherwise: 'in-two-steps' },
-};
-
-/** What checkers of locks, queues, sets, banks and stocks find, by the kind of the anomaly. */
-const told: Readonly<Partial<Record<string, Sign>>> = {
-  lost: 'gone',
-  'lost-write': 'gone',
-  'applied-twice': 'sum-more',
-  'two-holders': 'given-twice',
-  'token-reused': 'given-twice',
-  duplicated: 'given-twice',
-  'duplicate-id': 'given-twice',
-  oversold: 'given-twice',
-  'negative-balance': 'given-twice',
-  'wrong-total': 'given-twice',
-};
-
-export function causeOf(tale: Tale, band: Band | undefined): Cause | undefined {
-  const sign = signOf(tale);
-  if (sign === undefined) return undefined;
-  return (band && isSuspect(tale, band) ? likely[sign][band.fault] : undefined) ?? likely[sign].otherwise;
-}
-
-/** Whether a fault brings out a mistake that shows like this, and came when it could. */
-export function isSuspect(tale: Tale, band: Band): boolean {
-  const sign = signOf(tale);
-  if (sign === undefined || !Object.hasOwn(likely[sign], band.fault)) return false;
-  return !Object.hasOwn(forgets, band.fault) || couldForget(tale, band);
-}
-
-/** A process that ends takes with it what it had: nothing that was acknowledged later, nor what other replicas have. */
-function couldForget(tale: Tale, { fromNs, nodes }: Band): boolean {
-  const [read, known] = answersOf(tale);
-  if (read === undefined || known === undefined) return true;
-  if (fromNs < known.operation.startNs) return false;
-  if (tale.kind !== 'older' || tale.isOneCopy || nodes.length === 0) return true;
-  const had = read.value === null ? [known, read] : [known];
-  return had.some(({ node }) => node === undefined || nodes.includes(node));
-}
-
-/** Less is plainer; what has no known cause comes last. */
-export function plainnessOf(tale: Tale): number {
-  const signs = Object.keys(likely);
-  const sign = signOf(tale);
-  return sign === undefined ? signs.length : signs.indexOf(sign);
-}
-
-/** What clients see of an error that the program did not catch. */
-const isBreakdown = /^(?:connection broken|500)\b/;
-
-function signOf(tale: Tale): Sign | undefined {
-  switch (tale.kind) {
-    case 'older':
-      return signOfOlder(tale);
-    case 'disagree':
-      if (tale.isApart) return 'apart';
-      if (tale.lack !== undefined || tale.answers.some(({ value }) => value === null)) return 'never-arrived';
-      return tale.isInTurn ? 'disagree-in-turn' : 'disagree';
+export function causeOf(witness: Witness, proof: Proof, context: RunContext): Cause | undefined {
+  switch (witness.kind) {
+    case 'stale':
+      return ofStaleRead(witness, proof, context);
+    case 'diverged':
+      return ofDivergence(witness, context);
     case 'sum':
-      return tale.side === 'less' ? 'sum-less' : 'sum-more';
-    case 'invented':
-      return tale.written === undefined ? 'invented' : 'retyped';
-    case 'owed':
-      if (tale.what === 'refusal') return 'not-refused';
-      return isBreakdown.test(tale.asked.operation.operation.completion?.error ?? '')
-        ? 'broken-off'
-        : 'unanswered';
-    case 'told':
-      // Nothing but another holder speaks against a lock that was given.
-      if (tale.anomaly === 'non-linearizable' && tale.blamed?.operation.operation.invocation.f === 'acquire')
-        return 'given-twice';
-      return Object.hasOwn(told, tale.anomaly) ? told[tale.anomaly] : undefined;
+      return ofSum(witness, proof, context);
+    case 'garbage':
+      if (witness.rejected) return 'failed-write-applied';
+      return witness.written === undefined ? undefined : 'type-changed';
+    case 'outcome':
+      return ofOutcome(witness, context);
+    case 'other':
+      return ofOther(witness.observations, proof, context);
   }
 }
 
-/** Replicas that agree only later may acknowledge and answer alone; a system that acts as one copy may not. */
-function signOfOlder({ read, newer, was, isFinal, isEmpty, isOneCopy, refuseAlone }: OlderTale): Sign {
-  if (isEmpty) return 'always-empty';
-  const isAcknowledged = was === 'acknowledged';
-  const isSameNode = newer.node !== undefined && newer.node === read.node;
-  if (isOneCopy && isAcknowledged && newer.cutOff) return 'acknowledged-while-cut-off';
-  if (isFinal) return isOneCopy ? 'lost-by-majority' : 'lost-by-replicas';
-  if (isSameNode) return isAcknowledged ? 'older-at-same-node' : 'went-back';
-  if (!isOneCopy) return 'older-for-client';
-  if (read.cutOff) return 'answered-while-cut-off';
-  if (!isAcknowledged) return 'older-than-answered';
-  // A majority had it and was asked, so somebody has lost it.
-  return refuseAlone ? 'older-than-majority' : 'older-than-acknowledged';
+/** Operations on one key. */
+const longHistory = 10;
+
+function ofStaleRead(witness: StaleRead, { ofKey }: Proof, context: RunContext): Cause | undefined {
+  const { read, newer, order } = witness;
+  const { bands, empty, isSingleCopy } = context;
+  if (empty.isAll) return 'reads-find-nothing';
+  // In a short history, replication that is merely slow looks the same as none.
+  const isUnreplicated = context.isUnreplicated && ofKey.length >= longHistory && read.node !== newer.node;
+  if (empty.nodes.has(read.node) || isUnreplicated) return 'no-replication';
+  const sightings = ofKey.filter((each) => isRead(each) && shows(observationOf(each).value, witness));
+  const isKept = sightings.some(({ index }) => index > read.operation.index);
+  const crashed = crashesBetween(newer, read, bands);
+  const hasWriterCrashed = crashed.some((band) => hits(band, newer.node));
+  if (hasWriterCrashed && read.node === newer.node) return 'volatile-state';
+  if (isSingleCopy) {
+    // A node that responds without reaching a majority cannot have consulted one.
+    if (!isRead(newer.operation) && isolationOf(newer, bands)) return 'minority-write';
+    const partition = order === 'real-time' ? isolationOf(read, bands) : undefined;
+    if (partition)
+      return hasLeader(context) && partition.leader === read.node ? 'deposed-leader' : 'local-read';
+  }
+  if (!isKept && read.value !== null && skewDuring([newer, witness.overwritten], bands))
+    return crashed.length === 0 && !hasLeader(context) ? 'wall-clock' : undefined;
+  if (order === 'final') return ofLostWrite(witness, context);
+  // If every operation involves a majority, a replica must have forgotten the write.
+  if (crashed.length > 0)
+    return context.architecture === 'quorum' && context.needsMajority && hasWriterCrashed
+      ? 'volatile-state'
+      : undefined;
+  // The write was late if it shows up afterwards. Without faults it also cannot have been lost.
+  const isCalm = !bands.some(({ fromNs }) => fromNs < read.operation.endNs);
+  const isSafe = isKept || (isCalm && (read.value === null || witness.isElement || sightings.length > 0));
+  const isLate = isSafe && read.node !== newer.node;
+  if (order !== 'real-time') return isLate ? 'missing-dependency' : undefined;
+  const isAcknowledged = writesOf(newer.value, ofKey).some((write) => isBefore(write, read.operation));
+  if (isAcknowledged) return isLate ? 'lagging-read' : undefined;
+  return context.architecture === 'quorum' ? 'no-write-back' : undefined;
+}
+
+function shows(value: Json, { newer, isElement }: StaleRead): boolean {
+  const values = isElement && Array.isArray(value) ? (value as readonly Json[]) : [value];
+  return values.some((each) => sameValue(each, newer.value));
+}
+
+function hasLeader({ architecture }: RunContext): boolean {
+  return architecture === 'raft' || architecture === 'leader-follower' || architecture === 'database';
+}
+
+/** No node has the write at the end of the run. */
+function ofLostWrite({ read, newer, isElement }: StaleRead, context: RunContext): Cause | undefined {
+  const { bands, isSingleCopy } = context;
+  const crashed = crashesBetween(newer, read, bands);
+  if (hasLeader(context)) {
+    const fault = faultNearWrite(newer, read, bands)?.band;
+    const isOnlyFault = crashed.every((band) => band === fault) && fault?.nodes.length === 1;
+    return isOnlyFault && fault.leader === newer.node && hits(fault, newer.node)
+      ? 'lost-in-failover'
+      : undefined;
+  }
+  if (crashed.some((band) => hits(band, newer.node)))
+    return !isSingleCopy || context.needsMajority ? 'volatile-state' : undefined;
+  if (isSingleCopy || isElement || read.value === null || crashed.length > 0) return undefined;
+  return newer.value === null ? 'no-tombstone' : 'older-wins';
+}
+
+function ofDivergence({ read, other, missing, write }: Divergence, context: RunContext): Cause | undefined {
+  const { bands, empty } = context;
+  if (context.isUnreplicated || empty.nodes.has(read.node)) return 'no-replication';
+  // A follower with entries that the others lack has a conflicting log, which resending would not repair.
+  if (write === undefined || (hasLeader(context) && missingFrom(other.value, read.value).length > 0))
+    return undefined;
+  const isAbsent = read.value === null || missing.length > 0;
+  const fault = faultNearWrite(write, read, bands)?.band;
+  // If other writes got across the same partition, this one probably did too, and then lost a conflict.
+  if (fault) return isAbsent || context.wasResent(fault) !== true ? 'no-retransmission' : undefined;
+  if (isAbsent || other.value === null) return undefined;
+  return crashesBetween(write, read, bands).length === 0 ? 'no-total-order' : undefined;
+}
+
+function ofSum(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): Cause | undefined {
+  const { read, side, bound, earlier } = sum;
+  if (side === 'more') {
+    // The excess could also be a rejected addition that took effect, or a lost decrement.
+    const amounts = ofKey.filter((each) => !isRead(each)).map(observationOf);
+    const rejected = amounts.filter(({ operation }) => operation.outcome === 'fail');
+    const slack = rejected.reduce((total, { value }) => total + Number(value), 0);
+    const isGrowOnly = amounts.every(({ value }) => Number(value) >= 0);
+    return isGrowOnly && Number(read.value) > bound + slack ? 'applied-twice' : undefined;
+  }
+  const crashed = crashesBetween(earlier, read, bands);
+  if (crashed.length > 0)
+    return sum.isLocal && crashed.some((band) => hits(band, read.node)) ? 'volatile-state' : undefined;
+  const isCalm = !bands.some(({ fromNs }) => fromNs < read.operation.endNs);
+  return isCalm && (sum.isLocal || sum.isFinal) ? 'lost-update' : undefined;
+}
+
+/** What a client sees when a request handler throws. */
+const handlerFailure = /^(?:connection broken|500)\b/;
+
+function ofOutcome({ expected, request }: WrongOutcome, { bands }: RunContext): Cause | undefined {
+  const { operation, startNs, endNs } = request.operation;
+  if (expected === 'rejection')
+    return readNames.includes(operation.invocation.f) ? 'local-read' : 'minority-write';
+  if (handlerFailure.test(operation.completion?.error ?? '')) return 'uncaught-error';
+  return bands.some(({ fromNs, toNs }) => fromNs <= endNs && toNs >= startNs) ? 'waits-for-all' : undefined;
+}
+
+/** Anomalies in which two operations both obtain what only one may have. */
+const doubleGrants: readonly string[] = [
+  'two-holders',
+  'token-reused',
+  'duplicated',
+  'duplicate-id',
+  'oversold',
+  'negative-balance',
+];
+
+function ofOther(
+  observations: readonly Observation[],
+  { anomaly }: Proof,
+  context: RunContext,
+): Cause | undefined {
+  const { bands } = context;
+  if (anomaly.kind === 'applied-twice') return 'applied-twice';
+  const [blamed, ...others] = observations.filter(({ operation }) => operation.outcome === 'ok');
+  if (blamed === undefined) return undefined;
+  const { f } = blamed.operation.operation.invocation;
+  // Only another holder can make an acquire non-linearizable.
+  const isDoubleGrant =
+    doubleGrants.includes(anomaly.kind) || (anomaly.kind === 'non-linearizable' && f === 'acquire');
+  if (!isDoubleGrant) return undefined;
+  const rivals = others.filter(({ operation }) => operation.operation.invocation.f === f);
+  const local = rivals.filter(({ node }) => node === blamed.node);
+  if (local.some((rival) => crashesBetween(rival, blamed, bands).some((band) => hits(band, blamed.node))))
+    return 'volatile-state';
+  // Unique ids need no coordination, so only a node that collides with itself shows a race.
+  const isCoordinated = anomaly.kind !== 'duplicate-id';
+  if (isCoordinated && context.isSingleCopy && [blamed, ...rivals].some((each) => isolationOf(each, bands)))
+    return 'minority-write';
+  const isCalm = !bands.some(({ fromNs }) => fromNs < blamed.operation.endNs);
+  const isRace = (isCoordinated ? rivals : local).some(
+    ({ operation }) => !isBefore(operation, blamed.operation) && !isBefore(blamed.operation, operation),
+  );
+  return isCalm && isRace ? 'check-then-act' : undefined;
 }

@@ -1,225 +1,296 @@
-/** English. */
-import { valueInWords } from '../data/describe.ts';
-import { capitalised, listed, plural } from '../data/format.ts';
-import type { FaultClauses, Sentences } from './sentences.ts';
-import type { Answer, Lack } from './tale.ts';
+/** Verdicts in English. */
+import { describeRequest, valueInWords } from '../data/describe.ts';
+import { listed, plural } from '../data/format.ts';
+import { isRead } from './observations.ts';
+import type { Described, FaultSentence, Sentences } from './sentences.ts';
+import type { Divergence, Observation, StaleRead, WrongSum } from './witness.ts';
 
-/** Levels that say how a history is; the others are what it keeps, and "not no-lost-writes" would be hard to read. */
-const isAdjective = /(serializable|linearizable|regular|sequential)$/;
+/** Guarantees whose name is an adjective, and so reads well after "Not". */
+const adjective = /(serializable|linearizable|regular|sequential)$/;
 
-const nodeOf = ({ node }: Answer): string => node ?? 'a node';
-const ofKey = (key: string | undefined): string => (key === undefined ? '' : ` for ${key}`);
-const answered = (answer: Answer, key: string | undefined): string =>
-  `${nodeOf(answer)} answered ${valueInWords(answer.value)}${ofKey(key)}`;
-/** The first of many values, and how many there are besides. */
-const someOf = ({ values }: Lack): string =>
-  values.length <= 4
-    ? listed(values.map(valueInWords))
-    : listed([...values.slice(0, 3).map(valueInWords), `${values.length - 3} more`]);
-/** A clause before a sentence, and one after it. */
-const first = (when: string): string => (when === '' ? '' : `${capitalised(when)}, `);
-const last = (when: string): string => (when === '' ? '' : `, ${when}`);
+const nodeOf = ({ node }: Observation): string => node ?? 'a node';
+const requestOf = ({ operation }: Observation): string => describeRequest(operation.operation);
+const returned = (read: Observation): string => `${nodeOf(read)} returned ${valueInWords(read.value)}`;
 
-/** A clause about nodes and what was done to them, in three tenses that differ only in their words. */
-function clauses(during: string, after: string, before: string): FaultClauses {
-  const clause = (word: string, what: string) => (nodes: readonly string[]) => {
-    const subject = nodes.length === 0 ? 'a node' : listed(nodes);
-    return `${word} ${subject} ${nodes.length > 1 ? 'were' : 'was'} ${what}`;
-  };
-  return { during: clause('while', during), after: clause('after', after), before: clause('before', before) };
+function staleRead({ read, newer, isElement, order }: StaleRead): string {
+  const result = isElement ? `${nodeOf(read)} did not return ${valueInWords(newer.value)}` : returned(read);
+  const node = newer.node !== undefined && newer.node === read.node ? 'it' : nodeOf(newer);
+  const known = isRead(newer.operation)
+    ? `${node} had returned the newer value ${valueInWords(newer.value)}`
+    : `${node} had acknowledged ${requestOf(newer)}`;
+  switch (order) {
+    case 'real-time':
+      return `${result} after ${known}`;
+    case 'session':
+      return `${result} after ${known} to the same client`;
+    case 'causal':
+      return `${result} after ${known}, which causally precedes the read`;
+    case 'final':
+      return `${result} in the final read, although ${known}`;
+  }
 }
 
-const cut = clauses('cut off from the others', 'cut off and connected again', 'cut off from the others');
+function wrongSum({ read, side, bound, earlier, isLocal, isFinal }: WrongSum): string {
+  const result = `${returned(read)}${isFinal ? ' in the final read' : ''}`;
+  if (earlier)
+    return `${result} after it had returned ${valueInWords(earlier.value)}, and the counter only grows`;
+  if (side === 'more') return `${result}, but the updates so far allow at most ${bound}`;
+  return `${result}, but the updates ${isLocal ? 'it had acknowledged' : 'acknowledged by then'} require at least ${bound}`;
+}
+
+function divergence({ read, other, missing }: Divergence): string {
+  if (missing.length === 0) return `In the final reads, ${returned(read)} and ${returned(other)}`;
+  const shown = missing.slice(0, missing.length > 4 ? 3 : 4).map(valueInWords);
+  const values = listed(shown.length < missing.length ? [...shown, `${missing.length - 3} more`] : shown);
+  return `In the final reads, ${nodeOf(read)} was missing ${values}, which ${nodeOf(other)} returned`;
+}
+
+function witness(seen: Described): string {
+  switch (seen.kind) {
+    case 'stale':
+      return staleRead(seen);
+    case 'sum':
+      return wrongSum(seen);
+    case 'diverged':
+      return divergence(seen);
+    case 'garbage':
+      if (seen.rejected)
+        return `${returned(seen.read)}, although ${nodeOf(seen.rejected)} reported that ${requestOf(seen.rejected)} had failed`;
+      return seen.written === undefined
+        ? `${returned(seen.read)}, which was never written`
+        : `${returned(seen.read)}, but the value written was ${valueInWords(seen.written)}`;
+    case 'outcome':
+      return seen.expected === 'rejection'
+        ? `${nodeOf(seen.request)} acknowledged ${requestOf(seen.request)}, which it should have rejected`
+        : `${nodeOf(seen.request)} did not complete ${requestOf(seen.request)}, although enough nodes were reachable`;
+  }
+}
+
+function fault({
+  node,
+  phrases: [state, start, restart],
+  when,
+  gapMs,
+  subject,
+  isBlamed,
+}: FaultSentence): string {
+  const read = isBlamed ? 'the read' : `the read of ${valueInWords(subject.value)}`;
+  const operation = isRead(subject.operation) ? read : requestOf(subject);
+  const gap = gapMs < 1000 ? `${Math.max(1, Math.round(gapMs))} ms` : `${(gapMs / 1000).toFixed(1)} s`;
+  if (when === 'after') return `${node} ${start} ${gap} after ${operation}`;
+  if (when === 'before') return `${node} ${restart ?? `${state} until`} ${gap} before ${operation}`;
+  return isBlamed ? `${node} ${state}` : `${node} ${state} during ${operation}`;
+}
+
+const killed = ['was down', 'was killed', 'was killed and restarted'] as const;
 
 export const en: Sentences = {
   said: (english) => english,
   headline: {
     clean: (operations) => `no violation found in ${plural(operations, 'operation')}`,
-    undecided: () => 'undecided',
-    unjudged: () => 'could not be judged',
+    unknown: () => 'verdict unknown',
+    unchecked: () => 'could not be tested',
     violated: () => 'violation found',
-    broken: (name) => (isAdjective.test(name) ? `not ${name}` : `violated: ${name}`),
+    violation: (guarantee, anomaly, key) =>
+      `${adjective.test(guarantee) ? 'Not' : 'Violates'} ${guarantee}${anomaly === undefined ? '' : `: ${anomaly}`}${key === undefined ? '' : ` on ${key}`}`,
   },
-  tales: {
-    older: ({ key, read, newer, was, isFinal, isEmpty }, { answer, witness }) => {
-      const other = newer.node !== undefined && newer.node === read.node ? 'it' : nodeOf(newer);
-      const isDeleted = was === 'acknowledged' && newer.value === null;
-      const known = `${other} had ${was} ${isDeleted ? 'that it was deleted' : `the newer ${valueInWords(newer.value)}`}`;
-      const what = `${answered(read, key)}${isEmpty ? ', as to every read of this run' : ''}`;
-      return isFinal
-        ? `In the end ${what}; ${known}${last(witness)}`
-        : `${first(answer)}${what}; ${known} before${last(witness)}`;
-    },
-    sum: ({ key, read, side, bound, earlier, isFinal }, { answer }) => {
-      const what = `${answer === '' && isFinal ? 'In the end ' : first(answer)}${answered(read, key)}`;
-      if (earlier)
-        return `${what}; it had answered ${valueInWords(earlier.value)} before, and nothing was taken away`;
-      return side === 'less'
-        ? `${what}; what had been acknowledged before makes at least ${bound}`
-        : `${what}; all that was ever added makes at most ${bound}`;
-    },
-    disagree: ({ key, answers: [one, other], lack }) =>
-      lack === undefined
-        ? `In the end ${answered(one, key)}, and ${answered(other, undefined)}`
-        : `In the end ${nodeOf(lack.lacking)} lacked what ${nodeOf(lack.having)} had${ofKey(key)}: ${someOf(lack)}`,
-    invented: ({ key, read, written }, { answer }) =>
-      written === undefined
-        ? `${first(answer)}${answered(read, key)}, which nobody had written`
-        : `${answered(read, key)}; what had been written is ${valueInWords(written)}`,
-    owed: ({ what, asked, request, key }, { answer }) => {
-      const asks = `${request}${ofKey(key)}`;
-      return what === 'refusal'
-        ? `${first(answer)}${nodeOf(asked)} acknowledged ${asks}, which it has to refuse then`
-        : `${first(answer)}${nodeOf(asked)} did not carry out ${asks}, though enough nodes could answer`;
-    },
-    told: ({ words }, { answer }) =>
-      `${capitalised(words.replace(/\.$/, ''))}${answer === '' ? '' : `. This was ${answer}`}`,
-  },
+  witness,
+  fault,
   faults: {
-    partition: {
-      during: (nodes) => (nodes.length === 0 ? 'while links were cut' : cut.during(nodes)),
-      after: (nodes) => (nodes.length === 0 ? 'after links had been cut' : cut.after(nodes)),
-      before: (nodes) => (nodes.length === 0 ? 'before links were cut' : cut.before(nodes)),
-    },
-    kill: clauses('killed and down', 'killed and started again', 'killed'),
-    pause: clauses('paused', 'paused and went on', 'paused'),
-    stop: clauses('stopped and down', 'stopped and started again', 'stopped'),
-    'restart-all': clauses('killed and down', 'killed and started again', 'killed'),
-    membership: clauses('joining or leaving', 'told to join or leave', 'told to join or leave'),
-    'rejoin-empty': clauses(
-      'down, its disk lost',
-      'killed and replaced by an empty node',
-      'killed and replaced',
-    ),
-    slow: clauses('on slow links', 'on slow links', 'on slow links'),
-    flaky: clauses('on links that break', 'on links that break', 'on links that break'),
-    clock: clauses('on a wrong clock', 'on a wrong clock', 'on a wrong clock'),
-    disk: clauses('down, its disk damaged', 'killed, and its disk damaged', 'killed, and its disk damaged'),
-    exited: clauses(
-      'down: it had ended by itself',
-      'started again: it had ended by itself',
-      'gone by itself',
-    ),
+    isolated: ['was partitioned from the majority', 'was partitioned from the majority'],
+    partition: ['had lost links to its peers', 'lost links to its peers'],
+    kill: killed,
+    'restart-all': killed,
+    stop: ['was down', 'was stopped', 'was stopped and restarted'],
+    disk: ['was down', 'was killed and its disk damaged', 'restarted with a damaged disk'],
+    'rejoin-empty': ['was down', 'was killed and its disk erased', 'restarted with an empty disk'],
+    exited: ['was down', 'exited unexpectedly', 'exited unexpectedly and was restarted'],
+    pause: ['was paused', 'was paused'],
+    membership: ['was joining or leaving the cluster', 'started to join or leave the cluster'],
+    slow: ['had slow links', 'had its links slowed'],
+    flaky: ['had unreliable links', 'had its links made unreliable'],
+    clock: ['had a skewed clock', 'had its clock skewed'],
   },
-  apart: (milliseconds, clause) =>
-    `${milliseconds < 100 ? `${Math.max(1, Math.round(milliseconds))} ms` : `${(milliseconds / 1000).toFixed(1)} s`} ${clause}`,
-  noFault: () => 'No fault was active then, and none had just ended',
   causes: {
-    'memory-only': {
-      likely: 'the node acknowledges what it has in memory only, so it is gone when the process ends',
-      attempt: 'write a change to a file before you acknowledge it, and read the file at the start',
+    'uncaught-error': {
+      cause: 'the request handler throws an uncaught error',
+      fix: "send the same request by hand and read the node's log",
     },
-    'acknowledges-early': {
-      likely: 'a write is acknowledged before enough nodes have stored it',
-      attempt: 'store it first, at a majority, and answer the client then',
+    'type-changed': {
+      cause: 'values are converted between numbers and strings',
+      fix: 'store and return JSON values unchanged; 1 and "1" are different values',
     },
-    'reads-own-node': {
-      likely: 'a node answers reads from what it has itself, and does not ask the others',
-      attempt: 'ask a majority for every read, and answer with the newest value',
+    'reads-find-nothing': {
+      cause: 'no read ever returned a value, so reads probably use the wrong route, key or response field',
+      fix: 'write a key and read it back by hand, and compare the requests with those that the test sends',
     },
-    'no-majority': {
-      likely: 'a write is acknowledged, or a read answered, without asking enough nodes',
-      attempt: 'store a write at a majority before you acknowledge it, and ask a majority for every read',
+    'no-replication': {
+      cause: 'writes are not replicated to this node',
+      fix: {
+        any: 'send every write to all peers, and check that they accept it',
+        raft: 'send AppendEntries to every follower, and apply entries up to the commit index',
+        'leader-follower': 'have the leader send every write to all followers, and check that they apply it',
+        crdt: 'send the state to every peer periodically, and merge the state received',
+      },
     },
-    'does-not-wait': {
-      likely: 'a node answers a client that has seen more than the node has received',
-      attempt: 'let clients send the version that they know, and wait until the node has it',
+    'minority-write': {
+      cause: {
+        any: 'a write is acknowledged before a majority has stored it',
+        raft: 'the leader acknowledges an entry before it is committed',
+        'leader-follower': 'the leader acknowledges a write before enough followers have stored it',
+        quorum: 'a write is acknowledged without a write quorum',
+      },
+      fix: {
+        any: 'acknowledge a write only after a majority of all nodes has stored it',
+        raft: 'reply only after a majority of the whole cluster has stored the entry',
+        'leader-follower':
+          'wait for the required number of followers, and fail the write if they do not confirm',
+        quorum: 'wait for W distinct replicas out of all N, and fail the write if fewer respond',
+      },
     },
-    'no-write-back': {
-      likely: 'a read is answered with a value that not enough nodes have yet, so the next read may miss it',
-      attempt:
-        'write the newest value back to a majority before you answer the read; a leader answers only what a majority has',
-    },
-    'older-wins': {
-      likely: 'an older value that arrives late replaces a newer one',
-      attempt: 'keep a version with each value, compare it before you take a value, and store both together',
-    },
-    'clock-decides': {
-      likely: 'the time of day decides which value is newer, and clocks differ',
-      attempt: 'count versions instead, for example with vector clocks',
-    },
-    'never-sent': {
-      likely: 'the node is never sent what the others store, or does not take it',
-      attempt:
-        'send every write to all nodes, also after the first has acknowledged it, and look at their answers',
-    },
-    'not-sent-again': {
-      likely: 'what a node has missed is never sent to it again',
-      attempt: 'let nodes compare and exchange all that they have from time to time',
-    },
-    'newer-not-taken': {
-      likely: 'a node never gets the newer of two values, or takes it for no newer than the one that it has',
-      attempt:
-        'send again what a node has missed, and give every write a version above the one before it; a clock may read the same twice',
-    },
-    'no-common-order': {
-      likely: 'nodes do not choose the same one of two concurrent values',
-      attempt: 'compare versions, and break ties by a rule that gives the same winner at every node',
-    },
-    'sums-overwritten': {
-      likely:
-        'one addition overwrites another: two that come at the same time, or a sum from another node that does not contain it',
-      attempt: 'add under a lock; keep a sum for each node, and take the larger of two when they are merged',
-    },
-    'counted-twice': {
-      likely: 'an addition that arrives twice is counted twice',
-      attempt:
-        'keep a sum for each node, and take the larger of two when they are merged; if clients send again, remember the Request-Id of what is done',
-    },
-    'in-two-steps': {
-      likely:
-        'two requests at the same time both find what was there before: it is read and changed in two steps',
-      attempt:
-        'read and change it under one lock, in one place: at a leader, or in an order that a majority agrees on',
-    },
-    'mixed-up': {
-      likely: 'a write took effect that had been refused, or values are changed on their way',
-      attempt: 'look at what is stored when a write is refused, and at how values are parsed',
-    },
-    'other-type': {
-      likely: 'values change their type on the way: a number becomes text, or text a number',
-      attempt: 'store and answer values as they came in the JSON: 1 is a number, "1" is text',
+    'failed-write-applied': {
+      cause: 'a write is reported as failed although it can still take effect',
+      fix: 'once a write has been stored or sent to a peer, report errors as an unknown outcome, such as a timeout',
     },
     'waits-for-all': {
-      likely: 'the node waits for nodes that cannot answer',
-      attempt:
-        'go on as soon as enough nodes have answered, and give each request to another node a time limit',
+      cause: 'the node waits for a peer that is unreachable',
+      fix: 'put a timeout on every request to a peer, and continue as soon as enough peers have responded',
     },
-    'breaks-off': {
-      likely: 'an error that nobody catches ends the request',
-      attempt: 'send the same request by hand, and read what the node prints then',
+    'deposed-leader': {
+      cause: 'a deposed leader serves reads from local state',
+      fix: {
+        any: 'confirm leadership with a majority before replying',
+        raft: 'confirm leadership with a majority before replying (ReadIndex)',
+      },
+    },
+    'local-read': {
+      cause: {
+        any: 'a node serves reads from local state',
+        raft: 'a node serves reads without hearing from a majority',
+        quorum: 'a read is served without a read quorum',
+      },
+      fix: {
+        any: 'reject a read unless the node can confirm with a majority that its value is current',
+        raft: 'forward reads to the leader, which must confirm its leadership before replying (ReadIndex)',
+        'leader-follower': 'forward reads to the leader, and fail them if it is unreachable',
+        quorum: 'wait for R replicas, return the newest version, and fail the read if fewer respond',
+      },
+    },
+    'volatile-state': {
+      cause: 'a node loses acknowledged state when it restarts',
+      fix: {
+        any: 'sync each change to disk before acknowledging it, and reload the data before serving requests',
+        raft: 'sync the log, term and vote to disk before replying, and catch up before serving reads',
+        crdt: "sync the node's own updates to disk before acknowledging them, and reload them at startup",
+      },
+    },
+    'lost-in-failover': {
+      cause: 'the node that took over as leader did not have the write',
+      fix: {
+        any: 'replicate a write before acknowledging it, and promote only a follower that has it',
+        raft: 'acknowledge only committed entries, and vote only for candidates with an up-to-date log',
+      },
+    },
+    'no-retransmission': {
+      cause: 'a write that a node missed is never sent again',
+      fix: {
+        any: 'retry until every peer confirms, or exchange state periodically (anti-entropy)',
+        raft: "retry AppendEntries from each follower's nextIndex until its log matches",
+        'leader-follower': "track each follower's position in the log, and resend from there",
+        quorum: 'repair stale replicas with read repair, hinted handoff or anti-entropy',
+        crdt: 'send the full state periodically; merging the same state twice is harmless',
+      },
+    },
+    'lost-update': {
+      cause: 'one addition overwrites another',
+      fix: {
+        any: 'make each addition atomic, for example with a lock or compare-and-set',
+        crdt: 'keep one count per node, update it atomically, and merge by taking the maximum of each',
+      },
+    },
+    'applied-twice': {
+      cause: 'an update that is delivered twice is applied twice',
+      fix: {
+        any: 'record the Request-Id of each applied update, and ignore repeats',
+        crdt: 'merge per-node counts by maximum, not by sum; ignore a client retry with a known Request-Id',
+      },
+    },
+    'lagging-read': {
+      cause: {
+        any: 'reads are served by a replica that has not yet received the write',
+        raft: 'a node serves reads before it has applied all committed entries',
+        'leader-follower': 'a follower serves reads while it lags behind the leader',
+        quorum: 'a read can miss every replica that stored the write',
+      },
+      fix: {
+        any: 'make every read consult a node that is sure to have all acknowledged writes',
+        raft: "get the leader's commit index (ReadIndex), and apply the log up to it before replying",
+        'leader-follower':
+          'forward reads to the leader, or acknowledge writes only after every follower has them',
+        quorum: 'wait for W replicas on writes and R on reads, with R + W > N, and return the newest version',
+      },
+    },
+    'missing-dependency': {
+      cause: 'a node serves a read before it has received a write that the client depends on',
+      fix: {
+        any: 'have clients send the latest version they have seen, and delay the read until the node has it',
+        causal:
+          'track dependencies with vector clocks, and delay writes and reads until their dependencies arrive',
+      },
+    },
+    'wall-clock': {
+      cause: 'writes are ordered by wall-clock time, and the clocks disagree',
+      fix: 'order writes with a logical clock, such as a Lamport or vector clock',
+    },
+    'no-tombstone': {
+      cause: 'a deleted value is copied back from a replica that still has it',
+      fix: 'store a delete as a versioned tombstone, and replicate it like a write',
+    },
+    'older-wins': {
+      cause: 'conflict resolution prefers an older write to a newer one',
+      fix: 'give each write a version above every version that the node has seen, and keep the higher one',
+    },
+    'no-total-order': {
+      cause: 'replicas pick different winners among the same writes',
+      fix: 'give each write a unique, increasing version, and break ties the same way everywhere (by node id)',
+    },
+    'check-then-act': {
+      cause: 'the state is checked and updated in two steps, so concurrent requests both pass the check',
+      fix: 'check and update in one atomic step',
+    },
+    'no-write-back': {
+      cause: 'a read returns a value that only a minority has stored, so a later read can miss it',
+      fix: 'write the newest value back to a quorum before replying to the read',
     },
   },
   promised: (isPromised, because) =>
-    isPromised ? `yes: ${because}; run it again before you believe it` : `no: ${because}`,
-  labels: { likely: 'likely cause', attempt: 'try', broken: 'broken', promised: 'promised' },
-  promises: {
-    'strict-serializable': 'transactions run as if one after the other, at the time when they were asked for',
-    'strong-session-serializable':
-      'transactions run as if one after the other, and each client keeps its order',
-    serializable: 'transactions run as if one after the other',
-    'strong-snapshot-isolation': 'a transaction sees all that was committed before it began',
-    'strong-session-snapshot-isolation': 'a transaction sees all that its client had committed before',
-    'snapshot-isolation': 'a transaction sees the data of one moment, and no write is lost to another',
-    'transactional-causal': 'a transaction sees others whole, with what led to them',
-    'read-atomic': 'a transaction sees others whole, or not at all',
-    'read-committed': 'nobody sees what was not committed',
-    'read-uncommitted': 'the writes of two transactions are never mixed',
-    linearizable: 'every answer shows the newest value, as if there was one copy',
-    regular: 'a read shows the last acknowledged write, or one that is going on',
-    sequential: 'all clients see the same order of operations',
-    ccv: 'nodes agree, and nobody sees an effect without its cause',
-    cm: 'nobody sees an effect without its cause, nor his own past change',
-    cc: 'nobody sees an effect without its cause',
-    pram: 'the writes of one client are seen in their order',
-    'read-your-writes': 'a client sees what it wrote itself',
-    'monotonic-reads': 'a client that saw a new value never sees an older one again',
-    'monotonic-writes': 'the writes of a client take effect in their order',
-    'writes-follow-reads': 'who sees a write also sees what its writer had seen',
-    convergence: 'after the last change all nodes come to answer the same',
-    'no-lost-writes': 'what was acknowledged is still there in the end',
-    'never-oversold': 'nothing is sold that is not there',
-    'mutual-exclusion': 'a lock has one holder at a time',
+    isPromised ? `yes (${because}). Repeat the run before reporting a bug` : `no (${because})`,
+  labels: { cause: 'Likely cause', fix: 'Fix', guarantee: 'Guarantee', promised: 'Promised by the database' },
+  guarantees: {
+    'strict-serializable': 'transactions appear to run one at a time, in real-time order',
+    'strong-session-serializable': "transactions appear to run one at a time, in each client's order",
+    serializable: 'transactions appear to run one at a time',
+    'strong-snapshot-isolation': 'a transaction sees everything committed before it started',
+    'strong-session-snapshot-isolation': 'a transaction sees everything that its client committed earlier',
+    'snapshot-isolation': 'a transaction reads from one snapshot, and no update is lost',
+    'transactional-causal': 'a transaction sees others in full, along with everything they depend on',
+    'read-atomic': "a transaction sees all of another's writes or none of them",
+    'read-committed': 'a transaction sees only committed writes',
+    'read-uncommitted': 'the writes of two transactions are never interleaved',
+    linearizable: 'every operation takes effect atomically between its request and its response',
+    regular: 'a read returns the last acknowledged write or a concurrent one',
+    sequential: "all clients see one order of operations, consistent with each client's own order",
+    ccv: 'no client sees a write without its causes, and all clients order writes the same way',
+    cm: "no client sees a write without its causes, and a client's view of the past never changes",
+    cc: 'no client sees a write without its causes',
+    pram: "each client's writes are seen in the order in which it made them",
+    'read-your-writes': 'a client sees its own writes',
+    'monotonic-reads': 'a client that has seen a value never sees an older one',
+    'monotonic-writes': "a client's writes take effect in the order in which it made them",
+    'writes-follow-reads': 'a client that sees a write also sees what its writer had read',
+    convergence: 'once writes stop, all nodes return the same value',
+    'no-lost-writes': 'every acknowledged write is reflected in the final state',
+    'never-oversold': 'sales never exceed the stock',
+    'mutual-exclusion': 'a lock has at most one holder at a time',
   },
-  includes: (asked) => `${asked} includes that`,
 };

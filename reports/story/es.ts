@@ -1,274 +1,328 @@
-/** Spanish. */
-import { valueInWords } from '../data/describe.ts';
-import { capitalised } from '../data/format.ts';
+/** Verdicts in Spanish, with the terms used in distributed systems courses: líder, seguidor, quórum, solicitud. */
+import { describeRequest, valueInWords } from '../data/describe.ts';
 import { translator } from './catalog.ts';
 import { catalogEs } from './catalogEs.ts';
-import type { FaultClauses, Sentences } from './sentences.ts';
-import type { Answer, Lack } from './tale.ts';
+import { isRead } from './observations.ts';
+import type { Described, FaultSentence, Sentences } from './sentences.ts';
+import type { Divergence, Observation, StaleRead, WrongSum } from './witness.ts';
 
-const nodeOf = ({ node }: Answer): string => node ?? 'un nodo';
-const ofKey = (key: string | undefined): string => (key === undefined ? '' : ` para ${key}`);
-const answered = (answer: Answer, key: string | undefined): string =>
-  `${nodeOf(answer)} respondió ${valueInWords(answer.value)}${ofKey(key)}`;
-const listed = (names: readonly string[]): string =>
-  names.length < 2 ? (names[0] ?? 'un nodo') : `${names.slice(0, -1).join(', ')} y ${names.at(-1) ?? ''}`;
-/** The first of many values, and how many there are besides. */
-const someOf = ({ values }: Lack): string =>
-  values.length <= 4
-    ? listed(values.map(valueInWords))
-    : listed([...values.slice(0, 3).map(valueInWords), `${values.length - 3} más`]);
-/** A clause before a sentence, and one after it. */
-const first = (when: string): string => (when === '' ? '' : `${capitalised(when)}, `);
-const last = (when: string): string => (when === '' ? '' : `, ${when}`);
+const anomalyNames = new Map([
+  ['stale read', 'lectura obsoleta'],
+  ['lost write', 'escritura perdida'],
+  ['counter too low', 'contador demasiado bajo'],
+  ['counter too high', 'contador demasiado alto'],
+  ['replicas diverged', 'réplicas divergentes'],
+  ['garbage read', 'lectura de un valor nunca escrito'],
+  ['aborted read', 'lectura de una escritura fallida'],
+  ['request failed', 'solicitud fallida'],
+  ['request not rejected', 'solicitud no rechazada'],
+]);
 
-/** Verbs in the singular and in the plural. */
-type Verbs = readonly [one: string, several: string];
+const nodeOf = ({ node }: Observation): string => node ?? 'un nodo';
+const returned = (read: Observation): string => `${nodeOf(read)} devolvió ${valueInWords(read.value)}`;
 
-/** A clause about nodes and what was done to them. After `después de que` and `antes de que` stands the subjunctive. */
-function clauses(during: Verbs, after: Verbs, before: Verbs): FaultClauses {
-  const clause =
-    (word: string, [one, several]: Verbs) =>
-    (nodes: readonly string[]) =>
-      `${word} ${listed(nodes)} ${nodes.length > 1 ? several : one}`;
-  return {
-    during: clause('mientras', during),
-    after: clause('después de que', after),
-    before: clause('antes de que', before),
-  };
+function requestOf({ operation: { operation } }: Observation): string {
+  const { f, value } = operation.invocation;
+  if (f === 'write' || f === 'put') return `la escritura de ${valueInWords(value)}`;
+  return f === 'read' ? 'la lectura' : `la operación ${describeRequest(operation)}`;
 }
 
-const cut = clauses(
-  ['estaba aislado de los demás', 'estaban aislados de los demás'],
-  ['quedara aislado y volviera a conectarse', 'quedaran aislados y volvieran a conectarse'],
-  ['quedara aislado de los demás', 'quedaran aislados de los demás'],
-);
-const killed = clauses(
-  ['estaba caído', 'estaban caídos'],
-  ['cayera y arrancara de nuevo', 'cayeran y arrancaran de nuevo'],
-  ['cayera', 'cayeran'],
-);
+function staleRead({ read, newer, isElement, order }: StaleRead): string {
+  const result = isElement ? `${nodeOf(read)} no devolvió ${valueInWords(newer.value)}` : returned(read);
+  const node = newer.node !== undefined && newer.node === read.node ? '' : `${nodeOf(newer)} `;
+  const known = isRead(newer.operation)
+    ? `${node}ya había devuelto el valor más reciente ${valueInWords(newer.value)}`
+    : `${node}ya había confirmado ${requestOf(newer)}`;
+  switch (order) {
+    case 'real-time':
+      return `${result} cuando ${known}`;
+    case 'session':
+      return `${result} cuando ${known} al mismo cliente`;
+    case 'causal':
+      return `${result} cuando ${known}, que precede causalmente a la lectura`;
+    case 'final':
+      return `${result} en la lectura final, aunque ${known}`;
+  }
+}
 
-const said = translator(catalogEs);
+function wrongSum({ read, side, bound, earlier, isLocal, isFinal }: WrongSum): string {
+  const result = `${returned(read)}${isFinal ? ' en la lectura final' : ''}`;
+  if (earlier)
+    return `${result} cuando ya había devuelto ${valueInWords(earlier.value)}, y el contador solo crece`;
+  if (side === 'more') return `${result}, pero las actualizaciones enviadas permiten como máximo ${bound}`;
+  return `${result}, pero las actualizaciones ${isLocal ? 'que había confirmado' : 'ya confirmadas'} exigen al menos ${bound}`;
+}
+
+function divergence({ read, other, missing }: Divergence): string {
+  if (missing.length === 0) return `En las lecturas finales, ${returned(read)} y ${returned(other)}`;
+  const shown = missing.slice(0, missing.length > 4 ? 3 : 4).map(valueInWords);
+  const values = shown.length < missing.length ? [...shown, `${missing.length - 3} más`] : shown;
+  const list = values.length < 2 ? values.join('') : `${values.slice(0, -1).join(', ')} y ${values.at(-1)}`;
+  return `En las lecturas finales, ${nodeOf(read)} no tenía ${list}, que ${nodeOf(other)} sí devolvió`;
+}
+
+function witness(seen: Described): string {
+  switch (seen.kind) {
+    case 'stale':
+      return staleRead(seen);
+    case 'sum':
+      return wrongSum(seen);
+    case 'diverged':
+      return divergence(seen);
+    case 'garbage':
+      if (seen.rejected)
+        return `${returned(seen.read)}, aunque ${nodeOf(seen.rejected)} informó que ${requestOf(seen.rejected)} había fallado`;
+      return seen.written === undefined
+        ? `${returned(seen.read)}, un valor que nunca se escribió`
+        : `${returned(seen.read)}, pero el valor escrito era ${valueInWords(seen.written)}`;
+    case 'outcome':
+      return seen.expected === 'rejection'
+        ? `${nodeOf(seen.request)} confirmó ${requestOf(seen.request)}, que debía rechazar`
+        : `${nodeOf(seen.request)} no completó ${requestOf(seen.request)}, aunque había suficientes nodos disponibles`;
+  }
+}
+
+function fault({
+  node,
+  phrases: [state, start, restart],
+  when,
+  gapMs,
+  subject,
+  isBlamed,
+}: FaultSentence): string {
+  const read = isBlamed ? 'la lectura' : `la lectura de ${valueInWords(subject.value)}`;
+  const operation = isRead(subject.operation) ? read : requestOf(subject);
+  const gap =
+    gapMs < 1000
+      ? `${Math.max(1, Math.round(gapMs))} ms`
+      : `${(gapMs / 1000).toFixed(1).replace('.', ',')} s`;
+  if (when === 'after') return `${node} ${start} ${gap} después de ${operation}`;
+  if (when === 'before') return `${node} ${restart ?? `${state} hasta`} ${gap} antes de ${operation}`;
+  return isBlamed ? `${node} ${state}` : `${node} ${state} durante ${operation}`;
+}
+
+const killed = ['estaba caído', 'cayó', 'cayó y se reinició'] as const;
 
 export const es: Sentences = {
-  said,
+  said: translator(catalogEs),
   headline: {
     clean: (operations) => `ninguna violación en ${operations} operaciones`,
-    undecided: () => 'sin decidir',
-    unjudged: () => 'no se pudo juzgar',
-    violated: () => 'hay una violación',
-    broken: (name) => `violado: ${name}`,
+    unknown: () => 'resultado desconocido',
+    unchecked: () => 'no se pudo probar',
+    violated: () => 'se encontró una violación',
+    violation: (guarantee, anomaly, key) =>
+      `No cumple ${guarantee}${anomaly === undefined ? '' : `: ${anomalyNames.get(anomaly) ?? anomaly}`}${key === undefined ? '' : ` en ${key}`}`,
   },
-  tales: {
-    older: ({ key, read, newer, was, isFinal, isEmpty }, { answer, witness }) => {
-      const isDeleted = was === 'acknowledged' && newer.value === null;
-      const verb = was === 'acknowledged' ? 'confirmado' : 'respondido';
-      const other = newer.node !== undefined && newer.node === read.node ? 'él mismo' : nodeOf(newer);
-      const what = isDeleted ? 'que estaba borrado' : `el valor más nuevo ${valueInWords(newer.value)}`;
-      const known = `${other} ya había ${verb} ${what}`;
-      const told = `${answered(read, key)}${isEmpty ? ', como a todas las lecturas de esta prueba' : ''}`;
-      return isFinal
-        ? `Al final ${told}; ${known}${last(witness)}`
-        : `${first(answer)}${told}; ${known}${last(witness)}`;
-    },
-    sum: ({ key, read, side, bound, earlier, isFinal }, { answer }) => {
-      const what = `${answer === '' && isFinal ? 'Al final ' : first(answer)}${answered(read, key)}`;
-      if (earlier)
-        return `${what}; antes había respondido ${valueInWords(earlier.value)}, y nadie restó nada`;
-      return side === 'less'
-        ? `${what}; lo confirmado hasta entonces suma al menos ${bound}`
-        : `${what}; todo lo que se sumó llega como mucho a ${bound}`;
-    },
-    disagree: ({ key, answers: [one, other], lack }) =>
-      lack === undefined
-        ? `Al final ${answered(one, key)}, y ${answered(other, undefined)}`
-        : `Al final a ${nodeOf(lack.lacking)} le faltaba lo que ${nodeOf(lack.having)} sí tenía${ofKey(key)}: ${someOf(lack)}`,
-    invented: ({ key, read, written }, { answer }) =>
-      written === undefined
-        ? `${first(answer)}${answered(read, key)}, que nadie había escrito`
-        : `${answered(read, key)}; lo que se había escrito es ${valueInWords(written)}`,
-    owed: ({ what, asked, request, key }, { answer }) => {
-      const asks = `${request.replace(/^write\b/, 'la escritura de').replace(/^read\b/, 'la lectura')}${ofKey(key)}`;
-      return what === 'refusal'
-        ? `${first(answer)}${nodeOf(asked)} confirmó ${asks}, cuando tenía que rechazar la petición`
-        : `${first(answer)}${nodeOf(asked)} no llevó a cabo ${asks}, aunque podían responder suficientes nodos`;
-    },
-    told: ({ words }, { answer }) =>
-      `${capitalised(said(words).replace(/\.$/, ''))}${answer === '' ? '' : `. Ocurrió ${answer}`}`,
-  },
+  witness,
+  fault,
   faults: {
-    partition: {
-      during: (nodes) => (nodes.length === 0 ? 'mientras había enlaces cortados' : cut.during(nodes)),
-      after: (nodes) => (nodes.length === 0 ? 'después de cortar enlaces' : cut.after(nodes)),
-      before: (nodes) => (nodes.length === 0 ? 'antes de cortar enlaces' : cut.before(nodes)),
-    },
+    isolated: ['estaba aislado de la mayoría', 'quedó aislado de la mayoría'],
+    partition: ['tenía enlaces cortados', 'perdió enlaces con otros nodos'],
     kill: killed,
-    pause: clauses(
-      ['estaba en pausa', 'estaban en pausa'],
-      ['estuviera en pausa y siguiera', 'estuvieran en pausa y siguieran'],
-      ['quedara en pausa', 'quedaran en pausa'],
-    ),
-    stop: killed,
     'restart-all': killed,
-    membership: clauses(
-      ['entraba o salía del grupo', 'entraban o salían del grupo'],
-      ['entrara o saliera del grupo', 'entraran o salieran del grupo'],
-      ['entrara o saliera del grupo', 'entraran o salieran del grupo'],
-    ),
-    'rejoin-empty': clauses(
-      ['estaba caído y sin disco', 'estaban caídos y sin disco'],
-      ['cayera y lo sustituyera un nodo vacío', 'cayeran y los sustituyeran nodos vacíos'],
-      ['cayera y perdiera su disco', 'cayeran y perdieran su disco'],
-    ),
-    slow: clauses(
-      ['tenía enlaces lentos', 'tenían enlaces lentos'],
-      ['tuviera enlaces lentos', 'tuvieran enlaces lentos'],
-      ['tuviera enlaces lentos', 'tuvieran enlaces lentos'],
-    ),
-    flaky: clauses(
-      ['tenía enlaces que se cortan', 'tenían enlaces que se cortan'],
-      ['tuviera enlaces que se cortan', 'tuvieran enlaces que se cortan'],
-      ['tuviera enlaces que se cortan', 'tuvieran enlaces que se cortan'],
-    ),
-    clock: clauses(
-      ['tenía la hora equivocada', 'tenían la hora equivocada'],
-      ['tuviera la hora equivocada', 'tuvieran la hora equivocada'],
-      ['tuviera la hora equivocada', 'tuvieran la hora equivocada'],
-    ),
-    disk: clauses(
-      ['estaba caído, con el disco dañado', 'estaban caídos, con el disco dañado'],
-      ['cayera con el disco dañado', 'cayeran con el disco dañado'],
-      ['cayera con el disco dañado', 'cayeran con el disco dañado'],
-    ),
-    exited: clauses(
-      ['estaba caído: había terminado solo', 'estaban caídos: habían terminado solos'],
-      ['arrancara de nuevo: había terminado solo', 'arrancaran de nuevo: habían terminado solos'],
-      ['terminara solo', 'terminaran solos'],
-    ),
+    stop: ['estaba detenido', 'se detuvo', 'se detuvo y se reinició'],
+    disk: ['estaba caído', 'cayó y su disco se dañó', 'se reinició con el disco dañado'],
+    'rejoin-empty': ['estaba caído', 'cayó y perdió su disco', 'se reinició con el disco vacío'],
+    exited: ['estaba caído', 'terminó de forma inesperada', 'terminó de forma inesperada y se reinició'],
+    pause: ['estaba en pausa', 'quedó en pausa'],
+    membership: ['estaba entrando o saliendo del clúster', 'empezó a entrar o salir del clúster'],
+    slow: ['tenía enlaces lentos', 'pasó a tener enlaces lentos'],
+    flaky: ['tenía enlaces inestables', 'pasó a tener enlaces inestables'],
+    clock: ['tenía el reloj desfasado', 'quedó con el reloj desfasado'],
   },
-  apart: (milliseconds, clause) =>
-    `${milliseconds < 100 ? `${Math.max(1, Math.round(milliseconds))} ms` : `${(milliseconds / 1000).toFixed(1).replace('.', ',')} s`} ${clause}`,
-  noFault: () => 'No había ningún fallo activo, ni acababa de terminar ninguno',
   causes: {
-    'memory-only': {
-      likely: 'el nodo confirma lo que tiene solo en memoria, y lo pierde cuando termina el proceso',
-      attempt: 'escribe cada cambio en un archivo antes de confirmarlo, y lee ese archivo al arrancar',
+    'uncaught-error': {
+      cause: 'el manejador de la solicitud lanza un error que no se captura',
+      fix: 'envía la misma solicitud a mano y revisa el log del nodo',
     },
-    'acknowledges-early': {
-      likely: 'una escritura se confirma antes de que la hayan guardado suficientes nodos',
-      attempt: 'guárdala primero en una mayoría, y responde entonces al cliente',
+    'type-changed': {
+      cause: 'los valores se convierten entre números y cadenas',
+      fix: 'guarda y devuelve los valores JSON sin cambios; 1 y "1" son valores distintos',
     },
-    'reads-own-node': {
-      likely: 'un nodo responde a las lecturas con lo que tiene él mismo, sin preguntar a los demás',
-      attempt: 'pregunta a una mayoría en cada lectura, y responde con el valor más nuevo',
+    'reads-find-nothing': {
+      cause:
+        'ninguna lectura devolvió un valor, así que la ruta, la clave o el campo de la respuesta deben de estar mal',
+      fix: 'escribe y lee una clave a mano, y compara tus solicitudes con las que envía la prueba',
     },
-    'no-majority': {
-      likely: 'una escritura se confirma, o una lectura se responde, sin preguntar a suficientes nodos',
-      attempt:
-        'guarda cada escritura en una mayoría antes de confirmarla, y pregunta a una mayoría en cada lectura',
+    'no-replication': {
+      cause: 'las escrituras no se replican a este nodo',
+      fix: {
+        any: 'envía cada escritura a todos los nodos y comprueba que la aceptan',
+        raft: 'envía AppendEntries a cada seguidor y aplica las entradas hasta el commit index',
+        'leader-follower':
+          'haz que el líder envíe cada escritura a todos los seguidores y comprueba que la aplican',
+        crdt: 'envía el estado a cada nodo periódicamente y fusiona el estado recibido',
+      },
     },
-    'does-not-wait': {
-      likely: 'un nodo responde a un cliente que ha visto más de lo que el nodo ha recibido',
-      attempt: 'haz que los clientes envíen la versión que conocen, y espera a que el nodo la tenga',
+    'minority-write': {
+      cause: {
+        any: 'una escritura se confirma antes de que la guarde una mayoría',
+        raft: 'el líder confirma una entrada antes de su commit',
+        'leader-follower': 'el líder confirma una escritura antes de que la guarden suficientes seguidores',
+        quorum: 'una escritura se confirma sin quórum de escritura',
+      },
+      fix: {
+        any: 'confirma una escritura solo cuando la haya guardado la mayoría de todos los nodos',
+        raft: 'responde solo cuando la mayoría de todo el clúster haya guardado la entrada',
+        'leader-follower':
+          'espera el mínimo de confirmaciones de los seguidores, y devuelve un error si no llegan',
+        quorum: 'espera a W réplicas distintas de las N, y devuelve un error si responden menos',
+      },
     },
-    'no-write-back': {
-      likely:
-        'una lectura responde un valor que aún no tienen suficientes nodos, y la siguiente puede no verlo',
-      attempt:
-        'escribe el valor más nuevo en una mayoría antes de responder a la lectura; un líder responde solo lo que tiene una mayoría',
-    },
-    'older-wins': {
-      likely: 'un valor más viejo que llega tarde sustituye a uno más nuevo',
-      attempt:
-        'guarda una versión con cada valor, compárala antes de aceptar un valor, y guarda las dos cosas a la vez',
-    },
-    'clock-decides': {
-      likely: 'la hora del día decide qué valor es más nuevo, y los relojes no van igual',
-      attempt: 'cuenta versiones en su lugar, por ejemplo con relojes vectoriales',
-    },
-    'never-sent': {
-      likely: 'el nodo no recibe nunca lo que guardan los demás, o no lo acepta',
-      attempt:
-        'envía cada escritura a todos los nodos, también cuando el primero ya ha confirmado, y mira sus respuestas',
-    },
-    'not-sent-again': {
-      likely: 'lo que un nodo se perdió no se le vuelve a enviar',
-      attempt: 'haz que los nodos comparen e intercambien de vez en cuando todo lo que tienen',
-    },
-    'newer-not-taken': {
-      likely:
-        'a un nodo nunca le llega el más nuevo de dos valores, o no lo toma por más nuevo que el que tiene',
-      attempt:
-        'vuelve a enviar lo que un nodo se perdió, y da a cada escritura una versión mayor que la anterior; un reloj puede dar dos veces la misma hora',
-    },
-    'no-common-order': {
-      likely: 'los nodos no eligen el mismo entre dos valores concurrentes',
-      attempt: 'compara versiones, y desempata con una regla que dé el mismo ganador en todos los nodos',
-    },
-    'sums-overwritten': {
-      likely: 'un sumando pisa a otro: dos que llegan a la vez, o una suma de otro nodo que no lo contiene',
-      attempt:
-        'suma bajo un cerrojo; guarda una suma por nodo, y al fusionar quédate con la mayor de las dos',
-    },
-    'counted-twice': {
-      likely: 'un sumando que llega dos veces se cuenta dos veces',
-      attempt:
-        'guarda una suma por nodo, y al fusionar quédate con la mayor de las dos; si los clientes reenvían, recuerda el Request-Id de lo que está hecho',
-    },
-    'in-two-steps': {
-      likely: 'dos peticiones simultáneas encuentran lo que había antes: se lee y se cambia en dos pasos',
-      attempt:
-        'lee y cambia bajo un mismo bloqueo, en un solo lugar: en el líder, o en un orden que acuerde una mayoría',
-    },
-    'mixed-up': {
-      likely: 'una escritura rechazada tuvo efecto, o los valores cambian por el camino',
-      attempt: 'mira qué se guarda cuando se rechaza una escritura, y cómo se leen los valores',
-    },
-    'other-type': {
-      likely: 'los valores cambian de tipo por el camino: un número se vuelve texto, o al revés',
-      attempt: 'guarda y responde los valores como llegaron en el JSON: 1 es un número, "1" es texto',
+    'failed-write-applied': {
+      cause: 'una escritura se reporta como fallida aunque todavía puede tener efecto',
+      fix: 'si la escritura ya se guardó o se envió a otro nodo, reporta el error como resultado desconocido, por ejemplo un timeout',
     },
     'waits-for-all': {
-      likely: 'el nodo espera a nodos que no pueden responder',
-      attempt:
-        'sigue en cuanto hayan respondido suficientes nodos, y pon un límite de tiempo a cada petición a otro nodo',
+      cause: 'el nodo espera a otro nodo que no está disponible',
+      fix: 'pon un timeout a cada solicitud entre nodos, y continúa en cuanto respondan los suficientes',
     },
-    'breaks-off': {
-      likely: 'un error que nadie captura termina la petición',
-      attempt: 'envía la misma petición a mano, y lee lo que escribe el nodo',
+    'deposed-leader': {
+      cause: 'un líder ya reemplazado atiende lecturas con su estado local',
+      fix: {
+        any: 'confirma el liderazgo con una mayoría antes de responder',
+        raft: 'confirma el liderazgo con una mayoría antes de responder (ReadIndex)',
+      },
+    },
+    'local-read': {
+      cause: {
+        any: 'un nodo atiende lecturas con su estado local',
+        raft: 'un nodo atiende lecturas sin consultar a una mayoría',
+        quorum: 'una lectura se atiende sin quórum de lectura',
+      },
+      fix: {
+        any: 'rechaza la lectura si el nodo no puede confirmar con una mayoría que su valor está al día',
+        raft: 'reenvía las lecturas al líder, que debe confirmar su liderazgo antes de responder (ReadIndex)',
+        'leader-follower': 'reenvía las lecturas al líder, y devuelve un error si no está disponible',
+        quorum:
+          'espera a R réplicas, devuelve la versión más reciente, y devuelve un error si responden menos',
+      },
+    },
+    'volatile-state': {
+      cause: 'un nodo pierde al reiniciarse lo que ya había confirmado',
+      fix: {
+        any: 'guarda cada cambio en disco antes de confirmarlo, y carga los datos antes de atender solicitudes',
+        raft: 'guarda el log, el término y el voto en disco antes de responder, y ponte al día antes de atender lecturas',
+        crdt: 'guarda en disco los cambios propios del nodo antes de confirmarlos, y cárgalos al arrancar',
+      },
+    },
+    'lost-in-failover': {
+      cause: 'el nodo que pasó a ser líder no tenía la escritura',
+      fix: {
+        any: 'replica cada escritura antes de confirmarla, y promueve solo a un seguidor que la tenga',
+        raft: 'confirma solo entradas con commit, y vota solo por candidatos con el log al día',
+      },
+    },
+    'no-retransmission': {
+      cause: 'una escritura que no llegó a un nodo nunca se reenvía',
+      fix: {
+        any: 'reintenta hasta que cada nodo confirme, o intercambia el estado periódicamente (anti-entropía)',
+        raft: 'reintenta AppendEntries desde el nextIndex de cada seguidor hasta que su log coincida',
+        'leader-follower': 'registra la posición de cada seguidor en el log, y reenvía desde ahí',
+        quorum: 'repara las réplicas atrasadas con read repair, hinted handoff o anti-entropía',
+        crdt: 'envía el estado completo periódicamente; fusionar dos veces el mismo estado no hace daño',
+      },
+    },
+    'lost-update': {
+      cause: 'un incremento sobrescribe a otro',
+      fix: {
+        any: 'haz atómico cada incremento, por ejemplo con un lock o compare-and-set',
+        crdt: 'lleva un contador por nodo, actualízalo de forma atómica, y fusiona tomando el máximo de cada uno',
+      },
+    },
+    'applied-twice': {
+      cause: 'una actualización que llega dos veces se aplica dos veces',
+      fix: {
+        any: 'registra el Request-Id de cada actualización aplicada, e ignora las repetidas',
+        crdt: 'fusiona los contadores por nodo con el máximo, no con la suma; ignora un reintento con un Request-Id conocido',
+      },
+    },
+    'lagging-read': {
+      cause: {
+        any: 'las lecturas las atiende una réplica que aún no recibió la escritura',
+        raft: 'un nodo atiende lecturas antes de aplicar todas las entradas con commit',
+        'leader-follower': 'un seguidor atiende lecturas cuando va atrasado respecto al líder',
+        quorum: 'una lectura puede no consultar ninguna réplica que guardó la escritura',
+      },
+      fix: {
+        any: 'haz que cada lectura consulte a un nodo que tenga con certeza todas las escrituras confirmadas',
+        raft: 'obtén el commit index del líder (ReadIndex), y aplica el log hasta ahí antes de responder',
+        'leader-follower':
+          'reenvía las lecturas al líder, o confirma las escrituras solo cuando las tengan todos los seguidores',
+        quorum:
+          'espera a W réplicas al escribir y a R al leer, con R + W > N, y devuelve la versión más reciente',
+      },
+    },
+    'missing-dependency': {
+      cause: 'un nodo atiende una lectura antes de recibir una escritura de la que depende el cliente',
+      fix: {
+        any: 'haz que los clientes envíen la última versión que vieron, y retrasa la lectura hasta que el nodo la tenga',
+        causal:
+          'registra las dependencias con relojes vectoriales, y retrasa escrituras y lecturas hasta que lleguen',
+      },
+    },
+    'wall-clock': {
+      cause: 'las escrituras se ordenan por la hora del sistema, y los relojes no coinciden',
+      fix: 'ordena las escrituras con un reloj lógico, como uno de Lamport o uno vectorial',
+    },
+    'no-tombstone': {
+      cause: 'un valor borrado se vuelve a copiar desde una réplica que aún lo tiene',
+      fix: 'guarda el borrado como una marca con versión (tombstone), y replícala como una escritura',
+    },
+    'older-wins': {
+      cause: 'la resolución de conflictos prefiere una escritura antigua a una más reciente',
+      fix: 'da a cada escritura una versión mayor que todas las que el nodo ha visto, y conserva la mayor',
+    },
+    'no-total-order': {
+      cause: 'las réplicas eligen ganadores distintos entre las mismas escrituras',
+      fix: 'da a cada escritura una versión única y creciente, y desempata igual en todos los nodos (por id de nodo)',
+    },
+    'check-then-act': {
+      cause:
+        'el estado se comprueba y se actualiza en dos pasos, y dos solicitudes concurrentes pasan la comprobación',
+      fix: 'comprueba y actualiza en un solo paso atómico',
+    },
+    'no-write-back': {
+      cause:
+        'una lectura devuelve un valor que solo guardó una minoría, y una lectura posterior puede no verlo',
+      fix: 'escribe el valor más reciente en un quórum antes de responder a la lectura',
     },
   },
   promised: (isPromised, because) =>
-    isPromised ? `sí: ${because}; repite la prueba antes de creerlo` : `no: ${because}`,
-  labels: { likely: 'causa probable', attempt: 'intenta', broken: 'no se cumple', promised: 'prometido' },
-  promises: {
-    'strict-serializable': 'las transacciones ocurren una tras otra, en el momento en que se pidieron',
-    'strong-session-serializable':
-      'las transacciones ocurren una tras otra, y cada cliente mantiene su orden',
-    serializable: 'las transacciones ocurren como si fueran una tras otra',
-    'strong-snapshot-isolation': 'una transacción ve todo lo confirmado antes de que empezara',
-    'strong-session-snapshot-isolation': 'una transacción ve todo lo que su cliente había confirmado antes',
-    'snapshot-isolation':
-      'una transacción ve los datos de un solo momento, y ninguna escritura se pierde por otra',
-    'transactional-causal': 'una transacción ve a las demás enteras, con lo que llevó a ellas',
-    'read-atomic': 'una transacción ve a las demás enteras, o no las ve',
-    'read-committed': 'nadie ve lo que no se confirmó',
-    'read-uncommitted': 'las escrituras de dos transacciones nunca se mezclan',
-    linearizable: 'cada respuesta muestra el valor más nuevo, como si hubiera una sola copia',
-    regular: 'una lectura muestra la última escritura confirmada, o una que está en curso',
-    sequential: 'todos los clientes ven las operaciones en el mismo orden',
-    ccv: 'los nodos se ponen de acuerdo, y nadie ve un efecto sin su causa',
-    cm: 'nadie ve un efecto sin su causa, ni sin sus propios cambios',
-    cc: 'nadie ve un efecto sin su causa',
-    pram: 'las escrituras de un cliente se ven en su orden',
-    'read-your-writes': 'un cliente ve lo que él mismo escribió',
-    'monotonic-reads': 'un cliente que vio un valor nuevo no vuelve a ver uno más viejo',
-    'monotonic-writes': 'las escrituras de un cliente tienen efecto en su orden',
-    'writes-follow-reads': 'quien ve una escritura ve también lo que había visto quien la hizo',
-    convergence: 'después del último cambio todos los nodos acaban respondiendo lo mismo',
-    'no-lost-writes': 'lo que se confirmó sigue ahí al final',
-    'never-oversold': 'no se vende nada que no haya',
-    'mutual-exclusion': 'un cerrojo tiene un solo dueño a la vez',
+    isPromised ? `sí (${because}). Repite la prueba antes de reportar un error` : `no (${because})`,
+  labels: {
+    cause: 'Causa probable',
+    fix: 'Solución',
+    guarantee: 'Garantía',
+    promised: 'La base de datos lo promete',
   },
-  includes: (asked) => `${asked} lo incluye`,
+  guarantees: {
+    'strict-serializable': 'las transacciones parecen ejecutarse de una en una, en orden de tiempo real',
+    'strong-session-serializable':
+      'las transacciones parecen ejecutarse de una en una, en el orden de cada cliente',
+    serializable: 'las transacciones parecen ejecutarse de una en una',
+    'strong-snapshot-isolation': 'una transacción ve todo lo confirmado antes de su inicio',
+    'strong-session-snapshot-isolation': 'una transacción ve todo lo que su cliente confirmó antes',
+    'snapshot-isolation': 'una transacción lee de una sola instantánea, y no se pierde ninguna actualización',
+    'transactional-causal':
+      'una transacción ve a las demás completas, junto con todo aquello de lo que dependen',
+    'read-atomic': 'una transacción ve todas las escrituras de otra, o ninguna',
+    'read-committed': 'una transacción solo ve escrituras confirmadas',
+    'read-uncommitted': 'las escrituras de dos transacciones nunca se intercalan',
+    linearizable: 'cada operación tiene efecto de forma atómica entre su solicitud y su respuesta',
+    regular: 'una lectura devuelve la última escritura confirmada o una concurrente',
+    sequential: 'todos los clientes ven un mismo orden de operaciones, que respeta el orden de cada cliente',
+    ccv: 'ningún cliente ve una escritura sin sus causas, y todos ordenan igual las escrituras',
+    cm: 'ningún cliente ve una escritura sin sus causas, y su visión del pasado no cambia',
+    cc: 'ningún cliente ve una escritura sin sus causas',
+    pram: 'las escrituras de cada cliente se ven en el orden en que las hizo',
+    'read-your-writes': 'un cliente ve sus propias escrituras',
+    'monotonic-reads': 'un cliente que vio un valor nunca ve uno más antiguo',
+    'monotonic-writes': 'las escrituras de un cliente tienen efecto en el orden en que las hizo',
+    'writes-follow-reads': 'un cliente que ve una escritura ve también lo que había leído su autor',
+    convergence: 'cuando cesan las escrituras, todos los nodos devuelven el mismo valor',
+    'no-lost-writes': 'toda escritura confirmada se refleja en el estado final',
+    'never-oversold': 'las ventas nunca superan el inventario',
+    'mutual-exclusion': 'un lock tiene como máximo un dueño a la vez',
+  },
 };

@@ -1,58 +1,108 @@
-/** What a run tells whoever wrote the program: what happened, which promise that breaks, the likely cause, what to try. */
+/** Puts a violation into words: a headline, what happened, the likely cause and the fix. */
+import { guarantees } from '../../nodes/kernel/model.ts';
+import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Op } from '../../harness/contract/event.ts';
-import { implies } from '../../harness/verdict/levels.ts';
+import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Results } from '../../harness/contract/results.ts';
-import { anomaliesOf } from '../data/anomalies.ts';
+import { implies } from '../../harness/verdict/levels.ts';
+import { anomaliesOf, type FoundAnomaly } from '../data/anomalies.ts';
+import { capitalised } from '../data/format.ts';
 import { happeningsOf } from '../data/view.ts';
-import { plainestBroken } from './broken.ts';
-import { inWords } from './inWords.ts';
-import type { Sentences } from './sentences.ts';
-import type { Story } from './story.ts';
+import type { Checked } from './context.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import type { ByArchitecture, DescribedFault, Sentences } from './sentences.ts';
+import { observationsOf } from './witness.ts';
 
-export interface Explanation {
-  readonly what: string;
-  /** With their labels, in the order in which they are read. */
-  readonly rows: readonly { readonly label: string; readonly text: string }[];
-}
-
-/** What has to be known of a verdict to explain it. */
-export interface Decided extends Pick<Results, 'valid' | 'checkers' | 'system'> {
-  readonly guarantee: Pick<Results['guarantee'], 'claimed' | 'judged' | 'violated'>;
-}
-
-/** Of the plainest violation of a run; undefined where there is none, or nothing was asked that it refutes. */
+/** Explains the most informative violation of a run; undefined if the run has none. */
 export function explainRun(
   sentences: Sentences,
   history: readonly Op[],
-  results: Decided,
+  results: Checked & Pick<Results, 'valid'>,
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
-  const [first] = anomaliesOf({ ...happeningsOf(history), results });
-  return first && explanationOf(sentences, results, first.story);
+  return explainFirst(sentences, results, anomaliesOf({ ...happeningsOf(history), results }));
 }
 
-/** `story` is that of the plainest violation. */
-export function explanationOf(
+type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis'>;
+
+/** The same for violations that are already diagnosed and ranked. */
+export function explainFirst(
   sentences: Sentences,
-  { guarantee, system }: Pick<Decided, 'guarantee' | 'system'>,
-  story: Story,
-): Explanation {
-  const { what, why } = inWords(sentences, story);
-  const { labels, promises, includes, promised } = sentences;
-  const broken = plainestBroken(guarantee);
-  const rows = [];
-  if (broken !== undefined) {
-    const { level, asked } = broken;
-    const claim = level === asked ? '' : ` (${includes(asked)})`;
-    rows.push({ label: labels.broken, text: `${level}: ${promises[level]}${claim}` });
-  }
-  if (why !== undefined) rows.push({ label: labels.likely, text: why.likely });
-  // Nobody will rewrite a database, but its makers may not have promised this at all.
+  { guarantee, system }: Pick<Checked, 'guarantee' | 'system'>,
+  [violation, ...others]: readonly Violation[],
+): Explanation | undefined {
+  if (violation === undefined) return undefined;
+  const { anomaly, checkers, diagnosis } = violation;
+  const { labels, headline } = sentences;
+  const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
+  const advice = diagnosis.cause && sentences.causes[diagnosis.cause];
+  const fitted = (text: ByArchitecture): string =>
+    typeof text === 'string' ? text : (text[diagnosis.architecture] ?? text.any);
+  const rows: Row[] = advice ? [{ label: labels.cause, text: fitted(advice.cause) }] : [];
+  // The user of a database cannot fix it, but needs to know whether it ever promised this.
   if (system !== undefined) {
-    const isPromised = guarantee.claimed.some(
-      (level) => broken !== undefined && implies(level, broken.level),
-    );
-    rows.push({ label: labels.promised, text: promised(isPromised, system.promise) });
-  } else if (why !== undefined) rows.push({ label: labels.attempt, text: why.attempt });
-  return { what, rows };
+    const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
+    rows.push({ label: labels.promised, text: sentences.promised(isPromised, system.promise) });
+  } else if (advice) rows.push({ label: labels.fix, text: fitted(advice.fix) });
+  const name = anomalyName(violation);
+  const check = level ?? checkers[0] ?? '';
+  const isRedundant =
+    diagnosis.witness.kind === 'other' && [check, `non-${check}`, 'non-linearizable'].includes(anomaly.kind);
+  return {
+    headline: headline.violation(check, isRedundant ? undefined : name, anomaly.key),
+    checkers,
+    others: others.length,
+    what: describeViolation(sentences, violation),
+    rows,
+    ...(level && {
+      definition: { label: labels.guarantee, text: `${level}: ${sentences.guarantees[level]}` },
+    }),
+  };
+}
+
+/** The usual name of what the witness shows, in English. */
+export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation, 'checkers'>): string {
+  switch (witness.kind) {
+    case 'stale':
+      return witness.order === 'final' ? 'lost write' : 'stale read';
+    case 'sum':
+      return witness.side === 'less' ? 'counter too low' : 'counter too high';
+    case 'diverged':
+      return 'replicas diverged';
+    case 'outcome':
+      return witness.expected === 'success' ? 'request failed' : 'request not rejected';
+    case 'garbage':
+      return witness.rejected ? 'aborted read' : 'garbage read';
+    case 'other':
+      // Names from the literature, such as G-single, keep their hyphen.
+      return nameOfAnomaly(anomaly.kind).replace(/^(?!non-)[a-z-]+$/, (name) => name.replaceAll('-', ' '));
+  }
+}
+
+/** One sentence for the witness, and one for the fault if a fault bears on it. */
+export function describeViolation(
+  sentences: Sentences,
+  { anomaly, diagnosis }: Omit<Violation, 'checkers'>,
+): string {
+  const { witness } = diagnosis;
+  const what =
+    witness.kind === 'other'
+      ? capitalised(sentences.said(anomaly.explanation).replace(/\.$/, ''))
+      : sentences.witness(witness);
+  return [what, ...describeFault(sentences, diagnosis)].map((text) => `${text}.`).join(' ');
+}
+
+function describeFault(
+  { faults, fault: sentence }: Sentences,
+  { witness, fault }: Diagnosis,
+): readonly string[] {
+  if (fault?.node === undefined) return [];
+  const { band, node, when, gapNs, subject } = fault;
+  const name = band.cutOff.includes(node) ? 'isolated' : band.fault;
+  // An imported history may contain faults that have no description here.
+  if (!Object.hasOwn(faults, name)) return [];
+  const isBlamed = witness.kind !== 'other' && subject.operation === observationsOf(witness)[0]?.operation;
+  return [
+    sentence({ node, phrases: faults[name as DescribedFault], when, gapMs: gapNs / 1e6, subject, isBlamed }),
+  ];
 }

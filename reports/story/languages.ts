@@ -1,4 +1,4 @@
-/** The languages in which a violation is told, by their codes (ISO 639). */
+/** The languages in which violations are explained, by ISO 639 code. */
 import { en } from './en.ts';
 import { es } from './es.ts';
 import type { Sentences } from './sentences.ts';

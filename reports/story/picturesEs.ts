@@ -1,4 +1,4 @@
-/** Spanish for operations, times and faults, as pictures have them. */
+/** Spanish for the operations, times and faults that label diagrams. */
 import type { Catalog } from './catalog.ts';
 
 export const picturesEs: Catalog = [
@@ -14,35 +14,38 @@ export const picturesEs: Catalog = [
   ['{1}.{2} s to {3}.{4} s', 'de {1},{2} s a {3},{4} s'],
   ['{1}.{2} s to {3}.{4} s (<a>)', 'de {1},{2} s a {3},{4} s (<a>)'],
   ['took effect', 'tuvo efecto'],
-  ['did not take effect, and never will', 'no tuvo efecto, ni lo tendrá'],
-  ['unclear: may take effect later, or never', 'incierto: puede tener efecto más tarde, o nunca'],
-  ['still open when the history ends', 'sigue abierta cuando acaba la prueba'],
+  ['did not take effect', 'no tuvo efecto'],
+  [
+    'outcome unknown: may take effect later, or never',
+    'resultado desconocido: puede tener efecto más tarde, o nunca',
+  ],
+  ['still pending at the end of the history', 'sigue pendiente al final de la prueba'],
   ['process {1}', 'cliente {1}'],
-  ['event {1}: <a> by process {2}, <b>; <c>', 'suceso {1}: <a>, del cliente {2}, <b>; <c>'],
-  ['Timeline of the minimal sub-history', 'Las operaciones que bastan, en el tiempo'],
+  ['event {1}: <a> by process {2}, <b>; <c>', 'evento {1}: <a>, del cliente {2}, <b>; <c>'],
+  ['Timeline of the minimal counterexample', 'Línea de tiempo del contraejemplo mínimo'],
   [
     'Timeline of the operations around the violation',
-    'Las operaciones alrededor de la violación, en el tiempo',
+    'Línea de tiempo de las operaciones cercanas a la violación',
   ],
-  ['Minimal sub-history of violation {1}', 'Operaciones que bastan para la violación {1}'],
+  ['Minimal counterexample for violation {1}', 'Contraejemplo mínimo de la violación {1}'],
   ['Operations around violation {1}', 'Operaciones alrededor de la violación {1}'],
   [
-    '{1} of {2} operations as bars in lanes by process; without the others of the history they fail the same check.',
-    '{1} de {2} operaciones como barras, una fila por cliente; sin las demás también son una violación.',
+    '{1} of {2} operations, one lane per process; they fail the check without the rest of the history.',
+    '{1} de {2} operaciones, una fila por cliente. Bastan para demostrar la violación.',
   ],
   [
-    '{1} operations as bars in lanes by process; {2} of them are outlined as part of the proof. It ends with <a>. The table below lists them.',
-    '{1} operaciones como barras, una fila por cliente; {2} con borde son parte de la prueba. La última es <a>.',
+    '{1} operations, one lane per process; the {2} outlined ones prove the violation. The one to blame is <a>.',
+    '{1} operaciones, una fila por cliente; las {2} con borde demuestran la violación. La operación incorrecta es <a>.',
   ],
   [
-    '{1} operations as bars in lanes by process; {2} of them are outlined as part of the proof. The table below lists them.',
-    '{1} operaciones como barras, una fila por cliente; {2} con borde son parte de la prueba.',
+    '{1} operations, one lane per process; the {2} outlined ones prove the violation.',
+    '{1} operaciones, una fila por cliente; las {2} con borde demuestran la violación.',
   ],
   [
-    'step {1} of the longest legal order; the state after it is {a}',
-    'paso {1} del orden correcto más largo; después el estado es {a}',
+    'step {1} of the longest valid order; the state is then {a}',
+    'paso {1} del orden válido más largo; el estado queda en {a}',
   ],
-  ['partition', 'corte de red'],
+  ['partition', 'partición'],
   ['kill', 'caída'],
   ['restart-all', 'caída de todos'],
   ['pause', 'pausa'],

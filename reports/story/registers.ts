@@ -1,83 +1,98 @@
-/** Who had known a newer value of a register or a key than a read showed. */
+/** Relates the reads of one register, set or list to its writes. */
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { answerOf, endOf, isBefore, isRead, looking } from './answers.ts';
-import type { Answer } from './tale.ts';
+import { endOf, isBefore, isRead, observationOf, readNames } from './observations.ts';
+import type { Observation } from './witness.ts';
 
 /**
- * Of the witnesses the one that says most: it was answered before the read began, and had itself begun when the value that
- * was read had been there already. Best is what the same node had acknowledged, then what another one had, then what was read;
- * of several the last. Undefined if there is none, or the object is no register.
+ * The candidate which shows that a read of a register is stale: it started after the value read was in place, and
+ * completed before the read started. Writes are preferred to reads, and later operations to earlier ones.
  */
 export function newerThan(
-  read: Answer,
+  read: Observation,
   ofKey: readonly TimedOperation[],
-  witnesses: readonly TimedOperation[],
-): Answer | undefined {
-  const since = thereSince(read.value, ofKey);
+  candidates: readonly TimedOperation[],
+): Observation | undefined {
+  const since = inPlaceSince(read.value, ofKey);
   if (since === undefined) return undefined;
-  return witnesses
-    .filter((each) => isRead(each) || (each.outcome === 'ok' && isChange(each)))
+  const newer = candidates
+    .filter((each) => isRead(each) || (each.outcome === 'ok' && isUpdate(each)))
     .filter((each) => each.index > since && isBefore(each, read.operation))
-    .map((each) => (isRead(each) ? answerOf(each) : { ...answerOf(each), ...leftBy(each) }))
-    .filter(({ value }) => !sameValue(value, read.value))
-    .reduce<Answer | undefined>(
-      (best, next) => (best && weightOf(best, read) > weightOf(next, read) ? best : next),
-      undefined,
+    .map((each) => ({ ...observationOf(each), ...(isRead(each) ? {} : writtenBy(each)) }))
+    .filter(({ value }) => !sameValue(value, read.value));
+  return newer.findLast(({ operation }) => !isRead(operation)) ?? newer.at(-1);
+}
+
+/** The candidate that added an element which the read lacks, completed before the read, and was never undone. */
+export function addedBefore(
+  read: Observation,
+  ofKey: readonly TimedOperation[],
+  candidates: readonly TimedOperation[],
+): Observation | undefined {
+  if (!Array.isArray(read.value)) return undefined;
+  const elements = read.value as readonly Json[];
+  const removals = ofKey.filter((each) => isUpdate(each) && !isAddition(each)).map(observationOf);
+  return candidates
+    .filter((each) => each.outcome === 'ok' && isAddition(each) && isBefore(each, read.operation))
+    .map(observationOf)
+    .find(
+      ({ value }) =>
+        !elements.some((element) => sameValue(element, value)) &&
+        !removals.some((removal) => removal.value === null || sameValue(removal.value, value)),
     );
 }
 
-/**
- * The event by which a value had been there and was not written any more: every write of it had ended, or there was one
- * alone and somebody had read it. Undefined if nobody wrote it, or nobody can tell.
- */
-function thereSince(value: Json, ofKey: readonly TimedOperation[]): number | undefined {
-  const writers: TimedOperation[] = [];
-  for (const change of ofKey.filter(isChange)) {
-    const left = leftBy(change);
-    if (left === undefined) return undefined;
-    if (sameValue(left.value, value)) writers.push(change);
-  }
-  if (value === null) return Math.max(-1, ...writers.map(endOf));
-  if (writers.length !== 1) return writers.length === 0 ? undefined : Math.max(...writers.map(endOf));
-  const readers = ofKey.filter((each) => isRead(each) && sameValue(answerOf(each).value, value));
-  return Math.min(...[...writers, ...readers].map(endOf));
-}
-
-/** Whether one node had acknowledged one of two values before it was asked to write the other: it knows which is newer. */
-export function wereInTurn(values: readonly [Json, Json], ofKey: readonly TimedOperation[]): boolean {
-  const changes = ofKey.filter(isChange);
-  const [one, other] = values.map((value) => {
-    const [writer, ...more] = changes.filter((change) => sameValue(leftBy(change)?.value ?? null, value));
-    return more.length === 0 ? writer : undefined;
+/** The operations that may have written this value or added it as an element. */
+export function writesOf(value: Json, ofKey: readonly TimedOperation[]): readonly TimedOperation[] {
+  return ofKey.filter((each) => {
+    const written = isAddition(each) ? observationOf(each) : writtenBy(each);
+    return isUpdate(each) && written !== undefined && sameValue(written.value, value);
   });
-  if (one === undefined || other === undefined) return false;
-  return answerOf(one).node === answerOf(other).node && (isBefore(one, other) || isBefore(other, one));
 }
 
-/** A value that was written, and becomes this one if somebody makes text of it, or a number. */
+/** The write of a value, if there is exactly one. */
+export function onlyWriteOf(value: Json, ofKey: readonly TimedOperation[]): Observation | undefined {
+  const [only, another] = writesOf(value, ofKey);
+  return only === undefined || another !== undefined ? undefined : { ...observationOf(only), value };
+}
+
+/** A written value that equals this one after conversion between string and number. */
 export function lookalikeOf(value: Json, ofKey: readonly TimedOperation[]): Json | undefined {
-  if (value === null || typeof value === 'object') return undefined;
+  if (typeof value === 'object') return undefined;
   return ofKey
-    .filter(isChange)
-    .map((change) => leftBy(change)?.value)
-    .find((written) => typeof written !== 'object' && String(written) === String(value));
+    .filter(isUpdate)
+    .map((update) => writtenBy(update)?.value)
+    .find((written) => typeof written !== 'object' && written !== value && String(written) === String(value));
 }
 
-function weightOf({ node, operation }: Answer, read: Answer): number {
-  if (isRead(operation)) return 0;
-  return node !== undefined && node === read.node ? 2 : 1;
+/**
+ * The event by which every write of a value had taken effect: all had completed, or a read had returned the only one.
+ * Undefined if the value was never written, or the object is not a register.
+ */
+function inPlaceSince(value: Json, ofKey: readonly TimedOperation[]): number | undefined {
+  if (ofKey.some((each) => isUpdate(each) && writtenBy(each) === undefined)) return undefined;
+  const writes = writesOf(value, ofKey);
+  if (value === null) return Math.max(-1, ...writes.map(endOf));
+  if (writes.length !== 1) return writes.length === 0 ? undefined : Math.max(...writes.map(endOf));
+  const reads = ofKey.filter((each) => isRead(each) && sameValue(observationOf(each).value, value));
+  return Math.min(...[...writes, ...reads].map(endOf));
 }
 
-/** Whether it may have changed the value. A cas that is answered with `false` found another one. */
-function isChange({ operation: { invocation, completion }, outcome }: TimedOperation): boolean {
-  if (outcome === 'fail' || looking.includes(invocation.f)) return false;
+/** Whether it may have changed the object. A cas that returned `false` did not. */
+function isUpdate({ operation: { invocation, completion }, outcome }: TimedOperation): boolean {
+  if (outcome === 'fail' || readNames.includes(invocation.f)) return false;
   return !(invocation.f === 'cas' && completion?.value === false);
 }
 
-/** The value that a change leaves, null for none; undefined if that depends on what was there. */
-function leftBy({ operation: { invocation } }: TimedOperation): { readonly value: Json } | undefined {
+function isAddition({ operation: { invocation } }: TimedOperation): boolean {
+  return invocation.f === 'add' || invocation.f === 'append';
+}
+
+/** The value that an update leaves, null for a delete; undefined if that depends on the previous value. */
+export function writtenBy({
+  operation: { invocation },
+}: TimedOperation): { readonly value: Json } | undefined {
   const { f, value } = invocation;
   if (f === 'write' || f === 'put') return { value };
   if (f === 'delete') return { value: null };

@@ -1,14 +1,16 @@
 /**
- * What a person is told of a verdict, whatever the language: each is one file, which the compiler refuses while it lacks a
- * sentence. Sentences are functions of data and end without a full stop; names of levels, nodes and keys stay as they are.
- * Values come from programs under test: whoever shows a sentence makes it harmless (data/text.ts).
+ * The text of a verdict in one language. Each language is one file, and the compiler reports any missing sentence.
+ * Sentences have no final full stop. Names of guarantees, nodes and keys are not translated. Values come from the system
+ * under test, so callers must sanitise the result (data/text.ts).
  */
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { Cause } from './causes.ts';
-import type { Tale } from './tale.ts';
+import type { Architecture } from './context.ts';
+import type { Observation, Witness } from './witness.ts';
 
-/** Faults that have words of their own; `exited` is a node that ended by itself. */
-export type ToldFault =
+/** `isolated` is a partition that leaves the node in a minority. `exited` is a node that exited unexpectedly. */
+export type DescribedFault =
+  | 'isolated'
   | 'partition'
   | 'kill'
   | 'pause'
@@ -22,45 +24,46 @@ export type ToldFault =
   | 'disk'
   | 'exited';
 
-/** When something happened, as a clause: `while n1 was down`, `after n1 was killed and started again`. */
-export interface FaultClauses {
-  readonly during: (nodes: readonly string[]) => string;
-  readonly after: (nodes: readonly string[]) => string;
-  readonly before: (nodes: readonly string[]) => string;
+/** Predicates of one node: while a fault is active (`was down`), as it starts (`was killed`), and after a restart. */
+export type FaultPhrases = readonly [state: string, start: string, restart?: string];
+
+/** A fault in relation to an operation of the witness. */
+export interface FaultSentence {
+  readonly node: string;
+  readonly phrases: FaultPhrases;
+  readonly when: 'during' | 'before' | 'after';
+  readonly gapMs: number;
+  readonly subject: Observation;
+  /** Whether the subject is the operation that the previous sentence blames. */
+  readonly isBlamed: boolean;
 }
 
-/** Clauses that say when the wrong answer was given, and when the newer value was acknowledged; empty if there is no news. */
-export interface When {
-  readonly answer: string;
-  readonly witness: string;
-}
+/** Text that may depend on the architecture of the system. */
+export type ByArchitecture =
+  | string
+  | (Readonly<Partial<Record<Architecture, string>>> & { readonly any: string });
+
+export type Described = Exclude<Witness, { kind: 'other' }>;
 
 export interface Sentences {
-  /** What the rest of the harness says in English, line by line; what is not known stays as it is. */
+  /** Translates messages that the rest of the harness writes in English, line by line. Unknown lines are kept. */
   readonly said: (english: string) => string;
   readonly headline: {
     readonly clean: (operations: number) => string;
-    readonly undecided: () => string;
-    /** Of a program that did not start, or could not be asked. */
-    readonly unjudged: () => string;
+    readonly unknown: () => string;
+    /** For a program that did not start, or did not understand the requests. */
+    readonly unchecked: () => string;
     readonly violated: () => string;
-    /** The same, where a level or a check is to blame. */
-    readonly broken: (name: string) => string;
+    /** `Not linearizable: stale read on k8`. The name of the anomaly is English; without one, the guarantee says it all. */
+    readonly violation: (guarantee: string, anomaly: string | undefined, key: string | undefined) => string;
   };
-  /** What happened, beginning with a capital letter where it does not begin with a name. */
-  readonly tales: {
-    readonly [Kind in Tale['kind']]: (tale: Extract<Tale, { kind: Kind }>, when: When) => string;
-  };
-  readonly faults: Readonly<Record<ToldFault, FaultClauses>>;
-  /** `0.4 s after n1 was killed`: the clause of a fault that had ended, or was to come. */
-  readonly apart: (milliseconds: number, clause: string) => string;
-  readonly noFault: () => string;
-  readonly causes: Readonly<Record<Cause, { readonly likely: string; readonly attempt: string }>>;
-  /** Whether the makers of a database promise what did not hold, and their words. */
+  readonly witness: (witness: Described) => string;
+  readonly faults: Readonly<Record<DescribedFault, FaultPhrases>>;
+  readonly fault: (fault: FaultSentence) => string;
+  readonly causes: Readonly<Record<Cause, { readonly cause: ByArchitecture; readonly fix: ByArchitecture }>>;
+  /** Whether a database promises the violated guarantee, with the reason that its definition gives. */
   readonly promised: (isPromised: boolean, because: string) => string;
-  readonly labels: Readonly<Record<'likely' | 'attempt' | 'broken' | 'promised', string>>;
-  /** What a level promises, for who does not know its name. */
-  readonly promises: Readonly<Record<Guarantee, string>>;
-  /** Stands behind a promise, in parentheses: that a level which was asked for includes it. */
-  readonly includes: (asked: Guarantee) => string;
+  readonly labels: Readonly<Record<'cause' | 'fix' | 'guarantee' | 'promised', string>>;
+  /** Each guarantee in one line, for readers who do not know its name. */
+  readonly guarantees: Readonly<Record<Guarantee, string>>;
 }

@@ -1,61 +1,68 @@
-/** What is wrong with a sum that was read: by what was acknowledged to have been added, and what was asked for at all. */
+/** Compares a read of a counter with the additions that were acknowledged and attempted. */
 import type { TimedOperation } from '../data/view.ts';
-import { answerOf, endOf, isBefore, isRead } from './answers.ts';
-import type { Answer, SumTale, WrongRead } from './tale.ts';
+import { endOf, isBefore, isRead, observationOf } from './observations.ts';
+import type { Observation, WrongSum } from './witness.ts';
 
 /**
- * What the answering node had acknowledged itself binds it at every level; what others had, only where `isBoundByAll`.
- * Undefined if nothing was added, or the sum lies within the bounds.
+ * A node must reflect its own acknowledged additions under any guarantee, and those of other nodes only if `isGlobal`.
+ * Undefined if the object is not a counter, or the value is within bounds.
  */
-export function sumTaleOf(
-  wrong: WrongRead,
+export function wrongSumOf(
+  read: Observation,
   ofKey: readonly TimedOperation[],
-  isBoundByAll: boolean,
-): SumTale | undefined {
-  const { read } = wrong;
+  isGlobal: boolean,
+): Omit<WrongSum, 'isFinal'> | undefined {
   const { value } = read;
-  const terms = ofKey.filter(({ outcome, operation: { invocation } }) => {
+  const additions = ofKey.filter(({ outcome, operation: { invocation } }) => {
     return outcome !== 'fail' && invocation.f === 'add' && typeof invocation.value === 'number';
   });
-  if (typeof value !== 'number' || terms.length === 0) return undefined;
-  for (const isOwn of isBoundByAll ? [true, false] : [true]) {
-    const { least, most } = boundsOf(read, terms, isOwn);
-    if (value < least)
-      return { kind: 'sum', ...wrong, side: 'less', bound: least, earlier: earlierOf(read, terms, ofKey) };
-    if (value > most) return { kind: 'sum', ...wrong, side: 'more', bound: most, earlier: undefined };
+  if (typeof value !== 'number' || additions.length === 0) return undefined;
+  for (const isLocal of isGlobal ? [true, false] : [true]) {
+    const { least, most } = boundsOf(read, additions, isLocal);
+    if (value > most) return { kind: 'sum', read, side: 'more', bound: most, isLocal, earlier: undefined };
+    if (value >= least) continue;
+    const earlier = largerRead(read, additions, ofKey);
+    return {
+      kind: 'sum',
+      read,
+      side: 'less',
+      bound: least,
+      isLocal: isLocal || earlier !== undefined,
+      earlier,
+    };
   }
   return undefined;
 }
 
-/** Additions count for the least when acknowledged before the read began, for the most when asked for before it ended. */
+/** An addition must count if it was acknowledged before the read started, and may count if it started before the read ended. */
 function boundsOf(
-  read: Answer,
-  terms: readonly TimedOperation[],
-  isOwn: boolean,
+  read: Observation,
+  additions: readonly TimedOperation[],
+  isLocal: boolean,
 ): { readonly least: number; readonly most: number } {
   let [least, most] = [0, 0];
-  for (const term of terms) {
-    const amount = Number(term.operation.invocation.value);
-    const isKnown =
-      term.outcome === 'ok' &&
-      isBefore(term, read.operation) &&
-      !(isOwn && answerOf(term).node !== read.node);
-    const isAsked = term.index < endOf(read.operation);
-    if (amount > 0 ? isKnown : isAsked) least += amount;
-    if (amount > 0 ? isAsked : isKnown) most += amount;
+  for (const addition of additions) {
+    const amount = Number(addition.operation.invocation.value);
+    const must =
+      addition.outcome === 'ok' &&
+      isBefore(addition, read.operation) &&
+      !(isLocal && observationOf(addition).node !== read.node);
+    const may = addition.index < endOf(read.operation);
+    if (amount > 0 ? must : may) least += amount;
+    if (amount > 0 ? may : must) most += amount;
   }
   return { least, most };
 }
 
-/** More, which the same node had answered last; undefined where something may have been taken away since. */
-function earlierOf(
-  read: Answer,
-  terms: readonly TimedOperation[],
+/** The last larger value that the same node returned; undefined if the counter can decrease. */
+function largerRead(
+  read: Observation,
+  additions: readonly TimedOperation[],
   ofKey: readonly TimedOperation[],
-): Answer | undefined {
-  if (terms.some(({ operation: { invocation } }) => Number(invocation.value) < 0)) return undefined;
+): Observation | undefined {
+  if (additions.some(({ operation: { invocation } }) => Number(invocation.value) < 0)) return undefined;
   return ofKey
     .filter((each) => isRead(each) && isBefore(each, read.operation))
-    .map(answerOf)
+    .map(observationOf)
     .findLast(({ node, value }) => node === read.node && Number(value) > Number(read.value));
 }

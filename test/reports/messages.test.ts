@@ -13,7 +13,7 @@ import { pictureOf } from '../../reports/messages/picture.ts';
 import { traceOf, traceOfSlowest, type Trace } from '../../reports/messages/trace.ts';
 import {
   bodyOf,
-  tells,
+  carries,
   transitsOf,
   type FindMessages,
   type Transit,
@@ -121,22 +121,19 @@ describe('the messages around a violation', () => {
   it('say how the value got lost', () => {
     assert.equal(
       told(lost, [toN2, toN3, answered]),
-      'n3 was never told 7: the message with it did not arrive, and it was not sent again before n3 answered.',
+      'n3 never received 7: the message carrying it did not arrive, and it was not sent again before the read.',
     );
     assert.equal(
       told(lost, [toN3, answered]),
-      'Nobody was told 7: the message with it did not arrive, and it was not sent again before n3 answered.',
+      'No other node received 7: the message carrying it did not arrive, and it was not sent again before the read.',
     );
-    assert.equal(told(lost, [answered]), 'n1 told nobody 7 before n3 answered.');
-    assert.equal(
-      told(lost, [toN2, answered]),
-      'n2 was told 7, and nobody sent it to n3 before that answered.',
-    );
+    assert.equal(told(lost, [answered]), 'n1 did not send 7 to any node before the read.');
+    assert.equal(told(lost, [toN2, answered]), 'n2 received 7, but no node sent it to n3 before the read.');
     const arrived = { ...toN3, fate: 'arrived' } as const;
-    assert.equal(told(lost, [arrived, answered]), 'n3 had been told 7 at 0.102 s, and answered without it.');
+    assert.equal(told(lost, [arrived, answered]), 'n3 received 7 at 0.102 s, but did not return it.');
     assert.equal(
       told([...lost, nemesis(200, 'start-kill', ['n3'])], [arrived, answered]),
-      'n3 had been told 7 at 0.102 s. Its process ended at 0.200 s, and the next one answered without it.',
+      'n3 received 7 at 0.102 s. Its process ended at 0.200 s, and after the restart it did not return the value.',
     );
   });
 
@@ -146,7 +143,7 @@ describe('the messages around a violation', () => {
     const reply = line('seq-kv', 'n3', [912, 913], { type: 'read_ok', value: [6], in_reply_to: 2 });
     assert.match(
       told(lost, [write, read, reply, answered]) ?? '',
-      /^n3 asked seq-kv, which had been told 7 /,
+      /^n3 read from seq-kv, which had stored 7 /,
     );
   });
 
@@ -217,14 +214,14 @@ describe('an addition that another node wrote over', () => {
 
 describe('a message', () => {
   const holds = (body: JsonObject, key?: string): boolean =>
-    transitsOf([line('n1', 'n2', [1, 2], body)]).some((transit) => tells(transit, { value: 5, key }));
+    transitsOf([line('n1', 'n2', [1, 2], body)]).some((transit) => carries(transit, { value: 5, key }));
 
-  it('tells a value that stands in it, and not by its number', () => {
+  it('carries a value in its body, but not in its message ids', () => {
     assert.ok(holds({ type: 'gossip', seen: [3, [5]] }));
     assert.ok(!holds({ type: 'gossip', msg_id: 5, in_reply_to: 5, seen: [55] }));
   });
 
-  it('tells the value of a key beside it or under it', () => {
+  it('carries the value of a key beside it or under it', () => {
     for (const body of [{ key: 1, value: 5 }, { ops: [['w', 1, 5]] }, { store: { 1: { value: 5 } } }])
       assert.ok(holds(body, 'k1'), JSON.stringify(body));
     for (const body of [

@@ -1,7 +1,7 @@
 /** The skeleton of a page as text: headings, panels, pictures with their titles and descriptions, tables with their heads. */
 
 const landmarks =
-  /<(section|article|header|nav|h1|h2|h3|title|desc|summary|caption|th|p class="(?:story|explanation|note|warning)")([^>]*)>([^<]*)/g;
+  /<(section|article|header|nav|h1|h2|h3|title|desc|summary|caption|th|p class="(?:lead|explanation|note|warning)")([^>]*)>([^<]*)/g;
 
 const entities: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>', '&amp;': '&', '&quot;': '"' };
 

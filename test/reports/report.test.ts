@@ -33,7 +33,7 @@ describe('the report of a run', () => {
 
   it('names the judged guarantee that is violated, and shows the repro command', () => {
     const html = renderReport(invalid);
-    assert.match(html, /<h1>Not linearizable<\/h1>/);
+    assert.match(html, /<h1>Not linearizable: stale read on k1<\/h1>/);
     assert.ok(decoded(html).includes(invalid.results.repro));
   });
 
@@ -62,8 +62,8 @@ describe('the report of a run', () => {
     };
     const checkers = { 'set-full': { valid: false, anomalies, stats: {} } as const };
     const html = renderReport({ ...invalid, results: { ...results, guarantee: further, checkers } });
-    assert.match(html, /<h1>Violated: set-full<\/h1>/);
-    assert.match(html, /<title>Violated: set-full · /);
+    assert.match(html, /<h1>Violates set-full: stale read on k1<\/h1>/);
+    assert.match(html, /<title>Violates set-full: stale read on k1 · /);
   });
 
   it('says what is claimed, what stands for it, and the figures that the run shows', () => {
@@ -75,14 +75,17 @@ describe('the report of a run', () => {
     const shown = facts({ ...valid, results: { ...results, guarantee, figures } });
     for (const [name, value] of [
       ['claim', 'linearizable and strict-serializable'],
-      ['judged against', 'leader-terms'],
-      ['nodes agreed after', '1,234 ms'],
-      ['writes lost', 'none'],
+      ['checked against', 'leader-terms'],
+      ['convergence time', '1,234 ms'],
+      ['lost writes', 'none'],
       ['stale reads', '2 of 31'],
     ] as const)
       assert.ok(shown.includes(`<dt>${name}</dt><dd>${value}</dd>`), `${name}: ${shown}`);
     const nothing = { convergedMs: null, lost: null, staleReads: null };
-    assert.doesNotMatch(facts({ ...valid, results: { ...results, figures: nothing } }), /agreed|lost|stale/);
+    assert.doesNotMatch(
+      facts({ ...valid, results: { ...results, figures: nothing } }),
+      /convergence|lost|stale/,
+    );
     const whyNot = { lost: 'no operation succeeded' };
     const untold = {
       ...results,
@@ -90,7 +93,7 @@ describe('the report of a run', () => {
       figures: { ...nothing, whyNot },
     };
     const run = { ...valid, results: untold };
-    assert.match(facts(run), /strict-serializable<small> it was violated<\/small>/);
+    assert.match(facts(run), /strict-serializable<small> violated<\/small>/);
     assert.doesNotMatch(facts(run), /lost/);
     assert.match(renderReport(run), /Not measured: lost writes \(no operation succeeded\)\./);
   });
@@ -98,7 +101,7 @@ describe('the report of a run', () => {
   it('names a claim that was not judged last', () => {
     const guarantee = { ...valid.results.guarantee, judged: ['sequential'] as const, claimHeld: null };
     const html = renderReport({ ...valid, results: { ...valid.results, guarantee } });
-    assert.match(html, /<dt>judged against<\/dt><dd>sequential<.*<dt>claim<\/dt>[^]*?<\/div><\/dl>/);
+    assert.match(html, /<dt>checked against<\/dt><dd>sequential<.*<dt>claim<\/dt>[^]*?<\/div><\/dl>/);
   });
 
   it('has room for the name of every fault at the left of its plots', () => {
@@ -114,7 +117,7 @@ describe('the report of a run', () => {
       ...valid,
       results: { ...results, valid: 'unknown', reasons: [reason ?? ''], problem },
     });
-    assert.match(html, /<h1>Could not be judged<\/h1><p class="story">team-7 does not answer read\.</);
+    assert.match(html, /<h1>Could not be tested<\/h1><p class="lead">team-7 does not answer read\.</);
     assert.match(html, /<pre> *read: GET \/get\/k1<\/pre>/);
     assert.doesNotMatch(html, /id="(overview|checks|faults)"/);
   });
@@ -124,7 +127,7 @@ describe('the report of a run', () => {
       ...valid,
       results: { ...valid.results, valid: 'unknown', reasons: ['the budget was used up'] },
     });
-    assert.match(html, /<h1>Undecided<\/h1><p class="story">The budget was used up\.</);
+    assert.match(html, /<h1>Verdict unknown<\/h1><p class="lead">The budget was used up\.</);
   });
 
   it('outlines the operations that prove the violation, and marks the one that no order explains', () => {
@@ -138,10 +141,9 @@ describe('the report of a run', () => {
   it('draws the minimal sub-history alone, and says that it is enough', () => {
     const html = renderReport(invalid);
     const [, minimal = ''] =
-      /<h4>These 2 operations alone violate the guarantee<\/h4>([^]*?)<h4>With the operations/.exec(html) ??
-      [];
+      /<h4>Minimal counterexample: 2 operations<\/h4>([^]*?)<h4>In context/.exec(html) ?? [];
     assert.equal(minimal.match(/class="bar-body"/g)?.length, 2 * 2);
-    assert.match(minimal, /Minimal sub-history of violation 1/);
+    assert.match(minimal, /Minimal counterexample for violation 1/);
     const { checkers } = invalid.results;
     const anomalies =
       checkers['linearizable']?.anomalies.map((anomaly) => ({ ...anomaly, minimal: [] })) ?? [];
@@ -152,8 +154,8 @@ describe('the report of a run', () => {
 
   it('says of every level what became of it, and from which it follows', () => {
     const html = decoded(renderReport(invalid));
-    assert.match(html, /✗ strict-serializable<small> needs linearizable/);
-    assert.match(html, /✓ ccv<small> follows from sequential/);
+    assert.match(html, /✗ strict-serializable<small> requires linearizable/);
+    assert.match(html, /✓ ccv<small> implied by sequential/);
     assert.match(html, /\? regular</);
     assert.match(html, /<dt>strongest that held<\/dt><dd>sequential/);
   });
@@ -180,8 +182,8 @@ describe('the report of a run', () => {
     const fromTheFirst = { ...heldUntil, heldUntil: -1 };
     const checkers = { ccv: heldUntil, pram: fromTheFirst };
     const html = renderReport({ ...invalid, results: { ...invalid.results, checkers } });
-    assert.match(html, /It held until event 5, at \d/);
-    assert.match(html, /It failed from the first event/);
+    assert.match(html, /Held until event 5, at \d/);
+    assert.match(html, /Failed from the first event/);
   });
 
   it('shows a violation once that several checkers found', () => {
@@ -209,11 +211,11 @@ describe('the report of a run', () => {
       results: { ...invalid.results, checkers: { linearizable: { valid: false, anomalies, stats: {} } } },
     });
     assert.match(html, /Showing 5 of 60 violations/);
-    assert.match(html, /Showing 50 of 60; results\.json has them all/);
+    assert.match(html, /Showing 50 of 60; the rest are in results\.json/);
   });
 
   it('renders an empty history', () => {
-    assert.match(renderReport(empty), /There are no operations to draw/);
+    assert.match(renderReport(empty), /The history has no operations/);
   });
 
   it('renders a malformed history, and says so', () => {
@@ -224,7 +226,10 @@ describe('the report of a run', () => {
   });
 
   it('renders anomalies whose events are not in the history', () => {
-    assert.match(renderReport({ ...invalid, history: [] }), /not among the operations of this history/);
+    assert.match(
+      renderReport({ ...invalid, history: [] }),
+      /The operations that prove it are not in this history/,
+    );
   });
 });
 

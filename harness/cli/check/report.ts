@@ -75,12 +75,17 @@ function reasonsOf({ row, input, judgement, isStrongestRequested }: CheckedFile)
 
 /** As the run itself told it. A history from elsewhere does not say what was done to which node. */
 function whatHappened(
-  { isOfRun = false, history, plan }: CheckInput,
-  { valid, checkers, levels }: Judgement,
+  { isOfRun = false, history, plan, model }: CheckInput,
+  { valid, checkers }: Judgement,
 ): readonly string[] {
   if (!isOfRun || valid !== false) return [];
-  const guarantee = { claimed: plan.levels, judged: plan.levels, violated: levels.violated };
-  const results = { valid, checkers: Object.fromEntries(checkers), guarantee };
+  const guarantee = { claimed: plan.levels, judged: plan.levels };
+  const results = {
+    valid,
+    checkers: Object.fromEntries(checkers),
+    guarantee,
+    ...(model !== undefined && { model }),
+  };
   const explanation = explainRun(en, [...history.ops()], results);
   return explanation === undefined ? [] : explanationLines(explanation);
 }

@@ -81,7 +81,7 @@ function print({ result, explanation }: Checked, { json, reporter }: OutputFlags
   if (json === true) process.stdout.write(`${JSON.stringify(result)}\n`);
   else if (result.problem === undefined)
     process.stdout.write(`${[summary(result, explanation), ...reportLine(result)].join('\n')}\n`);
-  reportTo(reporter, 'ordeal', [suiteOfRun(result, seconds, explanation?.what)]);
+  reportTo(reporter, 'ordeal', [suiteOfRun(result, seconds, explanation)]);
 }
 
 /** There is no report if the disk was full. */

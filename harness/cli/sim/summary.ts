@@ -45,7 +45,7 @@ export function campaignSummary(result: SimResult): string {
 }
 
 function headline({ valid, failures, seeds, vacuous }: SimResult): string {
-  if (valid === 'unknown') return marked(valid, en.headline.undecided());
+  if (valid === 'unknown') return marked(valid, en.headline.unknown());
   return valid
     ? marked(valid, `no violation found in ${plural(seeds - vacuous, 'seed')}`)
     : marked(valid, `${failures.length} of ${plural(seeds, 'seed')} failed`);

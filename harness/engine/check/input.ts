@@ -52,6 +52,8 @@ export interface CheckInput {
   readonly unwritten?: Json;
   /** Whether it was recorded by a run of this harness, which says what was done to which node. */
   readonly isOfRun?: boolean;
+  /** The model of that run, which decides what advice fits. */
+  readonly model?: string;
   /** Why the run has nothing to judge. */
   readonly problem?: Problem;
 }
@@ -117,6 +119,7 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
     hasClocks,
     isOutOfOrder,
     isOfRun: run !== undefined,
+    ...(run && { model: run.model }),
     ...(problem && { problem }),
     ...(looser === undefined
       ? {}

@@ -16,6 +16,7 @@ import type { InputOptions } from './options.ts';
 
 /** The run that a history belongs to: what it was made with, and what was claimed of it. */
 export interface StoredRun {
+  readonly model: string;
   readonly workload: Workload;
   readonly claim: Claim;
   /** The level that was judged instead of the claim. */
@@ -36,13 +37,14 @@ export function runOf({
   const registered = workloadNamed(workload);
   if (registered === undefined) return undefined;
   const described = system ?? maelstrom;
-  if (described !== undefined) return { workload: registered, claim: described.claim, guarantee };
+  if (described !== undefined)
+    return { model: name, workload: registered, claim: described.claim, guarantee };
   const base = modelNamed(name);
   if (base === undefined) return undefined;
   const model = submission === undefined ? base : modelOf(submission.manifest, base);
   const directed = directedTestNamed(test ?? '');
   const checked = directed === undefined ? registered : expecting(registered, directed);
-  return { workload: checked, claim: model.claim(options), guarantee };
+  return { model: name, workload: checked, claim: model.claim(options), guarantee };
 }
 
 /** Of a run it is what the run itself asked, unless the flags say that its objects are others, or began otherwise. */

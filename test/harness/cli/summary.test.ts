@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { summary } from '../../../harness/cli/summary.ts';
 import type { Results } from '../../../harness/contract/results.ts';
+import type { Explanation } from '../../../harness/contract/explanation.ts';
 
 const held: Results = {
   valid: true,
@@ -33,106 +34,109 @@ const held: Results = {
   repro: 'npm run jepsen -- --model raft',
 };
 
-const linesOf = (results: Results): string[] => stripVTControlCharacters(summary(results)).split('\n');
+const explanation: Explanation = {
+  headline: 'Violates never-oversold: oversold on p0',
+  checkers: ['never-oversold', 'bank'],
+  others: 2,
+  what: 'n3 sold 3.',
+  rows: [
+    { label: 'Likely cause', text: 'a race' },
+    { label: 'Fix', text: 'take a lock' },
+  ],
+};
+
+const linesOf = (results: Results, explained?: Explanation): string[] =>
+  stripVTControlCharacters(summary(results, explained)).split('\n');
 
 describe('the summary of a run', () => {
-  it('begins with the verdict, and tells what was judged, when nodes agreed, and what was lost', () => {
+  it('starts with the verdict, then lists what was checked and measured', () => {
     assert.deepEqual(linesOf(held), [
       '✓ no violation found in 5 operations',
       '  raft, inventory: 5 ok, 0 fail, 0 info',
-      '  held: never-oversold, which is what this workload shows of linearizable',
-      '  all nodes agreed 120 ms after the last fault was healed',
+      '  held: never-oversold (the part of linearizable that this workload can check)',
+      '  replicas converged 120 ms after the last fault was healed',
       '  acknowledged writes lost: none',
       'repeat  npm run jepsen -- --model raft',
     ]);
   });
 
-  it('begins with a violation and its proof, then what stayed open', () => {
-    const anomaly = { kind: 'k', ops: [1], explanation: 'e' };
-    const told = linesOf({
+  it('explains one violation, once, and counts the others', () => {
+    const violated = {
+      valid: false,
+      anomalies: [{ kind: 'k', ops: [1], explanation: 'e' }],
+      stats: {},
+    } as const;
+    const checkers = {
+      stats: { valid: 'unknown', anomalies: [], stats: {}, reason: 'too little' },
+      ...{ 'never-oversold': violated, bank: violated, 'leader-terms': violated, pram: violated },
+    } as const;
+    const results = {
       ...held,
       valid: false,
-      checkers: {
-        stats: { valid: 'unknown', anomalies: [], stats: {}, reason: 'too little' },
-        'never-oversold': { valid: false, anomalies: [anomaly], stats: {} },
-      },
-    });
-    assert.deepEqual(told.slice(0, 4), [
-      '✗ violation found',
-      '  never-oversold is violated',
-      '      k: e',
-      '  stats is undecided: too little',
+      checkers,
+      guarantee: { ...held.guarantee, strongestHeld: ['cc'] },
+    } as const;
+    assert.deepEqual(linesOf(results, explanation), [
+      '✗ Violates never-oversold: oversold on p0',
+      '  n3 sold 3.',
+      '  Likely cause: a race.',
+      '  Fix: take a lock.',
+      '',
+      '  2 more violations in the report',
+      '  also violated: leader-terms',
+      '  no verdict on stats: too little',
+      '  strongest that held: cc',
+      'repeat  npm run jepsen -- --model raft',
     ]);
   });
 
-  it('begins with what happened, the likely cause and what to try, if that is known', () => {
-    const rows = [
-      { label: 'broken', text: 'a promise' },
-      { label: 'try', text: 'something' },
-    ];
-    const explanation = { what: 'n3 answered \u001b null.', rows };
-    const told = stripVTControlCharacters(summary({ ...held, valid: false }, explanation)).split('\n');
-    assert.deepEqual(told.slice(0, 4), [
+  it('falls back on the reasons if a violation has no explanation', () => {
+    assert.deepEqual(linesOf({ ...held, valid: false, reasons: ['bank: wrong total'] }).slice(0, 2), [
       '✗ violation found',
-      '  n3 answered \\u{1b} null.',
-      '  broken  a promise',
-      '  try     something',
+      '  bank: wrong total',
     ]);
   });
 
   it('gives the reason of an undecided run first', () => {
     const reasons = ['no guarantee is claimed, so none was checked'];
-    const told = linesOf({ ...held, valid: 'unknown', reasons });
-    assert.deepEqual(told.slice(0, 2), ['? undecided', `  ${reasons[0]}`]);
+    const lines = linesOf({ ...held, valid: 'unknown', reasons });
+    assert.deepEqual(lines.slice(0, 2), ['? verdict unknown', `  ${reasons[0]}`]);
   });
 
   it('says last what this workload does not show of the claim', () => {
     const instead = { linearizable: ['leader-terms'], 'no-lost-writes': [] };
     const guarantee = { ...held.guarantee, judged: ['convergence'] as const, instead };
-    const told = linesOf({ ...held, guarantee });
+    const lines = linesOf({ ...held, guarantee });
     assert.equal(
-      told[2],
-      '  held: convergence, leader-terms, which is what this workload shows of linearizable',
+      lines[2],
+      '  held: convergence, leader-terms (the part of linearizable that this workload can check)',
     );
-    assert.equal(told.at(-2), '  not judged: no-lost-writes, of which this workload shows nothing');
+    assert.equal(lines.at(-2), '  this workload cannot check: no-lost-writes');
   });
 
   it('says that the claim fell where only another level was judged, and held', () => {
     const guarantee = { ...held.guarantee, claimHeld: false };
-    assert.equal(linesOf({ ...held, guarantee }).at(-2), '  the claim is violated: linearizable');
+    assert.equal(
+      linesOf({ ...held, guarantee }).at(-2),
+      "  the system's own claim is violated: linearizable",
+    );
   });
 
-  it('spells out what programs under test have said and a terminal would obey', () => {
-    const anomaly = { kind: 'lost', ops: [1], explanation: 'answered \u001b[2J\nand \u009b31m' };
-    const told = linesOf({
-      ...held,
-      valid: false,
-      checkers: { 'never-oversold': { valid: false, anomalies: [anomaly], stats: {} } },
-      warnings: ['node n1 exited on its own: \u001b]0;title\u0007'],
-    });
-    assert(told.includes('      lost: answered \\u{1b}[2J'), told.join('\n'));
-    assert(told.includes('      and \\u{9b}31m'));
-    assert(told.includes('  ! node n1 exited on its own: \\u{1b}]0;title\\u{7}'));
+  it('escapes control characters that come from the system under test', () => {
+    const hostile = { ...explanation, headline: 'on \u001b[1m', what: 'returned \u001b[2J\nand \u009b31m' };
+    const warnings = ['node n1 exited on its own: \u001b]0;title\u0007'];
+    const lines = linesOf({ ...held, valid: false, warnings }, hostile);
+    assert.deepEqual(lines.slice(0, 3), ['✗ on \\u{1b}[1m', '  returned \\u{1b}[2J', '  and \\u{9b}31m']);
+    assert(lines.includes('  ! node n1 exited on its own: \\u{1b}]0;title\\u{7}'));
   });
 
-  it('tells the same operations once, and says so', () => {
-    const verdict = {
-      valid: false,
-      anomalies: [{ kind: 'k', ops: [1], explanation: 'e' }],
-      stats: {},
-    } as const;
-    const told = linesOf({ ...held, valid: false, checkers: { bank: verdict, 'leader-terms': verdict } });
-    const lines = ['  bank is violated', '      k: e', '  leader-terms is violated by the same operations'];
-    assert.deepEqual(told.slice(1, 4), lines);
-  });
-
-  it('tells once what leaves several levels open', () => {
+  it('gives a reason once if it leaves several guarantees unknown', () => {
     const open = { valid: 'unknown', anomalies: [], reason: 'n1 is gone', stats: {} } as const;
     const judged = ['convergence', 'no-lost-writes'] as const;
     const checkers = { convergence: open, 'no-lost-writes': open };
-    const told = linesOf({ ...held, valid: 'unknown', guarantee: { ...held.guarantee, judged }, checkers });
-    assert.equal(told[1], '  convergence is undecided: n1 is gone');
-    assert.equal(told.filter((line) => line.includes('n1 is gone')).length, 1);
+    const lines = linesOf({ ...held, valid: 'unknown', guarantee: { ...held.guarantee, judged }, checkers });
+    assert.equal(lines[1], '  no verdict on convergence, no-lost-writes: n1 is gone');
+    assert.equal(lines.filter((line) => line.includes('n1 is gone')).length, 1);
   });
 
   it('counts what was lost and how stale reads were, if the run shows it', () => {
@@ -142,6 +146,6 @@ describe('the summary of a run', () => {
     assert(counted.includes('  acknowledged writes lost: 3'));
     assert(counted.some((line) => /^ {2}1 of 4 reads were stale/.test(line)));
     const unknown = linesOf({ ...held, figures: { convergedMs: null, lost: null, staleReads: null } });
-    assert(!unknown.some((line) => /agreed|lost|stale/.test(line)));
+    assert(!unknown.some((line) => /converged|lost|stale/.test(line)));
   });
 });

@@ -211,7 +211,7 @@ describe('the judge', () => {
     assert.equal(judge(input({ convergence: good }, { claims, ...all })).figures?.convergedMs, 42);
     const untold = (run: JudgeInput): string | undefined => judge(run).figures?.whyNot?.convergedMs;
     assert.equal(untold(input({ convergence: unsure }, { claims, ...all })), unsure.reason);
-    assert.equal(untold(input({ convergence: bad }, { claims, ...all })), 'they did not agree');
+    assert.equal(untold(input({ convergence: bad }, { claims, ...all })), 'the replicas did not converge');
     assert.equal(untold(input({ linearizable: good }, all)), 'this run does not check it');
     const unharmed = input({ convergence: good }, { claims, history: agreed });
     assert.equal(untold(unharmed), 'there was no fault to heal');

@@ -42,7 +42,7 @@ line 1
   it('is a summary and annotations for GitHub, in which no text is a command', () => {
     assert.match(
       githubSummary(suites),
-      /### team &lt;7>\n\n\| \| check \| \|\n\|---\|---\|---\|\n\| ✅ \| linearizable \|  \|/,
+      /### team &lt;7>\n\n\| \| check \| details \|\n\|---\|---\|---\|\n\| ✅ \| linearizable \|  \|/,
     );
     assert.match(githubSummary(suites), /\| ❔ \| open \| undecided \\\| \\\* \|/);
     assert.equal(
@@ -68,9 +68,20 @@ line 1
       cases: [
         {
           ...{ name: 'linearizable', seconds: 9, outcome: 'failed' },
-          ...{ message: 'n3 was late', detail: 'repeat it with npm run jepsen' },
+          ...{ message: 'n3 was late', detail: 'Reproduce: npm run jepsen' },
         },
       ],
     });
+    const rows = [{ label: 'Fix', text: 'wait' }];
+    const explanation = {
+      headline: 'Not linearizable',
+      what: 'n3 returned 1.',
+      rows,
+      checkers: ['linearizable'],
+      others: 0,
+    };
+    const [failed] = suiteOfRun(results, 9, explanation).cases;
+    assert.equal(failed?.message, 'Not linearizable. n3 returned 1.');
+    assert.equal(failed.detail, 'Fix: wait.\nReproduce: npm run jepsen');
   });
 });

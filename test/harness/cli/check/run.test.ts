@@ -6,6 +6,7 @@ import { createRunFolder, type RunPaths } from '../../../../harness/run/runFolde
 import type { Problem, Results } from '../../../../harness/contract/results.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { syntheticRun } from '../../../reports/syntheticRun.ts';
+import { parseDrawing } from '../../checkers/notation.ts';
 import { check, lines } from './inProcess.ts';
 
 const { config, history, results } = syntheticRun({
@@ -19,18 +20,19 @@ const { config, history, results } = syntheticRun({
 describe('npm run check of a run', () => {
   const folder = temporaryFolder();
 
-  function stored(kept: Results): RunPaths {
+  function stored(kept: Results, events = history): RunPaths {
     const run = createRunFolder(config, { out: folder(), startedAt: new Date() });
     run.writeConfig(config);
     run.writeResults(kept);
-    writeFileSync(run.paths.history, lines(history));
+    writeFileSync(run.paths.history, lines(events));
     return run.paths;
   }
 
-  it('says which node answered what, and the likely cause', async () => {
-    const { exitCode, stdout } = await check(stored(results).folder);
+  it('explains the violation, with advice for the model of the run', async () => {
+    const staleRead = parseDrawing(`p0@n1 |- x: write 2 -|\np1@n3 ${' '.repeat(20)}|- x: read -> null -|`);
+    const { exitCode, stdout } = await check(stored(results, staleRead.history).folder);
     assert.equal(exitCode, 1);
-    assert.match(stdout, /\n {2}n\d answered \d+ for k\d; .*\n {2}broken .*\n {2}likely cause .*\n {2}try /);
+    assert.match(stdout, /\n {2}n3 returned null after .*\n {2}Likely cause: .*\n {2}Fix: .*ReadIndex/);
   });
 
   it('judges nothing where the program could not be judged, says why, and exits with 3', async () => {

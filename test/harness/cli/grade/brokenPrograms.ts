@@ -64,7 +64,7 @@ export const brokenPrograms: Readonly<Record<string, Program>> = {
     answer: `response.end(JSON.stringify({ value: ${JSON.stringify(markup)} }))`,
     lostFor: /taken over.*which nobody had written/,
   },
-  constant: { answer: `response.end('{"value": 1}')`, lostFor: /answered 1 .*which nobody had written/ },
+  constant: { answer: `response.end('{"value": 1}')`, lostFor: /returned 1, which was never written/ },
   'writes-outside': {
     first: `writeFileSync(place + '/written', '')`,
     lostFor: /exited with code 1[^]+no such file or directory/,

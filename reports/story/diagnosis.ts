@@ -1,0 +1,35 @@
+/** The diagnosis of one violation: its witness, the fault that bears on it, and the likely cause. */
+import { causeOf, causes, type Cause } from './causes.ts';
+import type { Architecture, RunContext } from './context.ts';
+import { findWitness, type Proof } from './findWitness.ts';
+import { relevantFaultOf, type RelevantFault } from './relevantFault.ts';
+import type { Witness } from './witness.ts';
+
+export interface Diagnosis {
+  readonly witness: Witness;
+  readonly fault: RelevantFault | undefined;
+  readonly cause: Cause | undefined;
+  readonly architecture: Architecture;
+}
+
+export function diagnose(proof: Proof, context: RunContext): Diagnosis {
+  const { architecture, bands } = context;
+  try {
+    const witness = findWitness(proof, bands);
+    const fault = relevantFaultOf(witness, bands);
+    return { witness, fault, cause: causeOf(witness, proof, context), architecture };
+  } catch (error) {
+    // Comparing deeply nested values overflows the stack. The checker's explanation still stands.
+    if (!(error instanceof RangeError)) throw error;
+    return { witness: { kind: 'other', observations: [] }, fault: undefined, cause: undefined, architecture };
+  }
+}
+
+/**
+ * Lower is more informative. A missing write-back ranks below a stale read of unknown cause, because it cannot explain
+ * that read: a system that has both has a more basic bug.
+ */
+export function rankOf({ witness, cause }: Diagnosis): number {
+  if (cause !== undefined) return causes.indexOf(cause);
+  return witness.kind === 'other' ? causes.length : causes.indexOf('no-write-back') - 0.5;
+}

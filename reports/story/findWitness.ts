@@ -1,0 +1,114 @@
+/**
+ * Derives a witness from a checker's proof. The operations that it blames come from the proof and are on the anomaly's
+ * key, so the explanation never contradicts the checker. It uses the anomaly's data, never its text.
+ */
+import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
+import type { Anomaly } from '../../harness/contract/verdict.ts';
+import type { Band } from '../data/bands.ts';
+import { culpritOf } from '../data/culprit.ts';
+import type { TimedOperation } from '../data/view.ts';
+import { endOf, isRead, missingFrom, observationOf } from './observations.ts';
+import { addedBefore, lookalikeOf, newerThan, onlyWriteOf, writesOf, writtenBy } from './registers.ts';
+import { faultNearWrite } from './relevantFault.ts';
+import { wrongSumOf } from './sums.ts';
+import type { Divergence, Observation, StaleRead, Witness, WrongOutcome } from './witness.ts';
+
+/** Anomalies of guarantees under which a read must see everything that completed before it started. */
+const realTimeKinds: readonly string[] = ['non-linearizable', 'stale-read'];
+/** Anomalies of final reads. */
+const finalKinds: readonly string[] = ['lost-write', 'lost', 'resurrected'];
+/** Anomalies of directed tests. */
+const expectations: Readonly<Partial<Record<string, WrongOutcome['expected']>>> = {
+  unanswered: 'success',
+  'not-refused': 'rejection',
+};
+
+export interface Proof {
+  readonly anomaly: Anomaly;
+  /** The operations that the checker names, in invocation order. */
+  readonly offending: readonly TimedOperation[];
+  /** All operations on the anomaly's key, in invocation order. */
+  readonly ofKey: readonly TimedOperation[];
+}
+
+/** O(operations on the key + faults). */
+export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
+  const { anomaly, offending } = proof;
+  const [one, other] = offending.filter(isRead).map(observationOf);
+  if (anomaly.kind === 'diverged' && one && other) return divergenceOf(one, other, proof.ofKey, bands);
+  const expected = expectations[anomaly.kind];
+  const [request] = offending;
+  if (expected !== undefined && request)
+    return { kind: 'outcome', expected, request: observationOf(request) };
+  const culprit = culpritOf(proof);
+  if (culprit === undefined) return { kind: 'other', observations: [] };
+  const isWrongRead = isRead(culprit) && culprit.operation.invocation.key === anomaly.key;
+  const rest = offending.filter((each) => each !== culprit);
+  return (
+    (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? {
+      kind: 'other',
+      observations: [culprit, ...rest].map(observationOf),
+    }
+  );
+}
+
+function wrongRead(
+  read: Observation,
+  { anomaly: { kind, key }, offending, ofKey }: Proof,
+): Witness | undefined {
+  // The checker explains a wrong element of a list better, and also a value that was written only after the read.
+  const isUnwritten = typeof read.value !== 'object' && writesOf(read.value, ofKey).length === 0;
+  const rejected = ofKey.find(
+    (each) =>
+      each.outcome === 'fail' && each.index < endOf(read.operation) && writtenBy(each)?.value === read.value,
+  );
+  if (isUnwritten && (rejected || nameOfAnomaly(kind) === 'garbage read')) {
+    const written = lookalikeOf(read.value, ofKey);
+    return { kind: 'garbage', read, written, rejected: rejected && observationOf(rejected) };
+  }
+  const isFinal = finalKinds.includes(kind);
+  const isRealTime = realTimeKinds.includes(kind);
+  const sum = wrongSumOf(read, ofKey, isRealTime || isFinal);
+  if (sum) return { ...sum, isFinal };
+  // A causal proof also contains operations on other keys.
+  const candidates = offending.filter(({ operation }) => operation.invocation.key === key);
+  const added = addedBefore(read, ofKey, candidates);
+  const newer = added ?? newerThan(read, ofKey, candidates);
+  if (newer === undefined) return undefined;
+  const isSameClient = processOf(newer) === processOf(read);
+  const weak: StaleRead['order'] = isSameClient ? 'session' : 'causal';
+  const order = isFinal ? 'final' : isRealTime ? 'real-time' : weak;
+  const overwritten = added ? undefined : onlyWriteOf(read.value, ofKey);
+  return { kind: 'stale', read, newer, overwritten, isElement: added !== undefined, order };
+}
+
+function processOf({ operation }: Observation): unknown {
+  return operation.operation.invocation.process;
+}
+
+/** The node that is behind is the one that lacks a value, else the one that a fault kept from a write, else the one with the older write. */
+function divergenceOf(
+  one: Observation,
+  two: Observation,
+  ofKey: readonly TimedOperation[],
+  bands: readonly Band[],
+): Divergence {
+  const directed = (read: Observation, other: Observation): Divergence => {
+    const missing = missingFrom(read.value, other.value);
+    // The value of a counter is a sum, which no single operation wrote.
+    const write = onlyWriteOf(
+      missing[0] ?? other.value,
+      missing.length > 0 ? ofKey : ofKey.filter(writtenBy),
+    );
+    return { kind: 'diverged', read, other, missing, write };
+  };
+  const evidenceOf = ({ read, missing, write }: Divergence): readonly number[] => [
+    Number(missing.length > 0 || (read.value === null && write !== undefined)),
+    Number(write !== undefined && faultNearWrite(write, read, bands) !== undefined),
+    write?.operation.index ?? -1,
+  ];
+  const [forward, backward] = [directed(one, two), directed(two, one)];
+  const [mine, theirs] = [evidenceOf(forward), evidenceOf(backward)];
+  const difference = mine.map((each, at) => each - (theirs[at] ?? 0)).find((each) => each !== 0) ?? 0;
+  return difference >= 0 ? forward : backward;
+}

@@ -1,0 +1,148 @@
+/**
+ * The fault that bears on a witness. It must have hit a node of the witness, at a time when it could affect one of the
+ * witness's operations. Being the most recent fault of the run is not enough.
+ */
+import { activeIn, type Band } from '../data/bands.ts';
+import { isolationOf, isRead } from './observations.ts';
+import { observationsOf, type Observation, type StaleRead, type Witness } from './witness.ts';
+
+export interface RelevantFault {
+  readonly band: Band;
+  /** The node of the witness that it hit; for a directed test, its first target. */
+  readonly node: string | undefined;
+  /** The operation that it affected. */
+  readonly subject: Observation;
+  /** Whether the fault was active `during` that operation, ended `before` it, or started `after` it. */
+  readonly when: 'during' | 'before' | 'after';
+  readonly gapNs: number;
+}
+
+/** How long after its acknowledgement a write may still be replicating. */
+const replicationNs = 250e6;
+
+/** Faults that end a process, and with it everything that it held only in memory. */
+const crashes: readonly string[] = ['kill', 'stop', 'restart-all', 'disk', 'rejoin-empty', 'exited'];
+
+export function isCrash({ fault }: Band): boolean {
+  return crashes.includes(fault);
+}
+
+/** A fault that names no nodes, such as a ring partition, hits them all. */
+export function hits({ nodes, cutOff }: Band, node: string | undefined): boolean {
+  const targets = cutOff.length > 0 ? cutOff : nodes;
+  return node !== undefined && (targets.length === 0 || targets.includes(node));
+}
+
+/** The crashes that started between two operations; from the start of the run if there is no earlier one. */
+export function crashesBetween(
+  earlier: Observation | undefined,
+  later: Observation,
+  bands: readonly Band[],
+): readonly Band[] {
+  const sinceNs = earlier?.operation.startNs ?? 0;
+  return bands.filter(
+    (band) => isCrash(band) && band.fromNs > sinceNs && band.fromNs < later.operation.endNs,
+  );
+}
+
+/** The first fault that could keep a write from reaching a read: one at either node while the write was replicating. */
+export function faultNearWrite(
+  write: Observation,
+  read: Observation,
+  bands: readonly Band[],
+): RelevantFault | undefined {
+  const { startNs, endNs } = write.operation;
+  const band = activeIn(bands, startNs, Math.min(endNs + replicationNs, read.operation.endNs)).find(
+    (each) => each.fault !== 'clock' && (hits(each, write.node) || hits(each, read.node)),
+  );
+  return band && related(band, hits(band, read.node) ? read.node : write.node, write);
+}
+
+/** A wrong clock at a node while it accepted one of these writes. */
+export function skewDuring(
+  writes: readonly (Observation | undefined)[],
+  bands: readonly Band[],
+): RelevantFault | undefined {
+  const skews = bands.filter(({ fault }) => fault === 'clock');
+  return writes.flatMap((write) => (write && activeDuring(write, skews)) ?? [])[0];
+}
+
+/** Undefined if no fault bears on the witness. The order of the alternatives is the strength of the evidence. O(faults). */
+export function relevantFaultOf(witness: Witness, bands: readonly Band[]): RelevantFault | undefined {
+  switch (witness.kind) {
+    case 'stale':
+      return behindStaleRead(witness, bands);
+    case 'diverged': {
+      const { read, write } = witness;
+      return write && (faultNearWrite(write, read, bands) ?? restart(write, read, bands));
+    }
+    case 'sum':
+      if (witness.side === 'more') return undefined;
+      return witness.isLocal ? restart(witness.earlier, witness.read, bands) : isolation(witness.read, bands);
+    case 'garbage':
+      return witness.rejected && activeDuring(witness.rejected, bands);
+    case 'outcome': {
+      // A directed test injects a fault to see how this very request fares, so any active fault is relevant.
+      const { request } = witness;
+      const band = bands.findLast((each) => timingOf(each, request).when === 'during');
+      return isolation(request, bands) ?? (band && related(band, undefined, request));
+    }
+    case 'other': {
+      const [blamed, earliest] = observationsOf(witness);
+      const isolated = witness.observations.flatMap((each) => isolation(each, bands) ?? [])[0];
+      return isolated ?? (blamed && earliest && restart(earliest, blamed, bands));
+    }
+  }
+}
+
+function behindStaleRead(
+  { read, newer, overwritten, order }: StaleRead,
+  bands: readonly Band[],
+): RelevantFault | undefined {
+  const writerCrash = crashesBetween(newer, read, bands).find((band) => hits(band, newer.node));
+  return (
+    (read.node === newer.node ? restart(newer, read, bands) : undefined) ??
+    (isRead(newer.operation) ? undefined : isolation(newer, bands)) ??
+    isolation(read, bands) ??
+    (read.value === null ? undefined : skewDuring([newer, overwritten], bands)) ??
+    faultNearWrite(newer, read, bands) ??
+    // A lost write is missing everywhere, so the node of the final read is arbitrary.
+    (order === 'final' ? undefined : restart(newer, read, bands)) ??
+    (writerCrash && related(writerCrash, newer.node, newer))
+  );
+}
+
+function isolation(subject: Observation, bands: readonly Band[]): RelevantFault | undefined {
+  const band = isolationOf(subject, bands);
+  return band && related(band, subject.node, subject);
+}
+
+/** The last crash of the later operation's node between the two. */
+function restart(
+  earlier: Observation | undefined,
+  later: Observation,
+  bands: readonly Band[],
+): RelevantFault | undefined {
+  const band = crashesBetween(earlier, later, bands).findLast((each) => hits(each, later.node));
+  if (band === undefined) return undefined;
+  // The node responded, so it was back by then, even if the request was sent while it was down.
+  const { startNs, endNs } = later.operation;
+  const gapNs = Math.max(0, (band.toNs < startNs ? startNs : endNs) - band.toNs);
+  return { ...related(band, later.node, later), when: 'before', gapNs };
+}
+
+function activeDuring(subject: Observation, bands: readonly Band[]): RelevantFault | undefined {
+  const band = bands.find((each) => hits(each, subject.node) && timingOf(each, subject).when === 'during');
+  return band && related(band, subject.node, subject);
+}
+
+function related(band: Band, node: string | undefined, subject: Observation): RelevantFault {
+  const targets = band.cutOff.length > 0 ? band.cutOff : band.nodes;
+  return { band, node: node ?? targets[0], subject, ...timingOf(band, subject) };
+}
+
+function timingOf({ fromNs, toNs }: Band, { operation }: Observation): Pick<RelevantFault, 'when' | 'gapNs'> {
+  if (toNs < operation.startNs) return { when: 'before', gapNs: operation.startNs - toNs };
+  if (fromNs > operation.endNs) return { when: 'after', gapNs: fromNs - operation.endNs };
+  return { when: 'during', gapNs: 0 };
+}

@@ -1,0 +1,97 @@
+/**
+ * A witness is the few operations that show a violation. The headline, the explanation and the diagrams of a violation are
+ * all derived from its one witness. It is plain data, so every language can describe it.
+ */
+import type { Json } from '../../nodes/kernel/wire.ts';
+import type { TimedOperation } from '../data/view.ts';
+
+/** A value that a node returned to a read, or accepted in a write. */
+export interface Observation {
+  /** Undefined in imported histories, which name no nodes. */
+  readonly node: string | undefined;
+  readonly value: Json;
+  readonly operation: TimedOperation;
+}
+
+/** A read that misses a write which it was required to see. */
+export interface StaleRead {
+  readonly kind: 'stale';
+  readonly read: Observation;
+  /** The acknowledged write, or an earlier read that already returned its value. */
+  readonly newer: Observation;
+  /** The write of the stale value, if there is exactly one. */
+  readonly overwritten: Observation | undefined;
+  /** For sets and lists: `newer.value` is an element that the read lacks. */
+  readonly isElement: boolean;
+  /** Why the read had to see it. `final` means that the read followed all writes and faults. */
+  readonly order: 'real-time' | 'session' | 'causal' | 'final';
+}
+
+/** A counter value outside the bounds set by the acknowledged and the attempted additions. */
+export interface WrongSum {
+  readonly kind: 'sum';
+  readonly read: Observation;
+  readonly side: 'less' | 'more';
+  readonly bound: number;
+  /** Whether the node's own operations are enough to prove it. */
+  readonly isLocal: boolean;
+  /** For a grow-only counter: a larger value that the same node returned earlier. */
+  readonly earlier: Observation | undefined;
+  readonly isFinal: boolean;
+}
+
+/** Two final reads that differ. */
+export interface Divergence {
+  readonly kind: 'diverged';
+  /** The read at the node that appears to be behind. */
+  readonly read: Observation;
+  readonly other: Observation;
+  /** For sets and lists: the elements of `other` that `read` lacks. */
+  readonly missing: readonly Json[];
+  /** The write that `other` reflects and `read` does not, if it can be identified. */
+  readonly write: Observation | undefined;
+}
+
+/** A read of a value that no operation wrote successfully. */
+export interface GarbageRead {
+  readonly kind: 'garbage';
+  readonly read: Observation;
+  /** A written value that differs only in type: 1 for "1". */
+  readonly written: Json | undefined;
+  /** A write of the value that the system reported as failed. */
+  readonly rejected: Observation | undefined;
+}
+
+/** An operation that a directed test expected to succeed, or to be rejected. */
+export interface WrongOutcome {
+  readonly kind: 'outcome';
+  readonly expected: 'success' | 'rejection';
+  readonly request: Observation;
+}
+
+/** Any other anomaly. The checker's own explanation describes it. */
+export interface OtherWitness {
+  readonly kind: 'other';
+  /** The operation to blame, then the rest of the checker's proof. */
+  readonly observations: readonly Observation[];
+}
+
+export type Witness = StaleRead | WrongSum | Divergence | GarbageRead | WrongOutcome | OtherWitness;
+
+/** The operations of a witness. The first is the one to blame. */
+export function observationsOf(witness: Witness): readonly Observation[] {
+  switch (witness.kind) {
+    case 'stale':
+      return [witness.read, witness.newer];
+    case 'sum':
+      return witness.earlier === undefined ? [witness.read] : [witness.read, witness.earlier];
+    case 'diverged':
+      return [witness.read, witness.other];
+    case 'garbage':
+      return witness.rejected === undefined ? [witness.read] : [witness.read, witness.rejected];
+    case 'outcome':
+      return [witness.request];
+    case 'other':
+      return witness.observations;
+  }
+}

@@ -1,0 +1,442 @@
+import assert from 'node:assert/strict';
+import type { Op } from '../../harness/contract/event.ts';
+import type { Explanation } from '../../harness/contract/explanation.ts';
+import type { Guarantee } from '../../nodes/kernel/model.ts';
+import { anomaliesOf, type FoundAnomaly } from '../../reports/data/anomalies.ts';
+import type { Band } from '../../reports/data/bands.ts';
+import { viewOf } from '../../reports/data/view.ts';
+import { minimalWindowOf, violationWindowOf } from '../../reports/data/violationWindow.ts';
+import type { Checked } from '../../reports/story/context.ts';
+import { en } from '../../reports/story/en.ts';
+import { es } from '../../reports/story/es.ts';
+import { explainFirst } from '../../reports/story/explanation.ts';
+import type { Sentences } from '../../reports/story/sentences.ts';
+import { parseDrawing } from '../harness/checkers/notation.ts';
+import { syntheticRun } from './syntheticRun.ts';
+
+const run = syntheticRun({ seed: 1, operations: 0, seconds: 1, faults: false, staleRead: false });
+
+interface Scenario {
+  readonly kind?: string;
+  readonly level?: Guarantee;
+  readonly model?: string;
+  readonly system?: Checked['system'];
+  readonly bands?: readonly Band[];
+  readonly language?: Sentences;
+  /** The operations that the checker names, by position in invocation order; all of them by default. */
+  readonly proof?: readonly number[];
+  readonly minimal?: readonly number[];
+  /** The error of the last completion. */
+  readonly error?: string;
+}
+
+interface Explained extends Explanation {
+  readonly cause: string | undefined;
+  readonly found: FoundAnomaly;
+  /** The node of the operation that the diagram marks as wrong. */
+  readonly marked: string | undefined;
+}
+
+/** Explains an anomaly on key x. A column of the drawing is a tenth of a second. */
+function explain(drawing: string, scenario: Scenario = {}): Explained {
+  const {
+    kind = 'non-linearizable',
+    level = 'linearizable',
+    model = 'quorum',
+    bands = [],
+    system,
+    error,
+  } = scenario;
+  const { history: drawn } = parseDrawing(drawing.replace(/^ +/gm, ''));
+  const history = drawn.map((op, at): Op => ({
+    ...op,
+    timeNs: 100 * op.timeNs,
+    ...(error !== undefined && at === drawn.length - 1 && { error }),
+  }));
+  const view = { ...viewOf({ ...run, history }), bands };
+  const eventsAt = (positions?: readonly number[]): number[] =>
+    view.operations.filter((_, at) => positions?.includes(at) ?? true).map(({ index }) => index);
+  const [ops, minimal] = [eventsAt(scenario.proof), eventsAt(scenario.minimal ?? [])];
+  const anomaly = { kind, key: 'x', ops, minimal, explanation: 'as the checker says.' };
+  const results: Checked = {
+    model,
+    ...(system && { system }),
+    checkers: { [level]: { valid: false, anomalies: [anomaly], stats: {} } },
+    guarantee: { claimed: [level], judged: [level] },
+  };
+  const [found] = anomaliesOf({ ...view, results });
+  assert.ok(found);
+  const explanation = explainFirst(scenario.language ?? en, results, [found]);
+  assert.ok(explanation);
+  const marked = violationWindowOf(view, found).culprit?.operation.invocation.node;
+  return { ...explanation, cause: found.diagnosis.cause, found, marked };
+}
+
+function brief(drawing: string, scenario?: Scenario): readonly [what: string, cause: string | undefined] {
+  const { what, cause } = explain(drawing, scenario);
+  return [what, cause];
+}
+
+function band(fault: string, node: string, fromS: number, toS: number, leader?: string): Band {
+  const nodes = [node];
+  const cutOff = fault === 'partition' ? nodes : [];
+  const labels = { label: node, shortLabel: node, detail: '' };
+  return { fault, fromNs: fromS * 1e9, toNs: toS * 1e9, nodes, cutOff, leader, ...labels, index: 0 };
+}
+
+const eventual = { model: 'eventual', level: 'convergence' } as const;
+const missedWrite = `
+  p0@n5  |- x: write 2 -|
+  p1@n3                             |- x: read -> null -|
+`;
+const overwritten = `
+  p0@n1  |- x: write 1 -|  |- x: write 2 -|
+  p1@n3                                      |- x: read -> 1 -|
+`;
+const forgotten = missedWrite.replace(/n[35]/g, 'n1');
+
+describe('the explanation of a stale read', () => {
+  const deposed = { model: 'raft', bands: [band('partition', 'n3', 0, 9, 'n3')] };
+
+  it('has a headline, what happened, a likely cause and a fix', () => {
+    const { headline, what, rows } = explain(missedWrite, deposed);
+    assert.equal(headline, 'Not linearizable: stale read on x');
+    assert.equal(
+      what,
+      'n3 returned null after n5 had acknowledged write 2. n3 was partitioned from the majority.',
+    );
+    assert.deepEqual(rows, [
+      { label: 'Likely cause', text: 'a deposed leader serves reads from local state' },
+      { label: 'Fix', text: 'confirm leadership with a majority before replying (ReadIndex)' },
+    ]);
+  });
+
+  it('is also given in Spanish', () => {
+    const { headline, what, rows } = explain(missedWrite, { ...deposed, language: es });
+    assert.equal(headline, 'No cumple linearizable: lectura obsoleta en x');
+    assert.equal(
+      what,
+      'n3 devolvió null cuando n5 ya había confirmado la escritura de 2. n3 estaba aislado de la mayoría.',
+    );
+    assert.deepEqual(rows[0], {
+      label: 'Causa probable',
+      text: 'un líder ya reemplazado atiende lecturas con su estado local',
+    });
+    assert.equal(
+      explain(forgotten, { language: es, bands: [band('kill', 'n1', 2.5, 3)] }).what,
+      'n1 devolvió null cuando ya había confirmado la escritura de 2. n1 cayó y se reinició 400 ms antes de la lectura.',
+    );
+  });
+
+  it('fits the advice to the model', () => {
+    const fixFor = (model: string): string | undefined =>
+      explain(missedWrite, { model, bands: [band('partition', 'n3', 3, 9, 'n5')] }).rows[1]?.text;
+    assert.match(fixFor('raft') ?? '', /ReadIndex/);
+    assert.match(fixFor('leader-follower') ?? '', /^forward reads to the leader/);
+    assert.match(fixFor('quorum') ?? '', /R replicas/);
+    assert.doesNotMatch(fixFor('a program') ?? 'leader', /leader|replicas/);
+  });
+
+  it('tells the user of a database what it promises, and offers no fix', () => {
+    const system = { version: '7', promise: 'its manual says so' };
+    const { rows } = explain(missedWrite, { ...deposed, model: 'redis', system });
+    assert.deepEqual(
+      rows.map(({ label }) => label),
+      ['Likely cause', 'Promised by the database'],
+    );
+    assert.match(rows[1]?.text ?? '', /^yes \(its manual says so\)/);
+  });
+
+  it('names the write that the checker names, not a later one', () => {
+    const drawing = `
+      p0@n1  |- x: write 2 -|  |- x: write 3 -|
+      p1@n3                                      |- x: read -> null -|
+    `;
+    assert.equal(
+      explain(drawing, { proof: [0, 2] }).what,
+      'n3 returned null after n1 had acknowledged write 2.',
+    );
+    assert.equal(
+      minimalWindowOf(explain(drawing, { proof: [0, 2], minimal: [0, 2] }).found)?.shown.length,
+      2,
+    );
+    assert.equal(minimalWindowOf(explain(drawing, { proof: [0, 2], minimal: [1, 2] }).found), undefined);
+  });
+
+  it('takes no value from another key of a causal proof, and asks no causal store for a majority', () => {
+    const drawing = `
+      p0@n2  |- x: write 7 -|  |- y: write 45 -|
+      p1@n3                                       |- y: read -> 45 -|  |- x: read -> null -|
+    `;
+    const { what, cause, rows } = explain(drawing, {
+      kind: 'WriteCOInitRead',
+      level: 'ccv',
+      model: 'causal',
+    });
+    assert.equal(
+      what,
+      'n3 returned null after n2 had acknowledged write 7, which causally precedes the read.',
+    );
+    assert.equal(cause, 'missing-dependency');
+    assert.doesNotMatch(JSON.stringify(rows), /majority/);
+  });
+
+  it('calls a value stale only if it was in place before the newer one', () => {
+    const concurrent = `
+      p0@n1  |- x: write 2 -|
+      p1@n2        |- x: write 1 -|
+      p2@n3                          |- x: read -> 1 -|
+    `;
+    assert.deepEqual(brief(concurrent), ['As the checker says.', undefined]);
+  });
+
+  it('blames a missing write-back only in a quorum store, and only if the write was still pending', () => {
+    const drawing = (end: string): string => `
+      p0@n1  |- x: write 1 -|  |- x: write 2 ${end}
+      p1@n2                                      |- x: read -> 2 -|
+      p2@n3                                                           |- x: read -> 1 -|
+    `;
+    const proof = [2, 3];
+    assert.deepEqual(brief(drawing('-?'), { proof }), [
+      'n3 returned 1 after n2 had returned the newer value 2.',
+      'no-write-back',
+    ]);
+    assert.equal(explain(drawing('-?'), { proof, model: 'raft' }).cause, undefined);
+    assert.equal(explain(drawing('-|'), { proof }).cause, 'lagging-read');
+  });
+
+  it('gives no cause if the write may have been either late or overwritten', () => {
+    assert.deepEqual(brief(overwritten), ['n3 returned 1 after n1 had acknowledged write 2.', undefined]);
+    assert.equal(explain(missedWrite).cause, 'lagging-read');
+  });
+
+  it('blames the write if its node was cut off', () => {
+    assert.deepEqual(brief(missedWrite, { bands: [band('partition', 'n5', 0, 2.6)] }), [
+      'n3 returned null after n5 had acknowledged write 2. n5 was partitioned from the majority during write 2.',
+      'minority-write',
+    ]);
+  });
+
+  it('names a restart of the node, even if the request was sent while it was down', () => {
+    const what = 'n1 returned null after it had acknowledged write 2. n1 was killed and restarted';
+    const killed = (toS: number): Scenario => ({ bands: [band('kill', 'n1', 2.5, toS)] });
+    assert.deepEqual(brief(forgotten, killed(3)), [`${what} 400 ms before the read.`, 'volatile-state']);
+    assert.equal(explain(forgotten, killed(4)).what, `${what} 1.4 s before the read.`);
+  });
+
+  it('names no fault that hit another node, or ended before the write', () => {
+    for (const unrelated of [
+      band('partition', 'n2', 0, 9),
+      band('pause', 'n2', 3, 9),
+      band('kill', 'n3', 0, 0.5),
+    ])
+      assert.equal(explain(missedWrite, { bands: [unrelated] }).found.diagnosis.fault, undefined);
+  });
+
+  it('blames a restarted writer in a quorum store only if isolated nodes reject requests', () => {
+    const drawing = (isolated: string): string => `
+      p0@n1  |- x: write 1 -|  |- x: write 2 -|
+      p1@n2  |- x: read -> 1 -| ${`|- x: read ${isolated}  `.repeat(5).padEnd(120)}|- x: read -> 1 -|
+    `;
+    const scenario = {
+      proof: [2, 8],
+      bands: [band('partition', 'n2', 2.5, 13), band('kill', 'n1', 13.1, 13.5)],
+    };
+    assert.equal(explain(drawing('-x'), scenario).cause, 'volatile-state');
+    assert.equal(explain(drawing('-> 1 -|'), scenario).cause, undefined);
+  });
+
+  describe('at a node that only ever returned null', () => {
+    const reads = '|- x: read -> null -|  '.repeat(20);
+    const drawing = (seen: string): string =>
+      `p0@n1  |- x: write 1 -|  |- x: read -> ${seen} -|\np1@n3  ${' '.repeat(50)}${reads}`;
+    const proof = [0, 21];
+
+    it('blames replication', () => assert.equal(explain(drawing('1'), { proof }).cause, 'no-replication'));
+
+    it('blames the request format if no node ever returned a value', () => {
+      const scenario = { ...eventual, kind: 'lost-write', proof };
+      assert.equal(explain(drawing('null'), scenario).cause, 'reads-find-nothing');
+    });
+
+    it('does not blame replication if the node was cut off during those reads', () => {
+      const bands = [band('partition', 'n3', 0, 99, 'n3')];
+      assert.equal(explain(drawing('1'), { proof, bands, model: 'raft' }).cause, 'deposed-leader');
+    });
+  });
+});
+
+describe('the explanation of a lost write', () => {
+  const kind = 'lost-write';
+
+  it('names the fault next to the write, not a later one next to the final read', () => {
+    const drawing = `
+      p0@n1  |- x: add 28 -|
+      p1@n3  ${' '.repeat(110)}|- x: read -> [1,2] -|
+    `;
+    const bands = [band('partition', 'n1', 2.116, 5, 'n1'), band('partition', 'n3', 10, 11.5, 'n3')];
+    const { headline, what, cause } = explain(drawing, {
+      kind,
+      bands,
+      level: 'no-lost-writes',
+      model: 'leader-follower',
+    });
+    assert.equal(headline, 'Violates no-lost-writes: lost write on x');
+    assert.equal(
+      what,
+      'n3 did not return 28 in the final read, although n1 had acknowledged add 28. n1 was partitioned from the majority 16 ms after add 28.',
+    );
+    assert.equal(cause, 'lost-in-failover');
+  });
+
+  it('blames volatile state only if the writer crashed after the write', () => {
+    const causeOf = (node: string, fromS: number): string | undefined =>
+      explain(overwritten, { ...eventual, kind, bands: [band('kill', node, fromS, fromS + 0.1)] }).cause;
+    assert.equal(causeOf('n1', 4.2), 'volatile-state');
+    assert.equal(causeOf('n1', 0.1), 'older-wins');
+    assert.equal(causeOf('n3', 4.2), undefined);
+  });
+
+  it('does not expect a majority of replicas that converge later', () => {
+    const bands = [band('partition', 'n1', 0, 4.2)];
+    assert.equal(explain(overwritten, { kind, bands }).cause, 'minority-write');
+    assert.equal(explain(overwritten, { ...eventual, kind, bands }).cause, 'older-wins');
+  });
+
+  it('blames the clock only if it was skewed at a writer', () => {
+    const causeOf = (node: string): string | undefined =>
+      explain(`${overwritten}p2@n3  ${' '.repeat(18)}|- y: read -> 5 -|\np3@n1  |- y: write 5 -|`, {
+        ...{ ...eventual, kind, bands: [band('clock', node, 0, 2.4)] },
+      }).cause;
+    assert.equal(causeOf('n1'), 'wall-clock');
+    assert.equal(causeOf('n2'), 'older-wins');
+  });
+
+  it('suggests tombstones if a deleted value comes back', () => {
+    const drawing = 'p0@n1  |- x: write 1 -|  |- x: delete -|  |- x: read -> 1 -|';
+    assert.equal(explain(drawing, { ...eventual, kind: 'resurrected' }).cause, 'no-tombstone');
+  });
+});
+
+describe('the explanation of replicas that diverge', () => {
+  const scenario = { ...eventual, kind: 'diverged' };
+  const bands = [band('partition', 'n2', 0, 2.5)];
+
+  it('marks the read that lacks the value, whichever came last', () => {
+    const drawing = `
+      p0@n1  |- x: write 1 -|      |- x: read -> 1 -|
+      p1@n2                     |- x: read -> null -|
+    `;
+    const { what, cause, marked } = explain(drawing, { ...scenario, bands });
+    assert.equal(
+      what,
+      'In the final reads, n2 returned null and n1 returned 1. n2 was partitioned from the majority during write 1.',
+    );
+    assert.deepEqual([cause, marked], ['no-retransmission', 'n2']);
+    assert.equal(explain(drawing, scenario).cause, 'no-replication');
+  });
+
+  it('lists the elements that a node lacks', () => {
+    const drawing = `
+      p0@n1  |- x: add 1 -|  |- x: read -> [1,2,3,4,5,6] -|
+      p1@n2                    |- x: read -> [2,3] -|
+    `;
+    const { what, cause } = explain(drawing, { ...scenario, bands });
+    assert.match(what, /^In the final reads, n2 was missing 1, 4, 5 and 6, which n1 returned\./);
+    assert.equal(cause, 'no-retransmission');
+  });
+
+  describe('on concurrent writes', () => {
+    const conflict = (other: string): string => `
+      p0@n1  |- x: write 1 -|                      |- x: read -> 1 -|
+      p1@n2  |- x: write 2 -|                      |- x: read -> 2 -|
+      p2@n1  |- y: write 3 -|
+      p3@n2                                                             |- y: read -> ${other} -|
+    `;
+    const proof = [3, 4];
+
+    it('blames a missing retransmission, not the tie-break, if the writes fell into a partition', () =>
+      assert.equal(explain(conflict('null'), { ...scenario, proof, bands }).cause, 'no-retransmission'));
+
+    it('gives no cause if other writes did get across that partition', () =>
+      assert.equal(explain(conflict('3'), { ...scenario, proof, bands }).cause, undefined));
+
+    it('blames the tie-break if no fault interfered', () =>
+      assert.equal(explain(conflict('3'), { ...scenario, proof }).cause, 'no-total-order'));
+  });
+});
+
+describe('the explanation of other anomalies', () => {
+  it('compares a counter with an earlier read, or with the additions', () => {
+    const counter = { kind: 'out-of-bounds', model: 'crdt', level: 'convergence' } as const;
+    const reset = 'p0@n1  |- x: add 5 -|  |- x: read -> 5 -|    |- x: read -> 0 -|';
+    assert.deepEqual(brief(reset, { ...counter, bands: [band('kill', 'n1', 4.1, 4.2)] }), [
+      'n1 returned 0 after it had returned 5, and the counter only grows. n1 was killed and restarted 300 ms before the read.',
+      'volatile-state',
+    ]);
+    assert.equal(explain(reset, counter).cause, 'lost-update');
+    const { what, cause, rows } = explain('p0@n1  |- x: add 5 -|  |- x: read -> 9 -|', counter);
+    assert.deepEqual(
+      [what, cause],
+      ['n1 returned 9, but the updates so far allow at most 5.', 'applied-twice'],
+    );
+    // Per-node counts do not help against a client that retries.
+    assert.match(rows[1]?.text ?? '', /Request-Id/);
+    const decremented = 'p0@n1  |- x: add 5 -|  |- x: add -2 -|  |- x: read -> 5 -|';
+    assert.equal(explain(decremented, counter).cause, undefined);
+  });
+
+  it('says what a directed test expected', () => {
+    const drawing = 'p0@n1  |- x: write 1 -|';
+    assert.deepEqual(brief(drawing, { kind: 'not-refused', bands: [band('partition', 'n1', 0, 9)] }), [
+      'n1 acknowledged write 1, which it should have rejected. n1 was partitioned from the majority.',
+      'minority-write',
+    ]);
+    assert.deepEqual(brief(drawing, { kind: 'unanswered', bands: [band('pause', 'n3', 0, 9)] }), [
+      'n1 did not complete write 1, although enough nodes were reachable. n3 was paused.',
+      'waits-for-all',
+    ]);
+    assert.equal(explain(drawing, { kind: 'unanswered' }).cause, undefined);
+    assert.equal(
+      explain(drawing, { kind: 'unanswered', error: 'connection broken: reset' }).cause,
+      'uncaught-error',
+    );
+  });
+
+  it('distinguishes values that changed type, were never written, or were written by a failed write', () => {
+    const read = (value: string, end = '-|'): ReturnType<typeof brief> =>
+      brief(`p0@n1  |- x: write 1 ${end}  |- x: read -> ${value} -|`, { kind: 'garbage-read' });
+    assert.deepEqual(read('"1"'), ['n1 returned "1", but the value written was 1.', 'type-changed']);
+    assert.deepEqual(read('"2"'), ['n1 returned "2", which was never written.', undefined]);
+    assert.deepEqual(read('1', '-x'), [
+      'n1 returned 1, although n1 reported that write 1 had failed.',
+      'failed-write-applied',
+    ]);
+  });
+
+  it("uses the checker's words for a lock with two holders, and finds the cause from the operations", () => {
+    const kind = 'two-holders';
+    const race = `
+      p0@n1  |- x: acquire -> null -|
+      p1@n2        |- x: acquire -> null -|
+    `;
+    assert.deepEqual(brief(race, { kind }), ['As the checker says.', 'check-then-act']);
+    assert.equal(explain(race, { kind, bands: [band('partition', 'n2', 0, 5)] }).cause, 'minority-write');
+    assert.equal(
+      explain(race, { kind: 'duplicate-id' }).cause,
+      undefined,
+      'ids of two nodes collide without a race',
+    );
+    assert.equal(explain(race, { kind: 'of another checker' }).cause, undefined);
+    const again = 'p0@n1  |- x: acquire -> null -|      |- x: acquire -> null -|';
+    const bands = [band('kill', 'n1', 3.2, 3.4)];
+    assert.equal(explain(again, { kind, bands }).cause, 'volatile-state');
+    assert.equal(explain(again, { bands }).cause, 'volatile-state');
+    assert.equal(explain(again, { kind }).cause, undefined);
+  });
+
+  it("uses the checker's words if values are nested too deeply to compare", () => {
+    const deep = `${'['.repeat(20_000)}${']'.repeat(20_000)}`;
+    assert.equal(explain(missedWrite.replace('null', deep)).what, 'As the checker says.');
+  });
+});
