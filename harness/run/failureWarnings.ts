@@ -22,6 +22,7 @@ export type PrintedBy = (
 ) => { readonly stdout: readonly string[]; readonly stderr: readonly string[] } | undefined;
 
 const errorLengthMax = 200;
+const errorsMax = 5;
 
 /**
  * A sentence for each kind of operation of which none succeeded, with what it asks; and the error that the program printed
@@ -51,28 +52,38 @@ export function failureWarnings(
   }
   const printed = new Set<string>();
   const warnings = [...byKind].flatMap(([f, { invocation, count, hasSucceeded, failed }]) => {
-    const alike = hasSucceeded ? [] : mostAlike(whereTaken(failed));
-    const [{ error = '', node = '', timeNs } = invocation] = alike;
-    if (alike.length === 0) return [];
-    const why = isBreakdown.test(error) ? errorIn(printedBy(node, timeNs)) : undefined;
-    if (why !== undefined) printed.add(`${node} printed: ${beginning(why)}`);
-    const { method, path } = toWire(profile, actionOf(invocation));
+    const groups = hasSucceeded ? [] : commonErrors(failed);
     const isTranslated = profile.isTranslated === true;
-    const asked = isTranslated ? path.slice(1) : `${method} ${path}`;
-    const named = asked === f ? f : `${f} (${asked})`;
-    const told = isTranslated ? error.replace(/^\d{3} /, '') : shown(error);
-    return [`no ${named} ever succeeded; ${alike.length} of ${count} ended with: ${beginning(told)}`];
+    const describe = (error: string): string =>
+      beginning(isTranslated ? error.replace(/^\d{3} /, '') : shown(error));
+    for (const [error, [{ node = '', timeNs } = invocation]] of groups) {
+      const why = isBreakdown.test(error) ? errorIn(printedBy(node, timeNs)) : undefined;
+      if (why !== undefined) printed.add(`${node} printed: ${beginning(why)}`);
+    }
+    const [first] = groups;
+    if (first === undefined) return [];
+    const { method, path } = toWire(profile, actionOf(invocation));
+    const route = isTranslated ? path.slice(1) : `${method} ${path}`;
+    const details =
+      groups.length === 1
+        ? [`${first[1].length} of ${count} ended with: ${describe(first[0])}`]
+        : groups.map(
+            ([error, ops]) => `${[...new Set(ops.map(({ node }) => node))].join(', ')}: ${describe(error)}`,
+          );
+    return [`no ${route === f ? f : `${f} (${route})`} ever succeeded; ${details.join('; ')}`];
   });
   return [...warnings, ...printed];
 }
 
-/** Where some nodes send clients to another one, what that one answered says more. */
-function whereTaken(failed: readonly Op[]): readonly Op[] {
-  const refusing = new Set(
-    failed.filter(({ error = '' }) => /^4(?:03|21)\b/.test(error)).map(({ node }) => node),
-  );
-  const others = failed.filter(({ node }) => !refusing.has(node));
-  return others.length === 0 ? failed : others;
+/**
+ * The most common error of each node, with the operations that got it. Counting over all nodes would let the followers'
+ * rejections hide the leader's error.
+ */
+function commonErrors(failed: readonly Op[]): readonly (readonly [error: string, ops: readonly Op[]])[] {
+  const nodes = [...new Set(failed.map(({ node = '' }) => node))].sort();
+  const common = nodes.flatMap((name) => mostAlike(failed.filter(({ node = '' }) => node === name)));
+  const errors = [...new Set(common.map(({ error = '' }) => error))].slice(0, errorsMax);
+  return errors.map((error) => [error, common.filter((op) => op.error === error)]);
 }
 
 /** Those with the error that most have. */

@@ -5,6 +5,7 @@
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import { fieldsOf } from '../../nodes/kernel/wire.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { Op } from '../contract/event.ts';
 import type { WireOutcome } from '../contract/world.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 
@@ -31,6 +32,8 @@ const aheadMs = 40;
 const withoutRoute: readonly number[] = [404, 405, 501];
 /** While somebody waits for an answer, nodes are asked so often. */
 const urgentPollMs = 60;
+/** This many writes, all acknowledged by one node, outweigh an assumption about the leader. */
+const inferenceWrites = 8;
 
 export class LeaderWatch {
   leader: NodeId | null = null;
@@ -42,6 +45,7 @@ export class LeaderWatch {
   isUntold = false;
   private readonly options: LeaderWatchOptions;
   private polledNs = -Infinity;
+  private readonly writers: NodeId[] = [];
 
   constructor(options: LeaderWatchOptions) {
     this.options = options;
@@ -66,6 +70,21 @@ export class LeaderWatch {
     if (profile.leader === undefined) return null;
     const wantedPollNs = Math.max(this.polledNs + urgentPollMs * 1e6, wantedNs() - aheadMs * 1e6);
     return Math.min(this.polledNs + pollMs * 1e6, wantedPollNs);
+  }
+
+  /**
+   * Corrects the assumed leader of a program that does not report one. If the first writes of concurrent clients are all
+   * acknowledged by the same other node, that node leads. Followers that forward writes leave the assumption as it is.
+   */
+  observe({ type, f, node }: Op): void {
+    const { assumed, nodes, onChange } = this.options;
+    const isWrite = type === 'ok' && f !== 'read' && f !== 'leader';
+    if (assumed === undefined || this.elections > 0 || !isWrite || node === undefined) return;
+    if (this.writers.length >= inferenceWrites || this.writers.push(node) < inferenceWrites) return;
+    if (node === this.leader || !nodes().includes(node) || this.writers.some((writer) => writer !== node))
+      return;
+    this.leader = node;
+    onChange?.();
   }
 
   private learn(outcome: WireOutcome): void {

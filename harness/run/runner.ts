@@ -73,7 +73,9 @@ export class Runner implements Run {
       prng: createPrng(config.seed).fork('run'),
       record: (op) => {
         port.record(op);
-        this.lead?.hear(op);
+        // A directed test picks the node for each request, so its acknowledgements do not reveal the leader.
+        if (this.lead === undefined) this.faults.leaderWatch.observe(op);
+        else this.lead.hear(op);
       },
       send,
       setTimer: (thread, atNs) => timers.set(thread, atNs),

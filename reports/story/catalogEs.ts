@@ -122,6 +122,7 @@ const answering: Catalog = [
     'no <a> ever succeeded; {1} of {2} ended with: <b>',
     '<a>: ninguna tuvo éxito; {1} de {2} acabaron con: <b>',
   ],
+  ['no <a> ({b}) ever succeeded; {c}', '<a> ({b}): ninguna tuvo éxito; {c}'],
   ['{a} printed: {b}', '{a} escribió: {b}'],
   [
     'look for an uncaught error in the output above',

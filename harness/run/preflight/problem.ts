@@ -30,12 +30,16 @@ export function apiProblem(
   const isRouteMissing = mismatches.some(
     ({ isCertain, reading }) => isCertain && reading.kind === 'no-route',
   );
-  const found = mismatches
-    .map((each) => ({ ...each, kind: each.action.kind, mend: fixFor(each, profile, routes) }))
-    // That a key is not there is no news, unless a route may be meant.
-    .filter(
-      ({ kind, isCertain, mend }) => isCertain || (!isNamed(kind) && (isRouteMissing || mend !== null)),
-    );
+  const all = mismatches.map((each) => ({
+    ...each,
+    kind: each.action.kind,
+    mend: fixFor(each, profile, routes),
+  }));
+  // A missing key is not worth reporting, unless the route may be wrong or there is nothing else to show.
+  const notable = all.filter(
+    ({ kind, isCertain, mend }) => isCertain || (!isNamed(kind) && (isRouteMissing || mend !== null)),
+  );
+  const found = notable.length > 0 ? notable : all;
   const exchanges = found.map((each) => exchangeOf(each, urlOf(each.node)));
   const operations = found.flatMap(({ kind, mend }) => (mend === null ? [] : [[kind, mend] as const]));
   const transport = found.find(({ reading }) => reading.transport !== undefined)?.reading.transport;

@@ -43,7 +43,7 @@ describe('what clients were told where nothing succeeded', () => {
     assert.deepEqual(warningsOf(history), []);
   });
 
-  it('is what the node said that takes them, and the error that it printed then', () => {
+  it("lists the errors by node, so that followers' rejections do not hide the leader's error", () => {
     const at = (node: string, error: string, timeNs: number): Op => ({
       ...ended('write', 'info', error),
       node: node as NonNullable<Op['node']>,
@@ -61,7 +61,7 @@ describe('what clients were told where nothing succeeded', () => {
       node === 'n1' && timeNs === 7 ? { stdout: [], stderr } : undefined;
     const action = (): Action => ({ kind: 'write', key: 'k1', value: 1 });
     assert.deepEqual(failureWarnings(history, profiles['key-value'], action, printedBy), [
-      `no write (POST /put) ever succeeded; 2 of 6 ended with: ${broken}`,
+      `no write (POST /put) ever succeeded; n1: ${broken}; n2: 403 not the leader`,
       "n1 printed: TypeError: can't add",
     ]);
     // Where all send clients on, that is what is wrong.

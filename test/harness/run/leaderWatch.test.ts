@@ -32,6 +32,25 @@ function answer(body: Json): { kind: 'answer'; status: number; body: Json } {
 }
 
 describe('the leader watch', () => {
+  it('replaces the assumed leader with the only node that acknowledges writes', () => {
+    const leaderAfter = (writers: readonly number[]): NodeId | null => {
+      const { leaders } = watch(keyValueProfile, nodeId(1));
+      const op = { index: 0, timeNs: 0, process: 0, type: 'ok', value: 1 } as const;
+      for (const writer of writers) {
+        leaders.observe({ ...op, f: 'read', node: nodeId(2) });
+        leaders.observe({ ...op, f: 'write', node: nodeId(writer) });
+      }
+      return leaders.leader;
+    };
+    assert.equal(leaderAfter([3, 3, 3, 3, 3, 3, 3, 3]), 'n3');
+    assert.equal(leaderAfter([3, 3]), 'n1');
+    assert.equal(
+      leaderAfter([3, 2, 3, 3, 3, 3, 3, 3, 3, 3, 3]),
+      'n1',
+      'followers that forward also acknowledge',
+    );
+  });
+
   it('believes the highest term, and counts changes and elections', () => {
     const { leaders, cluster } = watch();
     assert.equal(leaders.poll(0), 200e6);

@@ -8,6 +8,8 @@ import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Command, Run, WireOutcome } from '../../../harness/contract/world.ts';
 import { Preflight } from '../../../harness/run/preflight/preflight.ts';
+import { apiProblem } from '../../../harness/run/preflight/problem.ts';
+import type { Manifest } from '../../../harness/contract/submission.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
 
@@ -243,6 +245,23 @@ describe('the first look at a program', () => {
     const profile = { ...keyValueProfile, isOwnProto: true };
     const unconfirmed: Answer = () => ({ kind: 'answer', status: 200, body: { ok: false, value: '' } });
     assert.deepEqual(look(unconfirmed, { profile }), { endedMs: null, found: {} });
+  });
+
+  it('shows an exchange even if the last response of every node was inconclusive', () => {
+    const action = { kind: 'read', key: 'k1' } as const;
+    const sent = { action, node: nodeId(1), request: toWire(keyValueProfile, action), written: [] };
+    const reading = { kind: 'no-route', why: 'there is no such route' } as const;
+    const { explanation, exchanges } = apiProblem(
+      [{ ...sent, outcome: missing, reading, isCertain: false }],
+      {
+        manifest: { name: 'team-7' } as Manifest,
+        profile: keyValueProfile,
+        routes: [],
+        urlOf: () => null,
+      },
+    );
+    assert.equal(exchanges?.length, 1);
+    assert.match(explanation, /^team-7 .* read .*\n.*GET \/get\/k1/);
   });
 
   it('names a status that may be a success', () => {
