@@ -22,6 +22,9 @@ import { simulate } from '../../../harness/runtime/sim/simulation.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 
+/** directedTests.test.ts plays every test on each of its models, without a bug, with these seeds. */
+export const passingSeeds = [1, 2, 3, 4, 5];
+
 export interface Played {
   readonly results: Results;
   readonly history: readonly Op[];
