@@ -1,11 +1,7 @@
-/**
- * The planted bugs: each is found in the simulator within a few seeds, and the seed that found it is clean without it.
- * And what is not claimed breaks.
- */
+/** What leader-follower does not claim breaks in the simulator. Its planted bugs are in ../pinnedBugs.ts. */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Campaign, type Trial } from '../../../harness/runtime/sim/trial.ts';
-import { leaderFollower } from '../../../nodes/leader-follower/model.ts';
 
 const failover = 'failover=highest-log';
 
@@ -22,65 +18,7 @@ function firstFailure(what: Campaign, seeds: number): Trial | null {
   return null;
 }
 
-const found: Readonly<
-  Record<string, { readonly flags: Partial<CampaignOptions>; readonly kinds: readonly string[] }>
-> = {
-  'no-fencing': { flags: { set: [failover] }, kinds: ['one-leader-per-epoch'] },
-  'promise-not-persisted': { flags: { set: [failover], profile: 'crash' }, kinds: ['epochs-never-decrease'] },
-  'ack-before-replication': { flags: { set: [failover] }, kinds: ['linearizable'] },
-  'counts-same-follower-twice': {
-    flags: { set: [failover], nodes: 5, profile: 'partition' },
-    kinds: ['safe-entries-survive', 'safe-entries-agree', 'safe-entries-stay', 'crash', 'linearizable'],
-  },
-  'ack-received-not-persisted': {
-    flags: { profile: 'crash' },
-    kinds: ['durable-log', 'safe-entries-stay', 'crash'],
-  },
-  'rejoin-keeps-suffix': { flags: { set: [failover] }, kinds: ['log-matching', 'safe-entries-agree'] },
-  'promotes-any-follower': {
-    flags: { set: [failover], profile: 'leaders' },
-    kinds: ['safe-entries-survive', 'safe-entries-agree'],
-  },
-  'gap-skipped': { flags: {}, kinds: ['log-matching', 'safe-entries-agree', 'safe-entries-stay'] },
-  'snapshot-without-sessions': {
-    flags: { workload: 'append', set: ['snapshotEntries=4'] },
-    kinds: ['linearizable', 'applied-once'],
-  },
-  'statements-split': {
-    flags: { set: ['machine=sql'], workload: 'bank', timeLimit: 2 },
-    kinds: ['snapshot-isolation'],
-  },
-  'stale-leader-read': { flags: { set: [failover], profile: 'partition' }, kinds: ['linearizable'] },
-  'shows-unconfirmed': {
-    flags: { set: [failover, 'reads=any'] },
-    kinds: ['monotonic-reads', 'writes-follow-reads'],
-  },
-  'follower-read-without-index': { flags: { set: ['proxy=on'] }, kinds: ['linearizable'] },
-};
-
-describe('the planted bugs of leader-follower', function () {
-  this.timeout(120_000);
-
-  before(() => leaderFollower.prepare?.({ machine: 'sql' }));
-
-  it('are all looked for', () => {
-    assert.deepEqual(Object.keys(found).sort(), leaderFollower.bugs.map(({ name }) => name).sort());
-  });
-
-  for (const [bug, { flags, kinds }] of Object.entries(found)) {
-    it(`${bug} is found, and its seed is clean without it`, () => {
-      const failure = firstFailure(campaign({ ...flags, bug }), 100);
-      assert(failure, 'not found within 100 seeds');
-      assert(kinds.includes(failure.kind ?? ''), `${failure.kind}: ${failure.explanation}`);
-      const clean = runTrial(campaign(flags), failure.seed);
-      assert.equal(clean.kind, null, clean.explanation);
-    });
-  }
-});
-
-describe('what leader-follower does not claim', function () {
-  this.timeout(120_000);
-
+describe('what leader-follower does not claim', () => {
   for (const [guarantee, flags] of [
     ['linearizable', { set: ['reads=any'] }],
     ['read-your-writes', { set: ['reads=any'] }],

@@ -1,0 +1,58 @@
+/** Every planted bug is revealed by a pinned seed or a scenario, and each pinned run is clean without its bug. */
+import assert from 'node:assert/strict';
+import { campaignOf } from '../../harness/engine/sim/campaign.ts';
+import { runTrial, type Trial } from '../../harness/runtime/sim/trial.ts';
+import { models } from '../../nodes/index.ts';
+import { plantable } from '../../nodes/kernel/roster.ts';
+import { pins, turmoilSeeds, unpinned, type Pin } from './pinnedBugs.ts';
+import { clientScenarios } from './raft/bugs/clients.ts';
+import { logScenarios } from './raft/bugs/log.ts';
+import { readScenarios } from './raft/bugs/reads.ts';
+
+/** Several pins share one run without a bug. */
+const cleanRuns = new Map<string, Trial>();
+
+function withoutBug({ options, seed }: Pin): Trial {
+  const key = JSON.stringify([options, seed]);
+  const trial = cleanRuns.get(key) ?? runTrial(campaignOf(options), seed);
+  cleanRuns.set(key, trial);
+  return trial;
+}
+
+function withBug({ options, bug, seed, clientsOnly }: Pin): Trial {
+  const campaign = campaignOf({ ...options, bug });
+  return runTrial(
+    clientsOnly ? { ...campaign, model: { ...campaign.model, invariants: [] } } : campaign,
+    seed,
+  );
+}
+
+describe('planted bugs', () => {
+  before(async () => {
+    for (const model of models) await model.prepare?.({ machine: 'sql' });
+  });
+
+  it('are each pinned to a seed or a scenario, or listed with a reason', () => {
+    const pinned = new Set([
+      ...pins.map(({ options, bug }) => `${options.model} ${bug}`),
+      ...Object.keys(turmoilSeeds).map((bug) => `eventual ${bug}`),
+      ...[...logScenarios, ...clientScenarios, ...readScenarios].map(({ bug }) => `raft ${bug}`),
+    ]);
+    const planted = models.flatMap((model) => plantable(model).map(({ name }) => `${model.name} ${name}`));
+    assert.deepEqual([...pinned, ...Object.keys(unpinned)].sort(), planted.sort());
+  });
+
+  for (const pin of pins) {
+    const finder = `${pin.kind}${pin.clientsOnly ? ' from the history alone' : ''}`;
+    it(`${pin.options.model} ${pin.bug} is found by ${finder}, and its seed is clean without it`, () => {
+      const found = withBug(pin);
+      assert.equal(found.kind, pin.kind, found.explanation);
+      const { kind, unknown, vacuous, explanation } = withoutBug(pin);
+      assert.deepEqual(
+        { kind, unknown, vacuous },
+        { kind: null, unknown: null, vacuous: false },
+        explanation,
+      );
+    });
+  }
+});
