@@ -1,19 +1,21 @@
 /**
- * `npm test`: types, lint, format and every mocha test, in one command, in two lanes more than there are cores. What failed
- * stands at the end, each with the line that repeats it; the last line is `N passed, N failed`.
+ * `npm test`: the type check, lint, the format check and every mocha test. Failures come last, each with the command that
+ * reproduces it, followed by `N passed, N failed`. With CI set, a skipped test is a failure.
  *
- * Tests run from one compiled copy of all sources: a TypeScript loader would take longer than many of them. All lanes but one
- * begin with tests that start processes, and mostly wait for them; the last one with checks and tests that only compute.
+ * Test files run in lanes, two more than there are cores, because tests on real processes mostly wait. One lane starts with
+ * the checks and the CPU-bound tests, the others with the real processes.
  *
- * A test that skips itself names the system package it misses; where CI is set, a skip is a failure, because there
- * `.ci/run` has installed them all.
+ * `mocha --parallel` cannot replace this. It hands files to workers from a single queue, so it cannot keep CPU-bound tests
+ * to one worker while real clusters run, nor use a worker for the checks. It also terminates its workers, which hides the
+ * leaked handles that fail a lane here. And each worker would load the sources through tsx, where lanes share one build.
  */
 import { fork, type ChildProcess } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { $ } from 'zx';
+import { glob } from 'zx';
 import { compiled } from '../harness/build/compiled.js';
+import { $ } from '../harness/build/shell.ts';
+import { shellQuote } from '../harness/contract/shellQuote.ts';
 import type { Failure, Outcome, TestFile } from './lane.ts';
 
 const lanesMax = 4;
@@ -26,11 +28,12 @@ const v8Flags = [
   ...(process.version.startsWith('v20.') ? ['--interrupt-budget=400000'] : []),
 ];
 const slowestShown = 5;
-/** What takes longest comes first, so that what is short fills the lanes to the end. */
+/** A file is of the first kind that matches. Slow kinds start first, so that no lane is left alone with a slow file. */
 const kinds = {
   runs: /^test\/(e2e|readme|recipes|harness\/targets\/submission\/run)/,
   processes:
     /^test\/(harness\/(bench\/processes|build|cli|engine|targets|runtime\/(?!sim))|nodes\/host|reports\/.*browser)/,
+  heavy: /\.fuzz\.|[bB]ugs\.|\/directed\/|\/bench\/(simulated|staleness)\//,
   computing: /./,
 };
 
@@ -50,7 +53,7 @@ let passed = 0;
 
 /** Runs an npm script to its end; its output is shown only when it fails. */
 async function check(script: string): Promise<void> {
-  const { ok, stdall, duration } = await $({ quiet: true, nothrow: true })`npm run --silent ${script}`;
+  const { ok, stdall, duration } = await $({ nothrow: true })`npm run --silent ${script}`;
   print(`${ok ? '✔' : '✘'} ${script} (${rounded(duration / 1000)})`);
   if (ok) passed++;
   else failed.push({ title: script, text: `${script}\n${stdall}`, command: `npm run ${script}` });
@@ -116,15 +119,12 @@ function tell(outcome: Outcome): void {
 }
 
 function repeatLine(file: string, title: string): string {
-  const filter = title === '' ? '' : ` -f '${title.replaceAll("'", `'\\''`)}'`;
+  const filter = title === '' ? '' : ` -f ${shellQuote(title)}`;
   return `npx mocha ${file}${filter}`;
 }
 
 function testFiles(filters: readonly string[]): string[] {
-  const all = readdirSync('test', { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.test\.tsx?$/.test(file))
-    .map((file) => `test/${file}`)
-    .sort();
+  const all = glob.sync('test/**/*.test.{ts,tsx}').sort();
   return filters.length === 0 ? all : all.filter((file) => filters.some((filter) => file.includes(filter)));
 }
 
@@ -150,6 +150,7 @@ async function runAll(checks: readonly string[], files: readonly string[]): Prom
         () =>
           check(script),
     ),
+    ...tasks('heavy'),
     ...tasks('computing'),
   ];
   const work = async (lane: Lane, at: number): Promise<void> => {
