@@ -2,8 +2,8 @@
  * Operations on objects that hold one value a key, as reads and writes of numbered values: what all checkers work on
  * that follow a value from its writer to its readers.
  *
- * Failed operations and reads without an answer are left out: they constrain nothing. So is a cas from a value to
- * itself without an answer; one that matched is a read. A cas that answered `false` is an observation of another
+ * Failed operations and reads without a response are left out: they constrain nothing. So is a cas from a value to
+ * itself without a response; one that matched is a read. A cas that answered `false` is an observation of another
  * value, not of a value; whether a checker can use it, it says itself.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';

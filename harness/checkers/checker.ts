@@ -1,6 +1,6 @@
 /**
- * A checker decides from a history alone. It is pure: no clock, no I/O; the caller's budget says when to give up, and
- * whoever gives up answers `unknown`.
+ * A checker decides from a history alone. It is pure, with no clock and no I/O. When the caller's budget runs out, it
+ * returns `unknown`.
  */
 import type { History } from '../history/columns/history.ts';
 import type { Verdict } from '../contract/verdict.ts';

@@ -1,5 +1,5 @@
 /**
- * Sessions: what a process did, one operation after the other. An operation without an answer may take effect at any later
+ * Sessions: what a process did, one operation after the other. An operation without a response may take effect at any later
  * time, also after what its process does next: where that goes on, the open operation is a session of its own.
  */
 import type { History } from '../history/columns/history.ts';

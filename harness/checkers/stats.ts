@@ -1,7 +1,4 @@
-/**
- * Counts outcomes, and refuses to call a run good in which nothing was judged: if no operation of some kind ever
- * succeeded, what the system would have answered is unknown.
- */
+/** Counts outcomes. If no operation of some kind succeeded, the run says nothing about it and the result is unknown. */
 import { listed } from './describe.ts';
 import type { History } from '../history/columns/history.ts';
 import { okOutcome, failOutcome } from '../history/columns/operations.ts';

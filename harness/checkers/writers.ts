@@ -1,4 +1,4 @@
-/** Who wrote which value to which key: a hash table over the accesses, without an object or a string per write. */
+/** The index from key and value to the writing access: a hash table that allocates nothing per write. */
 import { noValue, type Accesses } from './accesses.ts';
 
 /** Nobody wrote it. */

@@ -30,7 +30,7 @@ export interface SpecDefinition<S extends Json> {
   readonly init: S | ((initial: Json | undefined) => S);
   /**
    * The state after the operation with this output, or `inconsistent` when it cannot have answered that. The output is
-   * `unknown` of an operation without an answer: then the state must follow that follows from any answer. It must not
+   * `unknown` of an operation without a response: then the state must follow that follows from any answer. It must not
    * change what it is given, and must answer the same whenever it is asked the same.
    */
   step(state: S, input: Input, output: Output): S | 'inconsistent';

@@ -57,7 +57,7 @@ export interface SequentialSpec<S = unknown> {
   /** Whether operations on different keys are independent (P-compositionality). */
   readonly byKey: boolean;
   /**
-   * Operations that change nothing, whatever they answer: without an answer they constrain nothing. The state after one
+   * Operations that change nothing, whatever they answer: without a response they constrain nothing. The state after one
    * may only tell more exactly what was there before it.
    */
   readonly observers: readonly string[];

@@ -2,7 +2,7 @@
  * Queues that promise no order. What went into an `unordered-queue` comes out once; out of an `at-least-once-queue` it
  * may come again, since such a queue repeats what it has no word of.
  *
- * Nobody knows what a dequeue without an answer took. Its element is chosen when the queue is found empty: until then
+ * Nobody knows what a dequeue without a response took. Its element is chosen when the queue is found empty: until then
  * the dequeue may as well be still to come.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
@@ -16,7 +16,7 @@ type Bag = readonly string[];
 export interface UnorderedQueueState {
   /** What has not come out, as far as anybody knows. */
   readonly waiting: Bag;
-  /** How many dequeues without an answer took one of those. */
+  /** How many dequeues without a response took one of those. */
   readonly taken: number;
   /** What may come out again, each once. */
   readonly repeatable: Bag;

@@ -3,13 +3,13 @@ import { none, type ReadsFrom } from '../readsFrom.ts';
 import type { Edges } from '../graph/edges.ts';
 import type { Findings } from './findings.ts';
 import type { Order } from './order.ts';
-import { wayFrom, type Leap, type Way, type Web } from './paths.ts';
-import { stationsOf, Explainer } from './explainer.ts';
+import { shortestPath, type Hop, type Path, type CausalGraph } from './paths.ts';
+import { operationsOnPath, Explainer } from './explainer.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
 /** So many violations of a kind are explained. */
 export const explainedMax = 8;
-/** So many ways round a cycle are compared. */
+/** So many paths round a cycle are compared. */
 const comparedMax = 16;
 
 /** Reads and writes that wait for each other (CyclicCO). */
@@ -18,8 +18,8 @@ export function explainCyclicOrder({ readsFrom, readers, order }: Findings): Ano
   const closing = cycle?.at(-1);
   if (!cycle || !closing) return [];
   const explainer = new Explainer(readsFrom);
-  const stations = stationsOf(closing.to, cycle.slice(0, -1), closing.from);
-  const explanation = `${explainer.chain(stations)}, but process ${explainer.process(closing.to)} had already read that value, so these operations form a causal cycle`;
+  const operations = operationsOnPath(closing.to, cycle.slice(0, -1), closing.from);
+  const explanation = `${explainer.chain(operations)}, but process ${explainer.process(closing.to)} had already read that value, so these operations form a causal cycle`;
   return [explainer.anomaly('CyclicCO', explanation)];
 }
 
@@ -29,22 +29,22 @@ export function explainInitialReads({ readsFrom, readers, initial }: Findings): 
     const write = initial.before.at(edge) ?? 0;
     const read = initial.because.at(edge) ?? 0;
     const explainer = new Explainer(readsFrom);
-    const way = wayFrom({ readsFrom, readers }, write, read) ?? [];
-    const explanation = `${explainer.chain(stationsOf(write, way, read))}, as if ${explainer.value(write)} had never been written`;
+    const path = shortestPath({ readsFrom, readers }, write, read) ?? [];
+    const explanation = `${explainer.chain(operationsOnPath(write, path, read))}, as if ${explainer.value(write)} had never been written`;
     return explainer.anomaly('WriteCOInitRead', explanation, read);
   });
 }
 
 /** Reads of what they know to be overwritten (WriteCORead). */
 export function explainOverwritten({ readsFrom, readers, overwritten }: Findings): Anomaly[] {
-  const web = { readsFrom, readers };
+  const graph = { readsFrom, readers };
   return firstByRead(overwritten).map((edge) => {
     const later = overwritten.before.at(edge) ?? 0;
     const earlier = overwritten.after.at(edge) ?? 0;
     const read = overwritten.because.at(edge) ?? 0;
     const explainer = new Explainer(readsFrom);
-    const overwriting = stationsOf(earlier, wayFrom(web, earlier, later) ?? [], later);
-    const knowing = stationsOf(later, wayFrom(web, later, read) ?? [], read);
+    const overwriting = operationsOnPath(earlier, shortestPath(graph, earlier, later) ?? [], later);
+    const knowing = operationsOnPath(later, shortestPath(graph, later, read) ?? [], read);
     const explanation = `${explainer.chain([...overwriting, ...knowing])}, although ${explainer.value(later)} had overwritten it`;
     return explainer.anomaly('WriteCORead', explanation, read);
   });
@@ -57,83 +57,83 @@ export function explainCyclicConflicts({
   conflicts,
   conflictOrder,
 }: Findings): Anomaly[] {
-  const web = { readsFrom, readers, edges: conflicts };
-  const cycle = shortestCycle(web, conflictOrder, conflicts);
+  const graph = { readsFrom, readers, edges: conflicts };
+  const cycle = shortestCycle(graph, conflictOrder, conflicts);
   if (!cycle) return [];
   const explainer = new Explainer(readsFrom);
-  const sentences = partsBetween(cycle, ({ edge }) => edge !== none).map(({ leap, start, way }) => {
-    const then = leap.from === start ? '' : ` ${reasonOf(explainer, start, way, leap.from)};`;
-    return `${then} ${conflictSentence(web, explainer, leap)}`.trim();
+  const sentences = partsBetween(cycle, ({ edge }) => edge !== none).map(({ hop, start, path }) => {
+    const then = hop.from === start ? '' : ` ${reasonOf(explainer, start, path, hop.from)};`;
+    return `${then} ${conflictSentence(graph, explainer, hop)}`.trim();
   });
   const explanation = `${sentences.join('; ')}: no single order of the writes explains what every session read`;
   return [explainer.anomaly('CyclicCF', explanation)];
 }
 
-function reasonOf(explainer: Explainer, start: number, way: Way, goal: number): string {
-  return `${explainer.chain(stationsOf(start, way, goal))}, so ${explainer.assignment(start)} precedes ${explainer.assignment(goal)}`;
+function reasonOf(explainer: Explainer, start: number, path: Path, goal: number): string {
+  return `${explainer.chain(operationsOnPath(start, path, goal))}, so ${explainer.assignment(start)} precedes ${explainer.assignment(goal)}`;
 }
 
 function conflictSentence(
-  { readsFrom, readers, edges }: Web,
+  { readsFrom, readers, edges }: CausalGraph,
   explainer: Explainer,
-  { edge, from, to }: Leap,
+  { edge, from, to }: Hop,
 ): string {
   const read = edges?.because.at(edge) ?? 0;
-  const way = wayFrom({ readsFrom, readers }, from, read) ?? [];
-  return `${explainer.chain(stationsOf(from, way, read))}, so ${explainer.assignment(from)} precedes ${explainer.assignment(to)}`;
+  const path = shortestPath({ readsFrom, readers }, from, read) ?? [];
+  return `${explainer.chain(operationsOnPath(from, path, read))}, so ${explainer.assignment(from)} precedes ${explainer.assignment(to)}`;
 }
 
-/** What stands between the leaps of a kind, once round the cycle: each such leap with the way that leads to it. */
+/** What stands between the hops of a kind, once round the cycle: each such hop with the path that leads to it. */
 export function partsBetween(
-  cycle: Way,
-  isMeant: (leap: Leap) => boolean,
-): { readonly leap: Leap; readonly start: number; readonly way: Way }[] {
+  cycle: Path,
+  isMeant: (hop: Hop) => boolean,
+): { readonly hop: Hop; readonly start: number; readonly path: Path }[] {
   const first = cycle.findIndex(isMeant);
   const turned = [...cycle.slice(first + 1), ...cycle.slice(0, first + 1)];
-  const parts: { leap: Leap; start: number; way: Way }[] = [];
+  const parts: { hop: Hop; start: number; path: Path }[] = [];
   let start = cycle[first]?.to ?? none;
-  let way: Leap[] = [];
-  for (const leap of turned) {
-    if (!isMeant(leap)) way.push(leap);
+  let path: Hop[] = [];
+  for (const hop of turned) {
+    if (!isMeant(hop)) path.push(hop);
     else {
-      parts.push({ leap, start, way });
-      start = leap.to;
-      way = [];
+      parts.push({ hop, start, path });
+      start = hop.to;
+      path = [];
     }
   }
   return parts;
 }
 
-/** A cycle of as few leaps as can be found: a way, and the leap that leads back to where it began. */
-function shortestCycle(web: Web, order: Order, edges: Edges | undefined): Way | undefined {
-  let shortest: Way | undefined;
-  for (const closing of cycleOfSessions(web.readsFrom, order, edges).slice(0, comparedMax)) {
-    const way = wayFrom(web, closing.to, closing.from);
-    if (way && (!shortest || way.length + 1 < shortest.length)) shortest = [...way, closing];
+/** A cycle of as few hops as can be found: a path, and the hop that leads back to where it began. */
+function shortestCycle(graph: CausalGraph, order: Order, edges: Edges | undefined): Path | undefined {
+  let shortest: Path | undefined;
+  for (const closing of cycleOfSessions(graph.readsFrom, order, edges).slice(0, comparedMax)) {
+    const path = shortestPath(graph, closing.to, closing.from);
+    if (path && (!shortest || path.length + 1 < shortest.length)) shortest = [...path, closing];
   }
   return shortest;
 }
 
-/** The leaps of a cycle of sessions, each of which waits for the next one. */
-function cycleOfSessions(readsFrom: ReadsFrom, { reached }: Order, edges: Edges | undefined): Leap[] {
+/** The hops of a cycle of sessions, each of which waits for the next one. */
+function cycleOfSessions(readsFrom: ReadsFrom, { reached }: Order, edges: Edges | undefined): Hop[] {
   const { sessionCount, sessionStart, session } = readsFrom;
   let at = 0;
   while (at < sessionCount && (reached[at] ?? 0) === (sessionStart[at + 1] ?? 0)) at++;
   if (at === sessionCount) return [];
   const awaited = edges && unreachedEdges(readsFrom, reached, edges);
-  const leaps: Leap[] = [];
+  const hops: Hop[] = [];
   const place = new Map<number, number>();
   while (!place.has(at)) {
-    place.set(at, leaps.length);
+    place.set(at, hops.length);
     const id = reached[at] ?? 0;
     const source = readsFrom.from[id] ?? none;
     const isSourceMissing = source >= 0 && source >= (reached[session[source] ?? 0] ?? 0);
     const edge = isSourceMissing ? none : (awaited?.get(id) ?? none);
     const from = isSourceMissing ? source : (edges?.before.at(edge) ?? source);
-    leaps.push({ from, to: id, edge });
+    hops.push({ from, to: id, edge });
     at = session[from] ?? 0;
   }
-  return leaps.slice(place.get(at));
+  return hops.slice(place.get(at));
 }
 
 /** By operation: an edge that leads to it from where the order has not reached. */

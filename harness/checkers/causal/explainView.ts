@@ -2,12 +2,12 @@
 import type { Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
 import { partsBetween } from './explain.ts';
-import { wayFrom, type Leap, type Way, type Web } from './paths.ts';
-import { stationsOf, Explainer } from './explainer.ts';
+import { shortestPath, type Hop, type Path, type CausalGraph } from './paths.ts';
+import { operationsOnPath, Explainer } from './explainer.ts';
 import type { View } from './view.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** So many ways round a cycle are compared. */
+/** So many paths round a cycle are compared. */
 const comparedMax = 16;
 /** So many steps of an argument are told. */
 const stepsMax = 12;
@@ -25,7 +25,7 @@ export function explainView({ readsFrom, readers, view, countsOthersReads }: Vie
   const { contradiction, edges, session } = view;
   if (!contradiction) return [];
   const sees = (read: number): boolean => countsOthersReads || readsFrom.session[read] === session;
-  const web: Web = { readsFrom, readers, sees, edges };
+  const graph: CausalGraph = { readsFrom, readers, sees, edges };
   const explainer = new Explainer(readsFrom);
   if (contradiction.kind === 'future') {
     const { write, read } = contradiction;
@@ -34,75 +34,75 @@ export function explainView({ readsFrom, readers, view, countsOthersReads }: Vie
   }
   if (contradiction.kind === 'initial') {
     const { write, read } = contradiction;
-    const way = wayFrom(web, write, read) ?? [];
-    const steps = stepsFor(web, explainer, way);
-    const end = `${waySentence(explainer, write, way, read)}, as if ${explainer.value(write)} had never been written`;
+    const path = shortestPath(graph, write, read) ?? [];
+    const steps = stepsFor(graph, explainer, path);
+    const end = `${pathSentence(explainer, write, path, read)}, as if ${explainer.value(write)} had never been written`;
     return [explainer.anomaly('WriteHBInitRead', [...steps, end].join('; '), read)];
   }
-  const cycle = cycleThrough(web, contradiction.write);
-  const steps = stepsFor(web, explainer, cycle);
+  const cycle = cycleThrough(graph, contradiction.write);
+  const steps = stepsFor(graph, explainer, cycle);
   const parts = partsBetween(cycle, ({ edge }) => edge !== none).filter(
-    ({ leap, start }) => leap.from !== start,
+    ({ hop, start }) => hop.from !== start,
   );
-  const ways = parts.map(
-    ({ leap, start, way }) => `but ${explainer.chain(stationsOf(start, way, leap.from))}`,
+  const paths = parts.map(
+    ({ hop, start, path }) => `but ${explainer.chain(operationsOnPath(start, path, hop.from))}`,
   );
   const whose = `no order of these writes explains what process ${explainer.process(edges.because.at(0) ?? 0)} read`;
-  return [explainer.anomaly('CyclicHB', `${[...steps, ...ways].join('; ')}: ${whose}`, contradiction.write)];
+  return [explainer.anomaly('CyclicHB', `${[...steps, ...paths].join('; ')}: ${whose}`, contradiction.write)];
 }
 
 /** The shortest cycle that leads through an edge to this write. */
-function cycleThrough(web: Web, write: number): Way {
-  const { edges } = web;
-  let shortest: Way = [];
+function cycleThrough(graph: CausalGraph, write: number): Path {
+  const { edges } = graph;
+  let shortest: Path = [];
   let compared = 0;
   for (let edge = (edges?.length ?? 0) - 1; edge >= 0 && compared < comparedMax; edge--) {
     if (!edges || edges.after.at(edge) !== write) continue;
     const from = edges.before.at(edge) ?? 0;
-    const way = wayFrom(web, write, from);
+    const path = shortestPath(graph, write, from);
     compared++;
-    if (way && (shortest.length === 0 || way.length + 1 < shortest.length))
-      shortest = [...way, { from, to: write, edge }];
+    if (path && (shortest.length === 0 || path.length + 1 < shortest.length))
+      shortest = [...path, { from, to: write, edge }];
   }
   return shortest;
 }
 
-/** Why each edge of a way holds, what it rests on before it. */
-function stepsFor(web: Web, explainer: Explainer, way: Way): string[] {
-  const needed = new Map<number, Way>();
-  const open = edgesIn(way);
+/** Why each edge of a path holds, what it rests on before it. */
+function stepsFor(graph: CausalGraph, explainer: Explainer, path: Path): string[] {
+  const needed = new Map<number, Path>();
+  const open = edgesIn(path);
   for (let edge = open.pop(); edge !== undefined && needed.size < stepsMax; edge = open.pop()) {
     if (needed.has(edge)) continue;
-    const from = web.edges?.before.at(edge) ?? 0;
-    const read = web.edges?.because.at(edge) ?? 0;
+    const from = graph.edges?.before.at(edge) ?? 0;
+    const read = graph.edges?.because.at(edge) ?? 0;
     // An edge rests on earlier ones only.
-    const knowing = wayFrom({ ...web, edgesMax: edge }, from, read) ?? [];
+    const knowing = shortestPath({ ...graph, edgesMax: edge }, from, read) ?? [];
     needed.set(edge, knowing);
     open.push(...edgesIn(knowing));
   }
   return [...needed]
     .sort(([a], [b]) => a - b)
     .map(([edge, knowing]) => {
-      const from = web.edges?.before.at(edge) ?? 0;
-      const to = web.edges?.after.at(edge) ?? 0;
-      const read = web.edges?.because.at(edge) ?? 0;
-      return `${waySentence(explainer, from, knowing, read)}, so it saw ${explainer.assignment(from)} before ${explainer.assignment(to)}`;
+      const from = graph.edges?.before.at(edge) ?? 0;
+      const to = graph.edges?.after.at(edge) ?? 0;
+      const read = graph.edges?.because.at(edge) ?? 0;
+      return `${pathSentence(explainer, from, knowing, read)}, so it saw ${explainer.assignment(from)} before ${explainer.assignment(to)}`;
     });
 }
 
-function edgesIn(way: Way): number[] {
-  return way.flatMap(({ edge }) => (edge === none ? [] : [edge]));
+function edgesIn(path: Path): number[] {
+  return path.flatMap(({ edge }) => (edge === none ? [] : [edge]));
 }
 
-/** A way in words; what its edges rest on is told by steps before. */
-function waySentence(explainer: Explainer, start: number, way: Way, goal: number): string {
-  const first = way.findIndex(({ edge }) => edge !== none);
-  if (first === -1) return explainer.chain(stationsOf(start, way, goal));
-  const { from, to } = way[first] as Leap;
+/** A path in words; what its edges rest on is told by steps before. */
+function pathSentence(explainer: Explainer, start: number, path: Path, goal: number): string {
+  const first = path.findIndex(({ edge }) => edge !== none);
+  if (first === -1) return explainer.chain(operationsOnPath(start, path, goal));
+  const { from, to } = path[first] as Hop;
   const before =
     from === start
       ? ''
-      : `${explainer.chain(stationsOf(start, way.slice(0, first), from))}, which came before ${explainer.value(to)}; `;
-  const after = waySentence(explainer, to, way.slice(first + 1), goal);
+      : `${explainer.chain(operationsOnPath(start, path.slice(0, first), from))}, which came before ${explainer.value(to)}; `;
+  const after = pathSentence(explainer, to, path.slice(first + 1), goal);
   return `${before}${after}`;
 }

@@ -4,7 +4,7 @@ import { describeValue } from '../../specs/describe.ts';
 import { casPairOf, valueSeenBy, describeAction } from '../describe.ts';
 import { anomalyOfRows } from '../explain.ts';
 import { fromInitial, none, type ReadsFrom } from '../readsFrom.ts';
-import type { Way } from './paths.ts';
+import type { Path } from './paths.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
 /** Collects the operations that a sentence names. */
@@ -17,7 +17,7 @@ export class Explainer {
   }
 
   /** `wrote 5 to x at n1 (ops 0–1)`, `read 5 from x (ops 2–3)`, `changed x from 5 to 6 (ops 4–5)`. */
-  deed(id: number): string {
+  action(id: number): string {
     const { history, writes, from, row } = this.readsFrom;
     this.rows.add(row[id] ?? 0);
     return describeAction(history.operation(row[id] ?? 0), {
@@ -28,7 +28,7 @@ export class Explainer {
 
   /** `process 1 wrote 5 to x (ops 0–1)`. */
   act(id: number): string {
-    return `process ${this.process(id)} ${this.deed(id)}`;
+    return `process ${this.process(id)} ${this.action(id)}`;
   }
 
   /** What happened in this order, each session's operations together. */
@@ -38,7 +38,7 @@ export class Explainer {
     for (const id of ids) {
       if (id === last) continue;
       const isSame = last !== none && this.readsFrom.session[id] === this.readsFrom.session[last];
-      text += isSame ? `, then ${this.deed(id)}` : `${text === '' ? '' : '; '}${this.act(id)}`;
+      text += isSame ? `, then ${this.action(id)}` : `${text === '' ? '' : '; '}${this.act(id)}`;
       last = id;
     }
     return text;
@@ -82,7 +82,7 @@ export class Explainer {
   }
 }
 
-/** The operations on a way, its ends included. */
-export function stationsOf(start: number, way: Way, goal: number): number[] {
-  return [start, ...way.flatMap(({ from, to }) => [from, to]), goal];
+/** The operations on a path, its ends included. */
+export function operationsOnPath(start: number, path: Path, goal: number): number[] {
+  return [start, ...path.flatMap(({ from, to }) => [from, to]), goal];
 }

@@ -1,6 +1,6 @@
 /**
- * Typed arrays that are made often, or grow. A search of eighty operations needs fifty of them, and to make one takes V8
- * longer than to fill it: so small ones are cut from blocks, each part of a block once, so that it holds zeros.
+ * Pooled allocation of small typed arrays. A search of eighty operations needs fifty of them, and V8 takes longer to
+ * allocate one than to fill it. So they are cut from shared blocks; no part is reused, so each starts as zeros.
  */
 
 const blockLength = 16 * 1024;

@@ -35,7 +35,7 @@ export const noPart = -1;
 
 /**
  * What must be explained, and open operations that may have taken effect, key by key. Operations that failed are left
- * out, and observers without an answer: an operation that changes no state and tells nothing is explained by any
+ * out, and observers without a response: an operation that changes no state and tells nothing is explained by any
  * order. O(operations).
  */
 export function partsOf(history: History, spec: SequentialSpec): Parts {

@@ -1,6 +1,6 @@
 /** A cycle of operations of which each has to be before the next, as sentences. */
-import { Digraph } from '../graph/cycles.ts';
-import { act, deed, element, type Finding } from './finding.ts';
+import type { Digraph } from '../graph/cycles.ts';
+import { act, action, element, type Finding } from './finding.ts';
 import type { Lists } from './lists.ts';
 
 /** Why one operation is before another. */
@@ -33,7 +33,7 @@ export function findingOfCycle(lists: Lists, graph: Digraph, kind: string): Find
 function clause(lists: Lists, node: number, next: number, reason: number): string {
   switch (reason) {
     case reasons.session:
-      return `${act(lists, node)}, then ${deed(lists, next)}`;
+      return `${act(lists, node)}, then ${action(lists, next)}`;
     case reasons.saw:
       return `${act(lists, node)}, and ${act(lists, next)}, which includes it`;
     case reasons.missed:

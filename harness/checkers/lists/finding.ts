@@ -21,14 +21,14 @@ export function anomalyOf({ history, row }: Lists, { kind, nodes, sentence }: Fi
 }
 
 /** `appended 3 to x at n1 (ops 0–1)`, `read [1,3] from x (ops 2–3)`. */
-export function deed({ history, row }: Lists, node: number): string {
+export function action({ history, row }: Lists, node: number): string {
   return describeAction(history.operation(row[node] ?? 0), { empty: [] });
 }
 
 /** `process 1 appended 3 to x (ops 0–1)`. */
 export function act(lists: Lists, node: number): string {
   const { invocation } = lists.history.operation(lists.row[node] ?? 0);
-  return `process ${invocation.process} ${deed(lists, node)}`;
+  return `process ${invocation.process} ${action(lists, node)}`;
 }
 
 /** The element that an append added. */

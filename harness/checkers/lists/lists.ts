@@ -2,7 +2,7 @@
  * Histories of lists that are appended to and read whole, as nodes in columns. Every element is appended once, so a read
  * tells which appends it saw, and in which order.
  *
- * Left out is what constrains nothing: operations that failed, reads without an answer, and appends without an answer
+ * Left out is what constrains nothing: operations that failed, reads without a response, and appends without a response
  * whose element nobody read.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';

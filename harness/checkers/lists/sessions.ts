@@ -12,7 +12,7 @@
 import type { Budget } from '../checker.ts';
 import type { SessionLevel } from '../sessions/sessionGuarantee.ts';
 import { budgetUsedUp } from '../undecided.ts';
-import { act, deed, element, type Finding } from './finding.ts';
+import { act, action, element, type Finding } from './finding.ts';
 import type { Lists } from './lists.ts';
 import { ordersOf } from './orders.ts';
 
@@ -79,7 +79,7 @@ function refuteOwn(
     const missing = firstMissing(expected, expectedCount, shown);
     if (missing === undefined) continue;
     const before = isOfWrites ? missing : earlierRead(lists, missing, node);
-    const without = `${deed(lists, node)}, which is missing ${element(lists, missing)}`;
+    const without = `${action(lists, node)}, which is missing ${element(lists, missing)}`;
     return { kind: level, nodes: [before, node], sentence: `${act(lists, before)}, and then ${without}` };
   }
   return undefined;
@@ -160,12 +160,12 @@ function disorder(
     return {
       kind: level,
       nodes: [earlier, later, read],
-      sentence: `${act(lists, earlier)}, then ${deed(lists, later)}, ${shows}`,
+      sentence: `${act(lists, earlier)}, then ${action(lists, later)}, ${shows}`,
     };
   const saw = earlierRead(lists, earlier, later);
   return {
     kind: level,
     nodes: [earlier, saw, later, read],
-    sentence: `${act(lists, saw)}, then ${deed(lists, later)}, ${shows}`,
+    sentence: `${act(lists, saw)}, then ${action(lists, later)}, ${shows}`,
   };
 }

@@ -11,7 +11,7 @@ import { counted } from '../describe.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { answersOf, described } from './answers.ts';
 import { Elements } from './elements.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { elementsRead } from './listReads.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';

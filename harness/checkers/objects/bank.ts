@@ -11,7 +11,7 @@ import type { Budget, Checker } from '../checker.ts';
 import { describeOperation } from '../describe.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { answersOf, described, type Answer } from './answers.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 

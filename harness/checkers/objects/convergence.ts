@@ -5,7 +5,7 @@
  * Nodes that agree in their last answers have converged. Nodes that disagree may still be exchanging what they have. So
  * it is a violation only if the reads after the last change show, in several rounds one after the other in which every
  * node answered, that nobody changed its mind; and if they would show that to somebody who sees a single copy, too:
- * each round in which two answers were given takes a change of that copy, and only operations without an answer can
+ * each round in which two answers were given takes a change of that copy, and only operations without a response can
  * have made one. Hence more rounds than those, and two at least. Everything else is undecided.
  */
 import type { History } from '../../history/columns/history.ts';
@@ -16,7 +16,7 @@ import { appendTo } from '../graph/groups.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { AnswerNames } from './answerNames.ts';
 import { described } from './answers.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';

@@ -12,7 +12,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { StockBounds, type Bounds } from './bounds.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { nodeOf } from './rows.ts';
 import { stocksOf, type Stock } from './stocks.ts';

@@ -1,6 +1,6 @@
 /**
- * What a checker of this folder found: anomalies in words, so many of a kind, and counts of all. A history with a
- * million lost elements needs a few explained ones and their number, not a million sentences.
+ * Collects the anomalies of an object checker. All are counted, but only the first few of each kind are explained: a
+ * history may have a million lost elements.
  */
 import type { History } from '../../history/columns/history.ts';
 import { describeOperation } from '../describe.ts';

@@ -5,7 +5,7 @@ import { okOutcome } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { leader as leaderSpec, sightingOf } from '../../specs/leader.ts';
 import type { Checker } from '../checker.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 

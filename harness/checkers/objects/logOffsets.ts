@@ -13,7 +13,7 @@ import type { Offset } from '../../specs/offsets.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { reportCommitted } from './committedOffsets.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { ascending, logOf, positionOf, type Log, type Poll } from './logs.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';

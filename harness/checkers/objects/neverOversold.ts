@@ -12,7 +12,7 @@ import type { Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
 import { Amounts } from './amounts.ts';
 import { described } from './answers.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { inOrderOfEnd } from './rows.ts';
 import { hasStocks, stocksOf, type Stock } from './stocks.ts';

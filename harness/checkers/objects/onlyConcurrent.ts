@@ -16,7 +16,7 @@ import { reference } from '../describe.ts';
 import { budgetUsedUp, notAccesses } from '../undecided.ts';
 import { Writers, noWriter } from '../writers.ts';
 import { siblingIds } from './answerNames.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { nodeOf } from './rows.ts';
 

@@ -16,7 +16,7 @@ import { Writers } from '../writers.ts';
 import { siblingIds } from './answerNames.ts';
 import { answersOf, described } from './answers.ts';
 import { Elements } from './elements.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { elementsRead } from './listReads.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
@@ -56,7 +56,7 @@ function checkValues(accesses: Accesses, initial: number, findings: Findings): v
   const reported = new Set<number>();
   for (let at = 0; at < length; at++) {
     const value = seen[at] ?? noValue;
-    // An update without an answer saw nothing for sure.
+    // An update without a response saw nothing for sure.
     const isUnsure = kind[at] === mismatchAccess || (kind[at] === updateAccess && end[at] === never);
     if (value === noValue || value === initial || isUnsure) continue;
     const isWritten = (id: number): boolean =>

@@ -1,7 +1,6 @@
 /**
- * The end of a history, key by key: what was read after the last operation that may have changed the key had ended, and
- * after the last act of the nemesis, if there was one: while a network is cut, replicas that are cut off owe nobody what
- * the others know. Nothing changes any more then, but for operations without an answer: they may take effect at any time.
+ * The final reads of a key: those that start after its last update and after the last nemesis event, since partitioned
+ * replicas need not agree. From then on only updates with an unknown outcome can still change the key.
  */
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, noEvent, okOutcome, openOutcome } from '../../history/columns/operations.ts';
@@ -14,7 +13,7 @@ export interface Quiescence {
   readonly finalReads: readonly number[];
   /** The observers that began in it and were refused, or got no answer. */
   readonly refusedReads: readonly number[];
-  /** How many operations without an answer may change the key. */
+  /** How many operations without a response may change the key. */
   readonly openUpdates: number;
 }
 

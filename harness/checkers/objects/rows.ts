@@ -60,7 +60,7 @@ export interface QueueRows {
   readonly dequeues: readonly number[];
   /** Dequeues that found the queue empty. */
   readonly empties: readonly number[];
-  /** Dequeues without an answer. */
+  /** Dequeues without a response. */
   readonly open: readonly number[];
   /** Ids of the elements that were there at the beginning. */
   readonly initial: readonly number[];

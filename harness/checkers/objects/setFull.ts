@@ -16,7 +16,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
 import { elementFates } from './elementFates.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { Latencies } from './latencies.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';

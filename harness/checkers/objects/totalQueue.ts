@@ -5,7 +5,7 @@
  * - Invented, duplicated: every dequeue of an element needs an enqueue of its own that began before the dequeue ended.
  *   (Matching the dequeues by end to the enqueues by start decides that exactly.)
  * - Lost: a dequeue that found the queue empty says that everything acknowledged before it began was taken. What is
- *   never dequeued was then lost, but for one element for each dequeue without an answer that began before that.
+ *   never dequeued was then lost, but for one element for each dequeue without a response that began before that.
  *   What stays in a queue that was not found empty afterwards is undecided.
  * - Overtaking: two elements come out in the order in which they went in. This can only add violations; it is looked for
  *   where a queue promises an order.
@@ -19,7 +19,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { atLeastOnceQueue, unorderedQueue } from '../../specs/unorderedQueue.ts';
 import type { Checker } from '../checker.ts';
 import { listAnswered } from './answers.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { reportLost } from './lostElements.ts';
 import { objectChecker } from './objectChecker.ts';
 import { reportOvertaking } from './overtaking.ts';

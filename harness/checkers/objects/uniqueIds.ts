@@ -4,7 +4,7 @@ import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
 import type { Checker } from '../checker.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 
 /** Every id that was given out is another one. O(operations). */

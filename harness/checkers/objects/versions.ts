@@ -11,7 +11,7 @@ import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { versionIn } from '../../specs/versionedRegister.ts';
 import type { Checker } from '../checker.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 

@@ -10,7 +10,7 @@ import type { Checker } from '../checker.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { answersOf, described, listAnswered, notAList } from './answers.ts';
 import { Elements } from './elements.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { inOrderOfEnd, rowsByKey } from './rows.ts';
 

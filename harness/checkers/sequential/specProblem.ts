@@ -44,7 +44,7 @@ export function specProblem(
   };
 }
 
-/** Rows that matter: not those that failed, nor observers without an answer. */
+/** Rows that matter: not those that failed, nor observers without a response. */
 export function rowsOf({ operations, events }: History, spec: SequentialSpec): Int32Array {
   const rows = new Int32Array(operations.length);
   let count = 0;

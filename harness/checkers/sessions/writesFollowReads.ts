@@ -10,8 +10,8 @@
  */
 import type { Budget } from '../checker.ts';
 import type { Findings } from '../causal/findings.ts';
-import { journeyBetween, type Journey, type Web } from '../causal/paths.ts';
-import { stationsOf } from '../causal/explainer.ts';
+import { routeBetween, type Route, type CausalGraph } from '../causal/paths.ts';
+import { operationsOnPath } from '../causal/explainer.ts';
 import { membersOfGroup } from '../graph/groups.ts';
 import { fromInitial, none } from '../readsFrom.ts';
 import { breachesMax, type Breach } from './breach.ts';
@@ -62,12 +62,12 @@ class BreachSearch {
     }
     if (!this.budget.spend(readsFrom.length)) return false;
     const isWrong = (id: number): boolean => readsFrom.key[id] === key && readsFrom.from[id] === fromInitial;
-    const journey = this.travel(seeing, wrong, isWrong);
-    if (journey === 'budget') return false;
-    if (journey)
+    const route = this.travel(seeing, wrong, isWrong);
+    if (route === 'budget') return false;
+    if (route)
       this.breaches.push({
-        steps: stationsOf(journey.start, journey.way, journey.goal),
-        missed: readsFrom.from[journey.start] ?? none,
+        steps: operationsOnPath(route.start, route.path, route.goal),
+        missed: readsFrom.from[route.start] ?? none,
       });
     return true;
   }
@@ -93,19 +93,19 @@ class BreachSearch {
     const forth = this.travel(reads, reads, (id) => id === missed);
     if (forth === 'budget' || !forth) return forth !== 'budget';
     const steps = [
-      ...stationsOf(forth.start, forth.way, forth.goal),
-      ...stationsOf(back.start, back.way, back.goal),
+      ...operationsOnPath(forth.start, forth.path, forth.goal),
+      ...operationsOnPath(back.start, back.path, back.goal),
     ];
     this.breaches.push({ steps, missed });
     return true;
   }
 
-  /** A journey that does not go beyond the last of some operations, in the order of co. */
+  /** A route that does not go beyond the last of some operations, in the order of co. */
   private travel(
     starts: readonly number[],
     last: readonly number[],
     isGoal: (id: number) => boolean,
-  ): Journey | 'budget' | undefined {
+  ): Route | 'budget' | undefined {
     const { readsFrom, readers } = this.findings;
     let placeMax = -1;
     for (const id of last) placeMax = Math.max(placeMax, this.place[id] ?? 0);
@@ -114,10 +114,10 @@ class BreachSearch {
       passed++;
       return (this.place[id] ?? 0) <= placeMax;
     };
-    const web: Web = { readsFrom, readers, isWithin };
+    const graph: CausalGraph = { readsFrom, readers, isWithin };
     const within = starts.filter((id) => (this.place[id] ?? 0) <= placeMax);
-    const journey = journeyBetween(web, within, isGoal);
-    return this.budget.spend(passed) ? journey : 'budget';
+    const route = routeBetween(graph, within, isGoal);
+    return this.budget.spend(passed) ? route : 'budget';
   }
 
   private readersOf(write: number): number[] {

@@ -3,7 +3,7 @@
  * a write w unless w was invoked after the read ended, or some other write lies entirely between w and the read. The
  * initial value counts as written before everything.
  *
- * A write without an answer never ended, so nothing comes entirely after it. A cas that succeeded is a read of the value
+ * A write without a response never ended, so nothing comes entirely after it. A cas that succeeded is a read of the value
  * that it found and a write of the one that it left; one that did not match is not looked at. Of a value that was
  * written several times, one write that may be returned is enough.
  *

@@ -20,7 +20,7 @@ export interface Versions {
   readonly count: number;
   /** -1 of the initial version. */
   readonly writeStart: Int32Array;
-  /** `never` of a write without an answer; -1 of the initial version. */
+  /** `never` of a write without a response; -1 of the initial version. */
   readonly writeEnd: Int32Array;
   /** The first end of its operations; -1 of the initial version, `never` if none ended. */
   readonly firstEnd: Int32Array;

@@ -4,7 +4,7 @@
  * others what a cluster is in `zones.ts`: nothing else can be between its operations.
  *
  * Inside a chain the order is fixed, so it is possible exactly if no operation ended before one of an earlier cluster
- * began. A write or cas without an answer counts if its value was read, or if a cas that counts compared with it;
+ * began. A write or cas without a response counts if its value was read, or if a cas that counts compared with it;
  * others may be left out, since the next thing that happens is a plain write, which does not care.
  *
  * A cas that did not match only adds a constraint: what is impossible without it stays so, and what is possible is

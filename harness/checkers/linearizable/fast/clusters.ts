@@ -3,7 +3,7 @@
  * once, a write and all reads of its value form a cluster. Until its first operation ended its value was there, and it
  * was there again when its last one began: between these two events lies its zone.
  *
- * The value before the first operation has a virtual write that ended before everything. A write without an answer whose
+ * The value before the first operation has a virtual write that ended before everything. A write without a response whose
  * value nobody saw may never have happened, and counts for nothing. A value that is written twice but never seen makes
  * no difficulty: each of its writes is a cluster of its own.
  */

@@ -6,7 +6,7 @@
  * - no element was overtaken: enqueued before another one, and dequeued after it or never;
  * - whenever a dequeue found the queue empty, there was a moment at which no element was surely in it.
  *
- * An enqueue without an answer whose element nobody got may never have happened, and is left out. A dequeue without an
+ * An enqueue without a response whose element nobody got may never have happened, and is left out. A dequeue without an
  * answer may have taken any element: then this does not decide.
  */
 import { nullId } from '../../../history/columns/interner.ts';

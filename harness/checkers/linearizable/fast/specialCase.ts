@@ -10,7 +10,7 @@ import type { SequentialSpec } from '../../../specs/spec.ts';
 export interface Part {
   readonly history: History;
   readonly spec: SequentialSpec;
-  /** Rows of `history.operations`, by start; failed ones and observers without an answer are left out. */
+  /** Rows of `history.operations`, by start; failed ones and observers without a response are left out. */
   readonly rows: Int32Array;
   /** The state before the first operation, in the form that the spec's `init` takes. */
   readonly initial: Json | undefined;

@@ -141,7 +141,7 @@ class Sweep {
       const cluster = clusterOf[row] as number;
       const to = lastStart[cluster] as number;
       if (to !== start[row]) continue;
-      // A write without an answer that nobody saw may never have happened: it ends after everything, and lies nowhere.
+      // A write without a response that nobody saw may never have happened: it ends after everything, and lies nowhere.
       const from = firstEnd[cluster] as number;
       if ((forwardEnd[key] as number) < to && from < (forwardStart[key] as number)) this.giveUp(key);
       if (from >= to) continue;

@@ -73,7 +73,7 @@ class Sweep {
   private sum: number;
   /** The ends of acknowledged adds that have begun; those that have ended by now are counted. */
   private readonly inFlight: MinHeap;
-  /** Adds without an answer that have begun and are not counted. */
+  /** Adds without a response that have begun and are not counted. */
   private open = 0;
 
   constructor(part: Part, first: number) {

@@ -1,7 +1,7 @@
 /**
  * Looks for a total order that extends a partial one and keeps rules of the form "a before b, or c before d", which nobody
- * lists: an order is proposed, replayed, and asked what it breaks; only that becomes a rule, and the order is mended.
- * What cannot be mended is learned from, so the search is complete.
+ * lists: an order is proposed, replayed, and asked what it breaks; only that becomes a rule, and the order is repaired.
+ * What cannot be repaired is learned from, so the search is complete.
  */
 import type { Budget } from '../../checker.ts';
 import { Clauses, ruleOf, type Clause } from './clauses.ts';
@@ -21,8 +21,8 @@ export type Replay = (low: number, high: number, report: Report) => void;
 export type Found = 'order' | 'unknown' | { readonly refutedBy: ReadonlySet<number> };
 
 interface Rule extends Clause {
-  /** How often the order was mended for it. */
-  mended: number;
+  /** How often the order was repaired for it. */
+  repaired: number;
 }
 
 /** After so many conflicts, and one for so many points, hints are worth nothing. */
@@ -70,7 +70,7 @@ class Solver {
         next = 0;
         if (!this.isBroken()) return 'order';
       } else if (rule.literals.some((literal) => this.distance(literal) < 0)) next++;
-      else if (!this.mend(rule)) return this.refutedBy(rule);
+      else if (!this.repair(rule)) return this.refutedBy(rule);
     }
   }
 
@@ -123,7 +123,7 @@ class Solver {
     const name = first * literalsMax + second;
     let rule = this.rules.get(name);
     if (!rule) {
-      rule = { ...ruleOf(a < 0 ? [second] : [first, second]), mended: 0 };
+      rule = { ...ruleOf(a < 0 ? [second] : [first, second]), repaired: 0 };
       this.rules.set(name, rule);
       this.clauses.watchRule(rule);
     }
@@ -144,8 +144,8 @@ class Solver {
     return (hint[literals.before(literal)] as number) - (hint[literals.after(literal)] as number);
   }
 
-  /** Mends a rule of which nothing stands in the order, so nothing is set either. False when facts refute it. */
-  private mend(rule: Rule): boolean {
+  /** Repairs a rule of which nothing stands in the order, so nothing is set either. False when facts refute it. */
+  private repair(rule: Rule): boolean {
     const { clauses } = this;
     const open = rule.literals.filter((literal) => clauses.valueOf(literal) === 0);
     const [first, second] = open;
@@ -157,7 +157,7 @@ class Solver {
 
   /**
    * Takes the half that is more likely by the hints; where that leads to many conflicts, the one whose points stand nearer
-   * to each other. The first time that is no decision: the edge is not kept, since mending the order is mostly enough.
+   * to each other. The first time that is no decision: the edge is not kept, since repairing the order is mostly enough.
    */
   private choose(rule: Rule, first: number, second: number): void {
     const { clauses, order } = this;
@@ -171,7 +171,7 @@ class Solver {
       // Short ones are worth to be kept.
       if (forbidden.literals.length === 2 || forbidden.literals.length === 3) clauses.watch(forbidden);
       clauses.assign(opposite(chosen), forbidden);
-    } else if (rule.mended++ === 0) order.removeLast();
+    } else if (rule.repaired++ === 0) order.removeLast();
     else clauses.decide(chosen);
   }
 }

@@ -85,7 +85,7 @@ export class TotalOrder {
   }
 
   /**
-   * Inserts a → b and mends the order. If there is a way from b to a, it changes nothing and returns the edges of a short
+   * Inserts a → b and repairs the order. If there is a way from b to a, it changes nothing and returns the edges of a short
    * one. Only points that stand between the two are looked at.
    */
   insert(a: number, b: number, label: number): readonly number[] | undefined {

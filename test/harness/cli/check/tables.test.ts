@@ -240,9 +240,8 @@ describe('npm run check on tables', () => {
       const [a, b, c, d] = times.split(' ');
       const text = `op,value,${names}\nwrite,1,${a},${b}\nread,,${c},${d}\n`;
       return (
-        /(?:holds|1 version.*) at most|linearizable holds/.exec(
-          (await check(file('a.csv', text))).stdout,
-        )?.[0] ?? ''
+        /at most 1 version[^;\n]*|linearizable holds/.exec((await check(file('a.csv', text))).stdout)?.[0] ??
+        ''
       );
     };
     for (const [names, times] of [
