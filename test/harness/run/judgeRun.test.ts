@@ -177,7 +177,7 @@ describe('the judge', () => {
     const { history: refused } = parseDrawing('p0  |- x: write 1 -|  |- x: read -x  |- y: read -> null -|');
     const untried = judge({ ...input({ linearizable: good }), history: refused });
     assert.deepEqual([untried.valid, untried.figures?.lost], [true, null]);
-    assert.match(untried.figures?.whyNot?.lost ?? '', /final reads of x \(1 try\) failed/);
+    assert.match(untried.figures?.whyNot?.lost ?? '', /final reads of x \(1 attempt\) failed/);
     const heal = { index: history.length, timeNs: 1e9, process: 'nemesis', type: 'info', f: 'heal' } as const;
     const ended = judge({
       ...input({ linearizable: good }),
@@ -275,7 +275,7 @@ describe('the judge', () => {
   it('does not call a run valid in which nothing was judged', () => {
     const nothing = judge(input({ linearizable: good }, { history: [] }));
     assert.equal(nothing.valid, 'unknown');
-    assert.match(nothing.reasons.join(), /no operation was invoked/);
+    assert.match(nothing.reasons.join(), /the history has no operations/);
     const noRead = parseDrawing('p0  |- x: write 1 -|  |- x: read -x').history;
     const results = judge(input({ linearizable: good }, { history: noRead }));
     assert.equal(results.valid, 'unknown');
