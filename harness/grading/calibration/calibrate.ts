@@ -61,7 +61,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
     const program = optionsFor(item);
     // A bug that stays hidden in virtual time is not run on real processes. One that shows must show there too.
     const shortcut = async (planned: PlannedTrial): Promise<Trial | undefined> => {
-      const trial = bug === null ? undefined : await simulateTrial(planned, program);
+      const trial = bug === null ? undefined : await simulateTrial(planned, program).catch(ignoreUsageError);
       return trial?.outcome === 'held' ? trial : undefined;
     };
     const grade = await runItem(item, trialsOf(rubric, item), {
@@ -82,6 +82,12 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   });
   const missed = bugs.filter(({ name }) => !items.some(({ catches }) => catches.includes(name)));
   return { rubric, model: model.name, items, bugs, missed };
+}
+
+/** A test may not apply under a bug's options. The real run then records it as undecided, instead of ending the calibration. */
+function ignoreUsageError(error: unknown): undefined {
+  if (!(error instanceof UsageError)) throw error;
+  return undefined;
 }
 
 /** Of a rubric with several programs, only the items for the chosen model are kept. */
