@@ -55,9 +55,9 @@ const english: GradeWords = {
   hidden: 'Hidden tests',
   repeat: 'Reproduce',
   notHandedIn: 'no submission',
-  correct: 'expected',
-  printed: 'program output',
-  hints: 'hint',
+  correct: 'Expected',
+  printed: 'Program output',
+  hints: 'Hint',
   proof:
     'These operations are enough to show the violation. Overlapping bars ran concurrently; ✗ marks the incorrect response.',
   sameCause: (title) => `This probably has the same cause as “${title}”. Fix that first, then test again.`,
@@ -129,9 +129,9 @@ const spanish: GradeWords = {
   hidden: 'Pruebas ocultas',
   repeat: 'Para reproducirlo',
   notHandedIn: 'sin entrega',
-  correct: 'valor esperado',
-  printed: 'salida del programa',
-  hints: 'pista',
+  correct: 'Valor esperado',
+  printed: 'Salida del programa',
+  hints: 'Pista',
   proof:
     'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
   sameCause: (title) =>

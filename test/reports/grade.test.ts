@@ -75,8 +75,8 @@ describe('the page of a submission', () => {
     const results = { ...run.results, warnings: ['no write ever succeeded', 'n1 printed: TypeError: <b>'] };
     const evidence = new Map([['run-1', { ...run, results }]]);
     const printed = renderSubmission({ grade, book, language: 'en', evidence });
-    assert(printed.includes('<dt>program output</dt><dd>TypeError: &lt;b></dd>'), printed.slice(0, 9000));
-    assert(!page('en').includes('program output'));
+    assert(printed.includes('<dt>Program output</dt><dd>TypeError: &lt;b></dd>'), printed.slice(0, 9000));
+    assert(!page('en').includes('Program output'));
   });
 
   it('keeps text of programs text, and hidden items hidden', () => {
