@@ -8,7 +8,8 @@ export function mochaUnit(name: string, file: string, env: Readonly<Record<strin
     seconds: 60,
     run: async () => {
       const mocha = $({ env: { ...process.env, ...env }, nothrow: true });
-      const { ok, stdall } = await mocha`${process.execPath} node_modules/mocha/bin/mocha.js ${file}`;
+      const { ok, stdall } =
+        await mocha`${process.execPath} node_modules/mocha/bin/mocha.js --no-color ${file}`;
       const passing = Number(/(\d+) passing/.exec(stdall)?.[1] ?? 0);
       // A test that skipped itself has not passed.
       const passed = ok && passing > 0 && !/\d+ pending/.test(stdall);

@@ -45,7 +45,7 @@ describe('relational databases under test', () => {
     needsDatabase(this, 'postgresql');
     const { code, stderr } = await runCommand(['jepsen', '--system', 'postgresql', '--nodes', '3']);
     assert.equal(code, 254);
-    assert.match(stderr, /3 nodes where postgresql has 1/);
+    assert.match(stderr, /postgresql has 1 nodes with these options, not 3/);
   });
 
   it('PostgreSQL promotes a standby that lacks writes', async function () {
