@@ -59,7 +59,7 @@ describe('a program written for Maelstrom', () => {
     assert.equal(code, 1, stderr);
     const { checkers, warnings } = JSON.parse(stdout) as Results;
     assert.equal(checkers['echoes']?.anomalies[0]?.kind, 'other-echo');
-    assert.match(warnings.join('\n'), /it is not JSON; .* The first: n\d printed debug/);
+    assert.match(warnings.join('\n'), /stdout is not JSON; .* First example: n\d printed debug/);
   });
 
   it('may be a folder, and take arguments', async () => {
@@ -121,6 +121,6 @@ describe('a program written for Maelstrom', () => {
   it('has to answer init', async () => {
     const { code, stderr } = await run(`#!${process.execPath}\nprocess.exit(7);\n`, ['--workload', 'echo']);
     assert.equal(code, 3);
-    assert.match(stderr, /exited with code 7 before it had answered init/);
+    assert.match(stderr, /exited with code 7 before responding to init/);
   });
 });

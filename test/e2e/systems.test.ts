@@ -12,7 +12,7 @@ import { needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
 import { processesWith, type FoundProcess } from './processes.ts';
 
-/** What `my-server` of the README could be: one node, and everything in memory. */
+/** What `my-server` of the manual could be: one node, and everything in memory. */
 const server = `#!${process.execPath}
 const [, , , listen] = process.argv;
 const [host, port] = listen.split(':');
@@ -30,9 +30,9 @@ describe('a database under test', () => {
   const run = (args: readonly string[]): Promise<CommandResult> =>
     runCommand(['jepsen', ...args, '--out', join(folder(), 'runs'), '--json']);
 
-  it('is described as the README shows', async () => {
-    const readme = readFileSync('harness/targets/database/README.md', 'utf8');
-    const described = /```js\n([^]*?)```/.exec(readme)?.[1] ?? '';
+  it('is described as the manual shows', async () => {
+    const page = readFileSync('harness/docs/databases.md', 'utf8');
+    const described = /```js\n([^]*?)```/.exec(page)?.[1] ?? '';
     const programs = join(folder(), 'bin');
     mkdirSync(programs);
     writeFileSync(join(programs, 'my-server'), server);
@@ -57,7 +57,7 @@ describe('a database under test', () => {
     writeFileSync(join(folder(), 'index.js'), 'module.exports = { name: "half", port: 1 };');
     const { code, stderr } = await run(['--system', folder()]);
     assert.equal(code, 254);
-    assert.match(stderr, /it lacks workloads, claim, command, connect, close, operations/);
+    assert.match(stderr, /missing fields: workloads, claim, command, connect, close, operations/);
   });
 
   describe('Redis', () => {

@@ -110,7 +110,7 @@ describe('what the harness says in English', () => {
       'x arrancó, pero terminó solo cuando se le preguntó (n1 terminó con el código 1: Error: boom)',
     );
     assert.equal(
-      es.said('x does not answer write and read as its submission.json says'),
+      es.said('x does not handle write and read as submission.json describes'),
       'x no responde a escrituras ni a lecturas como dice su submission.json',
     );
   });

@@ -1,7 +1,7 @@
 /**
- * What an answer tells of a program's API: whether it knows such a request, and answers it in the form that was said of it;
- * and if not, what submission.json would have to say. Only what cannot mean anything else counts: a node that is busy, has
- * no leader yet or sends its clients to another node understands them. Pure.
+ * Classifies a response as evidence about a program's API, and suggests a fix where it shows a mismatch. Only
+ * unambiguous responses count: a node that is busy, has no leader yet or redirects the client has understood
+ * the request. Pure.
  */
 import type { Transport } from '../../../nodes/kernel/transport.ts';
 import {
@@ -19,22 +19,22 @@ import type { RawAnswer, WireOutcome } from '../../contract/world.ts';
 import type { SentRequest } from './conversation.ts';
 import { bodyWithFields, isLikely, missingFields, pathTo } from './guesses.ts';
 
-/** Why nothing was done: the request was not understood, or its answer is not. */
+/** The program did not understand the request, or we do not understand its response. */
 export interface Rejection {
-  /** `no-route` is what somebody may also say who does not find a key. */
+  /** `no-route` may also be how the program reports a missing key. */
   readonly kind: 'no-route' | 'misfit';
   readonly why: string;
-  /** It is no matter of what was written before. */
+  /** True if the mismatch does not depend on earlier writes. */
   readonly isPlain?: boolean;
-  /** What `api.operations` would have to say of the operation, if that would mend it. */
-  readonly mend?: OperationOverride;
-  /** Another protocol that the program seems to speak. */
+  /** The entry of `api.operations` that would fix it. */
+  readonly fix?: OperationOverride;
+  /** The transport that the program seems to use instead. */
   readonly transport?: Transport;
 }
 
 /**
- * `understood`: the program knows the request. `elsewhere`: another node is to be asked. `nothing`: perhaps it is not
- * ready yet, or has a good reason.
+ * `understood`: the program knows the request. `elsewhere`: it redirects to another node. `nothing`: no
+ * evidence, for example because the node is not ready.
  */
 export type Classification =
   | { readonly kind: 'understood' }
@@ -55,23 +55,25 @@ export function classify(
 ): Classification {
   const { action, request } = asked;
   const operation = profile.operations[action.kind];
-  const usualBody = operation?.body ?? null;
+  const bodyTemplate = operation?.body ?? null;
   if (outcome.kind === 'broken')
-    return brokenReading(outcome.why) ?? failureReading(request, usualBody, printed());
+    return brokenReading(outcome.why) ?? failureReading(request, bodyTemplate, printed());
   if (outcome.kind !== 'answer') return nothing;
   const { status, body, raw } = outcome;
-  // Over gRPC, which has no raw text, that is no such key.
-  if (status === 404 && raw !== undefined) return { kind: 'no-route', why: 'there is no such route' };
+  // Over gRPC, which has no raw text, 404 means a missing key.
+  if (status === 404 && raw !== undefined) return { kind: 'no-route', why: 'the route does not exist' };
   const ended = attemptOutcome(profile, action, outcome);
   if (ended.kind === 'ok' || (ended.kind === 'noEffect' && ended.decided)) return understood;
   if (ended.kind === 'noEffect' && ended.leader !== undefined) return elsewhere;
-  // It says by itself that it did not do it; it may have its reasons.
+  // The body reports a failure in a form that we know, so the request was understood.
   if (isObject(body) && meaningOf(profile, action.kind, body) !== null) return nothing;
   const text = raw?.text ?? JSON.stringify(body ?? null);
   if (successStatuses.has(status) || operation?.statuses?.ok?.includes(status) === true)
     return successReading(asked, body);
   if (status < 300)
-    return misfit(`${status} is no success, unless submission.json says so`, { statuses: { ok: [status] } });
+    return misfit(`${status} does not count as success unless submission.json says so`, {
+      statuses: { ok: [status] },
+    });
   if (status < 400) return redirectReading(request, operation?.path ?? '', raw?.location);
   switch (status) {
     case 403:
@@ -83,13 +85,13 @@ export function classify(
     case 400:
     case 415:
     case 422:
-      // Some programs refuse with these what they cannot do at the moment.
+      // Some programs use these statuses for temporary failures.
       if (namesReason.test(text)) return nothing;
-      return misfit('the body is not the one that it expects', {
-        body: bodyWithFields(usualBody, missingFields(text)),
+      return misfit('the program rejected the request body', {
+        body: bodyWithFields(bodyTemplate, missingFields(text)),
       });
     case 500:
-      return failureReading(request, usualBody, `${text}\n${printed()}`);
+      return failureReading(request, bodyTemplate, `${text}\n${printed()}`);
     default:
       return nothing;
   }
@@ -98,47 +100,49 @@ export function classify(
 const namesReason =
   /leader|l[ií]der|primary|master|qu[oó]rum|majorit|mayor[ií]a|elect|elecci|ready|available|disponible|timeout|peer/i;
 
-/** Nobody should be told to take these for a success. */
+/** Never suggest treating these statuses as success. */
 const soundsBad =
   /err|fail|fall|pend|reject|rechaz|out|\bno|abort|cancel|conflict|busy|queue|retry|deni|refus|unavail|invalid|partial|locked/i;
 
-function misfit(why: string, mend?: OperationOverride): Rejection {
-  return { kind: 'misfit', why, ...(mend && { mend }) };
+function misfit(why: string, fix?: OperationOverride): Rejection {
+  return { kind: 'misfit', why, ...(fix && { fix }) };
 }
 
 function methodReading({ method }: WireRequest, raw: RawAnswer | undefined, isOwnProto = false): Rejection {
   if (raw === undefined)
     return misfit(
       isOwnProto
-        ? 'its .proto has this method, but the process that clients ask does not serve it'
-        : 'its service has no such method; "proto" in submission.json names a protocol of its own',
+        ? 'the .proto file declares this method, but the process that clients connect to does not implement it'
+        : 'the service has no such method; if the program has its own .proto file, set "proto" in submission.json',
     );
   const other = /\b(GET|POST|PUT|PATCH|DELETE)\b/.exec(raw.allow ?? '')?.[1] as WireMethod | undefined;
-  return misfit(`this route does not take ${method}`, other && { method: other });
+  return misfit(`this route does not accept ${method}`, other && { method: other });
 }
 
 function brokenReading(why: string): Rejection | null {
   const misread = { kind: 'misfit', isPlain: true } as const;
   switch (why) {
-    case 'not an HTTP answer':
-      return { ...misread, why: 'it does not speak HTTP' };
-    case 'an answer in HTTP/2':
-      return { ...misread, why: 'it seems to speak gRPC', transport: 'grpc' };
-    case 'it answered, but not in HTTP/2, which gRPC requires':
-      return { ...misread, why: 'it does not speak gRPC', transport: 'http' };
+    case 'not an HTTP response':
+      return { ...misread, why: 'the program does not speak HTTP' };
+    case 'an HTTP/2 response':
+      return { ...misread, why: 'the program seems to speak gRPC', transport: 'grpc' };
+    case 'the response was not HTTP/2, which gRPC requires':
+      return { ...misread, why: 'the program does not speak gRPC', transport: 'http' };
     default:
       return null;
   }
 }
 
-/** A handler that looks for a member which the body does not have fails whenever it is asked. */
-function failureReading({ body }: WireRequest, usualBody: Json, text: string): Classification {
+/** A handler that reads a field which the body lacks fails on every request. */
+function failureReading({ body }: WireRequest, bodyTemplate: Json, text: string): Classification {
   const missing = missingFields(text).filter(
     (name) => isLikely(name) && !Object.hasOwn(fieldsOf(body), name),
   );
   if (missing.length === 0 || body === undefined) return nothing;
-  const names = missing.map((name) => `'${name}'`).join(' and no ');
-  return misfit(`it fails, because the body has no ${names}`, { body: bodyWithFields(usualBody, missing) });
+  const names = missing.map((name) => `'${name}'`).join(' and ');
+  return misfit(`the handler failed because the request body lacks ${names}`, {
+    body: bodyWithFields(bodyTemplate, missing),
+  });
 }
 
 function successReading({ request, written }: SentRequest, body: Json | undefined): Classification {
@@ -146,11 +150,11 @@ function successReading({ request, written }: SentRequest, body: Json | undefine
   if (isError(error)) return nothing;
   if (!isObject(body)) {
     const example = request.method === 'GET' ? '{"value": 1}' : '{}';
-    return misfit(`an answer has to be a JSON object, such as ${example}`);
+    return misfit(`the response must be a JSON object, such as ${example}`);
   }
   if (status !== undefined && !isSuccess(status))
     return misfit(
-      `the status ${JSON.stringify(status)} is no success, unless submission.json says so`,
+      `the status ${JSON.stringify(status)} does not count as success unless submission.json says so`,
       typeof status === 'string' && !soundsBad.test(status) ? { answers: { ok: { status } } } : undefined,
     );
   const result = pathTo(
@@ -158,16 +162,19 @@ function successReading({ request, written }: SentRequest, body: Json | undefine
     written.map(({ value }) => value),
   );
   return misfit(
-    'the answer does not hold the result where it is looked for',
+    'the result is not in the expected field of the response',
     result === null ? undefined : { result },
   );
 }
 
-/** A path that is spelled a little differently; else a node that names another one. */
+/** A redirect to another path is a mismatch. A redirect to the same path points to another node. */
 function redirectReading({ path }: WireRequest, template: string, location = ''): Classification {
   const [asked = ''] = path.split('?', 1);
   const target = location.replace(/^https?:\/\/[^/]*/, '').split('?', 1)[0] ?? '';
   if (target === '' || target === asked) return elsewhere;
   const [usual = ''] = template.split('?', 1);
-  return misfit(`it sends to ${target}`, target === `${asked}/` ? { path: `${usual}/` } : undefined);
+  return misfit(
+    `the program redirects to ${target}`,
+    target === `${asked}/` ? { path: `${usual}/` } : undefined,
+  );
 }

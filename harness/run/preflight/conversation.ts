@@ -1,6 +1,6 @@
 /**
- * What clients and nodes say to each other, seen from outside of a run: which request carries out which action, and what
- * had been acknowledged when it was sent. Pure.
+ * Observes a run's traffic from outside: which action each request carries, and which writes had been
+ * acknowledged when it was sent. Pure.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
@@ -10,22 +10,21 @@ import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Command, WireOutcome } from '../../contract/world.ts';
 
-/** A request of a client. */
 export interface SentRequest {
   readonly node: NodeId;
   readonly action: Action;
   readonly request: WireRequest;
-  /** What nodes had acknowledged under its key. */
+  /** The writes to its key that had been acknowledged when it was sent. */
   readonly written: readonly Written[];
 }
 
 interface Written {
   readonly node: NodeId;
-  /** Null of what is no value, such as an increment. */
+  /** Null for updates without a value, such as an increment. */
   readonly value: Json;
 }
 
-/** So much is remembered of a key. */
+/** Writes remembered per key. */
 const writtenMax = 50;
 
 export class Conversation {
@@ -41,7 +40,7 @@ export class Conversation {
     this.actionOf = actionOf;
   }
 
-  /** The first request of an operation comes right after its invocation; further attempts send the same one again. */
+  /** An operation's first request directly follows its invocation. Retries send the same request object. */
   hear(command: Command): SentRequest | null {
     if (command.kind === 'record') {
       const { op } = command;
@@ -58,7 +57,7 @@ export class Conversation {
     return asked;
   }
 
-  /** The request that ended so; null if it was none of a client. */
+  /** Records an outcome and returns its request; null if no client sent it. */
   answered(id: number, outcome: WireOutcome): SentRequest | null {
     const asked = this.open.get(id);
     if (asked === undefined) return null;

@@ -1,4 +1,4 @@
-/** A request and its answer as people can read them, and repeat them by hand. */
+/** Formats a request and its response for an error message, with a curl command that repeats it. */
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import { exactText } from '../../contract/exactJson.ts';
 import type { Exchange } from '../../contract/results.ts';
@@ -8,7 +8,7 @@ import type { Mismatch } from './preflight.ts';
 const answerLengthMax = 200;
 const requestLengthMax = 400;
 
-/** `url` is that of the node, where it speaks HTTP. */
+/** `url` is the node's address, or null for gRPC. */
 export function exchangeOf(
   { action, node, request, outcome, reading, isCertain }: Mismatch,
   url: string | null,
@@ -20,11 +20,11 @@ export function exchangeOf(
     request: cut(`${method} ${path}${body === undefined ? '' : ` ${exactText(body)}`}`, requestLengthMax),
     ...(url !== null && { curl: curlOf(request, url) }),
     answer: answerOf(outcome),
-    why: isCertain ? reading.why : `${reading.why}, or nothing is there yet`,
+    why: isCertain ? reading.why : `${reading.why}, or the key has not been written yet`,
   };
 }
 
-/** Frameworks read a body as JSON only where its header says so. */
+/** Frameworks parse a body as JSON only if Content-Type says so. */
 function curlOf({ method, path, body }: WireRequest, url: string): string {
   const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
   if (method === 'GET') return `curl ${quoted(url + path)}`;
@@ -32,7 +32,7 @@ function curlOf({ method, path, body }: WireRequest, url: string): string {
   return `curl -X ${method} ${quoted(url + path)}${data}`;
 }
 
-/** Of a page only what people would read of it. */
+/** HTML error pages are reduced to their text. */
 function answerOf(outcome: WireOutcome): string {
   if (outcome.kind === 'broken') return `nothing: ${outcome.why}`;
   if (outcome.kind !== 'answer') return `nothing: ${outcome.kind}`;

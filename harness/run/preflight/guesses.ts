@@ -1,4 +1,4 @@
-/** What answers and error messages tell of the names that a program uses. Pure. */
+/** Guesses a program's field names from its responses and error messages. Pure. */
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 
 const missingPatterns: readonly RegExp[] = [
@@ -12,7 +12,7 @@ const missingPatterns: readonly RegExp[] = [
   /(?:missing|required|falta)(?: (?:field|key|member|parameter|property|el campo|la clave))?:? ["'`]([\w-]+)["'`]/gi,
 ];
 
-/** The members that a program says it did not find. */
+/** The fields that a program reports as missing. */
 export function missingFields(text: string): readonly string[] {
   return [
     ...new Set(
@@ -35,19 +35,19 @@ export function isKeyName(name: string): boolean {
   return likeKey.test(name);
 }
 
-/** Whether a request would have a member of this name; programs look for much else. */
+/** Whether this looks like a request field. Programs report missing keys of many other objects too. */
 export function isLikely(name: string): boolean {
   return named.some(({ like }) => like.test(name));
 }
 
-/** The usual body, with the names that the program looks for in place of ours. */
+/** The body template, with the program's field names in place of ours. */
 export function bodyWithFields(usual: Json, missing: readonly string[]): Json {
   if (!isObject(usual)) return usual;
   const nameOf = (name: string, template: Json): string => {
     const kind = named.find(({ fields }) => fields.some((field) => field === template));
     return missing.find((candidate) => kind?.like.test(candidate)) ?? name;
   };
-  // What a client gives back of earlier answers is left out where there is none, and only distracts here.
+  // Contexts and options are optional, and would only clutter the suggestion.
   const said = Object.entries(usual).filter(
     ([, template]) => !/\{(context|option)\./.test(JSON.stringify(template)),
   );
@@ -56,7 +56,7 @@ export function bodyWithFields(usual: Json, missing: readonly string[]): Json {
 
 const depthMax = 4;
 
-/** Where a value stands that was written before, else one that is called so. Null where nobody can tell. */
+/** The path of a previously written value, or else of a field with a value-like name. Null if ambiguous. */
 export function pathTo(answer: JsonObject, written: readonly Json[]): string | null {
   const leaves = leavesOf(answer, '', depthMax);
   const known = new Set(written.map((value) => JSON.stringify(value)));

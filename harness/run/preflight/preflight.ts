@@ -1,16 +1,14 @@
 /**
- * Looks at the first requests of a run: does the program have these routes, and answer in the form that was said of it? If
- * it certainly does not, the run ends, instead of asking in vain until its time is over. The requests are those of the
- * clients, and part of the history. Pure.
+ * Watches the first requests of a run to see whether the program has the API that submission.json describes,
+ * and interrupts the run if it certainly does not, or never responds (silence.ts). These are ordinary client
+ * requests and are part of the history. Pure.
  *
- * It ends as well if nobody ever answers (silence.ts).
+ * A mismatch is certain when, for one second, every node that received an operation rejected it as malformed
+ * or redirected it, and none executed it. A single success ends the check for that kind of operation.
  *
- * Certain means that for a second whoever was asked to do something either did not understand it or sent the client to
- * another node, and that nobody ever did it.
- *
- * Who looks for a key is rightly told 404 if it was never written, and some programs say that in the same words as that
- * there is no such route. So lookups count only where a node is asked for what it has acknowledged itself, and if it
- * answers them like a path that no program has, which is asked for once beside the clients.
+ * A 404 can mean "no such key" or "no such route". It counts only for a key whose write the same node has
+ * acknowledged, and only if it equals the response to a path that no program has, which is requested once. A
+ * store that loses everything is therefore checked, not rejected.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
@@ -25,40 +23,40 @@ import { Silence, type SilenceKind } from './silence.ts';
 export interface PreflightOptions {
   readonly run: Run;
   readonly profile: ApiProfile;
-  /** Whom clients ask. */
+  /** The nodes that clients connect to. */
   readonly entrances: readonly NodeId[];
   readonly actionOf: (invocation: Op) => Action;
   /** The last lines that a node has printed. */
   readonly printed: (node: NodeId) => string;
-  /** How long nodes that accept connections may take to answer. */
+  /** How long a node that accepts connections may take to respond. */
   readonly readyMs: number;
 }
 
-/** A request that was not understood, or whose answer was not. */
+/** A request that the program did not understand, or whose response we did not. */
 export interface Mismatch extends SentRequest {
   readonly outcome: WireOutcome;
   readonly reading: Rejection;
-  /** Else it may only have looked for what was never written. */
+  /** False if the key may simply not have been written. */
   readonly isCertain: boolean;
 }
 
-/** What became of the requests of one kind, as long as nobody understood them. */
+/** The outcomes of one kind of request, kept until one succeeds. */
 interface Evidence {
-  /** Since when they were certainly misunderstood, and how often. */
+  /** The time of the first certain mismatch; `count` says how many there were. */
   readonly sinceNs: number;
   readonly count: number;
-  /** The last word of each node; null: it sends clients to others. */
+  /** Each node's latest mismatch; null if it redirects clients. */
   readonly byNode: ReadonlyMap<NodeId, Mismatch | null>;
 }
 
 const none: Evidence = { sinceNs: 0, count: 0, byNode: new Map() };
 const certainAfterNs = 1e9;
-/** Whoever has understood all until then is looked at no longer. */
+/** The check stops after this time if every kind of request so far has succeeded. */
 const looksForNs = 5e9;
 const countMin = 4;
 
-/** Whether a program has these, those who run it may not know; it can be judged without. */
-const dispensable: ReadonlySet<ActionKind> = new Set([
+/** Optional operations: a program can be checked without them. */
+const optional: ReadonlySet<ActionKind> = new Set([
   'cas',
   'delete',
   'remove',
@@ -68,8 +66,8 @@ const dispensable: ReadonlySet<ActionKind> = new Set([
   'leader',
 ]);
 
-/** The run's own requests have numbers from 0. */
-const nowhere = {
+/** The run's own request ids start at 0. */
+const unknownPath = {
   id: -1,
   request: { method: 'GET', path: '/ordeal/no-such-route' },
   timeoutMs: 1000,
@@ -79,15 +77,15 @@ export class Preflight implements Run {
   private readonly options: PreflightOptions;
   private readonly conversation: Conversation;
   private readonly evidence = new Map<ActionKind, Evidence>();
-  /** Of whom each kind was asked: a directed test may ask one node alone. */
+  /** The nodes that received each kind of request. A directed test may use only one. */
   private readonly asked = new Map<ActionKind, Set<NodeId>>();
-  private readonly understood = new Set<ActionKind>(dispensable);
-  /** How the program answers who asks for a path that it does not have. */
-  private nowhereSays: string | null = null;
-  private hasAskedNowhere = false;
+  private readonly understood = new Set<ActionKind>(optional);
+  /** The program's response to an unknown path. */
+  private unknownPathResponse: string | null = null;
+  private hasProbed = false;
   private hasEnded = false;
   private readonly silence: Silence;
-  /** Set if the run ended because nobody answered. */
+  /** Set if the run was interrupted because no node responded. */
   unresponsive: SilenceKind | null = null;
 
   constructor(options: PreflightOptions) {
@@ -96,7 +94,7 @@ export class Preflight implements Run {
     this.conversation = new Conversation(options.profile, options.actionOf);
   }
 
-  /** One for each kind of operation that nobody understood, if that is certain of any; what changes something first. */
+  /** One mismatch per failing kind of operation, updates first. Empty unless at least one is certain. */
   get mismatches(): readonly Mismatch[] {
     const all = [...this.evidence];
     return all.some(([kind, evidence]) => this.isCertain(kind, evidence))
@@ -114,9 +112,10 @@ export class Preflight implements Run {
     if (report.kind === 'outcome') {
       const { id, outcome } = report;
       this.silence.heard(outcome);
-      if (id === nowhere.id) {
-        this.nowhereSays = outcome.kind === 'answer' ? wordsOf(nowhere.request, outcome) : null;
-        this.hasAskedNowhere = this.nowhereSays !== null;
+      if (id === unknownPath.id) {
+        this.unknownPathResponse =
+          outcome.kind === 'answer' ? fingerprint(unknownPath.request, outcome) : null;
+        this.hasProbed = this.unknownPathResponse !== null;
         return [];
       }
       const asked = this.conversation.answered(id, outcome);
@@ -131,7 +130,7 @@ export class Preflight implements Run {
       this.asked.set(kind, (this.asked.get(kind) ?? new Set()).add(node));
       if (!this.understood.has(kind) && !this.evidence.has(kind)) this.evidence.set(kind, none);
     }
-    // Whoever has done all that is asked of it was heard.
+    // Without open evidence every request has succeeded, so the program is not silent.
     this.unresponsive = this.evidence.size > 0 ? this.silence.at(nowNs) : null;
     this.hasEnded =
       this.unresponsive !== null ||
@@ -140,14 +139,14 @@ export class Preflight implements Run {
       );
     return this.hasEnded
       ? [...commands, ...run.on({ kind: 'interrupt' }, nowNs)]
-      : [...commands, ...this.askNowhere()];
+      : [...commands, ...this.probeUnknownPath()];
   }
 
   private learn(asked: SentRequest, outcome: WireOutcome, nowNs: number): void {
     const { profile, printed } = this.options;
     const { node, action } = asked;
     const evidence = this.evidence.get(action.kind);
-    // Who does not answer says nothing about what it would understand.
+    // A missing response says nothing about the API.
     if (evidence === undefined || outcome.kind === 'refused' || outcome.kind === 'timeout') return;
     const reading = classify(asked, profile, outcome, () => printed(node));
     if (reading.kind === 'understood' || this.isAbsence(asked, outcome, reading)) {
@@ -171,7 +170,7 @@ export class Preflight implements Run {
     }
   }
 
-  /** It is said in other words that there is no such key than that there is no such route: so there is this one. */
+  /** A 404 that differs from the response to an unknown path means that the route exists and the key does not. */
   private isAbsence(
     { action, request }: SentRequest,
     outcome: WireOutcome,
@@ -180,28 +179,31 @@ export class Preflight implements Run {
     return (
       kind === 'no-route' &&
       isObserver(action.kind) &&
-      this.nowhereSays !== null &&
-      this.nowhereSays !== wordsOf(request, outcome)
+      this.unknownPathResponse !== null &&
+      this.unknownPathResponse !== fingerprint(request, outcome)
     );
   }
 
   private counts({ action, node, written }: SentRequest, { kind, isPlain = false }: Rejection): boolean {
     if (!isObserver(action.kind) || isPlain) return true;
-    return (kind !== 'no-route' || this.nowhereSays !== null) && written.some((write) => write.node === node);
+    return (
+      (kind !== 'no-route' || this.unknownPathResponse !== null) &&
+      written.some((write) => write.node === node)
+    );
   }
 
   private isCertain(kind: ActionKind, { count, byNode }: Evidence): boolean {
     return count >= countMin && [...(this.asked.get(kind) ?? [])].every((node) => byNode.has(node));
   }
 
-  /** Once somebody who looks for something was told 404. */
-  private askNowhere(): readonly Command[] {
+  /** Requests the unknown path, after the first read that returned 404. */
+  private probeUnknownPath(): readonly Command[] {
     const found = [...this.evidence.values()]
       .flatMap(mismatchesIn)
       .find(({ action, reading }) => isObserver(action.kind) && reading.kind === 'no-route');
-    if (this.hasAskedNowhere || found === undefined) return [];
-    this.hasAskedNowhere = true;
-    return [{ kind: 'send', node: found.node, ...nowhere }];
+    if (this.hasProbed || found === undefined) return [];
+    this.hasProbed = true;
+    return [{ kind: 'send', node: found.node, ...unknownPath }];
   }
 }
 
@@ -213,8 +215,8 @@ function mismatchesIn({ byNode }: Evidence): Mismatch[] {
   return [...byNode.values()].filter((said) => said !== null);
 }
 
-/** An answer without what differs from request to request: its path, its method, and numbers such as times. */
-function wordsOf({ method, path }: WireRequest, outcome: WireOutcome): string {
+/** A response without the parts that vary between requests: path, method and numbers such as timestamps. */
+function fingerprint({ method, path }: WireRequest, outcome: WireOutcome): string {
   if (outcome.kind !== 'answer') return outcome.kind;
   const [asked = ''] = path.split('?', 1);
   const own = [path, asked, decoded(asked), method];
@@ -222,7 +224,7 @@ function wordsOf({ method, path }: WireRequest, outcome: WireOutcome): string {
   return `${outcome.status} ${text.replace(/[\d.:TZ+-]+/g, '')}`;
 }
 
-/** As a program may name it in its answer; submission.json may have a % in a path that encodes nothing. */
+/** Programs may echo the decoded path. A path from submission.json may contain a % that is not an escape. */
 function decoded(path: string): string {
   try {
     return decodeURIComponent(path);

@@ -1,4 +1,7 @@
-/** What was misunderstood, in words and as data, and the members of submission.json that would mend it. */
+/**
+ * Describes API mismatches, as text and as data, and suggests the fields of submission.json that would fix
+ * them.
+ */
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import { namedProfiles } from '../../client/profiles/index.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
@@ -11,11 +14,11 @@ import { asksByParameter, routeFor, type Route } from './routes.ts';
 
 export interface ProblemContext {
   readonly manifest: Manifest;
-  /** How the program was asked. */
+  /** The API that clients used. */
   readonly profile: ApiProfile;
-  /** What its source says of its routes. */
+  /** The routes found in its source code. */
   readonly routes: readonly Route[];
-  /** Where a node listens; null where it does not speak HTTP. */
+  /** A node's address; null for gRPC. */
   readonly urlOf: (node: string) => string | null;
 }
 
@@ -33,26 +36,26 @@ export function apiProblem(
   const all = mismatches.map((each) => ({
     ...each,
     kind: each.action.kind,
-    mend: fixFor(each, profile, routes),
+    fix: fixFor(each, profile, routes),
   }));
   // A missing key is not worth reporting, unless the route may be wrong or there is nothing else to show.
   const notable = all.filter(
-    ({ kind, isCertain, mend }) => isCertain || (!isNamed(kind) && (isRouteMissing || mend !== null)),
+    ({ kind, isCertain, fix }) => isCertain || (!isNamed(kind) && (isRouteMissing || fix !== null)),
   );
   const found = notable.length > 0 ? notable : all;
   const exchanges = found.map((each) => exchangeOf(each, urlOf(each.node)));
-  const operations = found.flatMap(({ kind, mend }) => (mend === null ? [] : [[kind, mend] as const]));
+  const operations = found.flatMap(({ kind, fix }) => (fix === null ? [] : [[kind, fix] as const]));
   const transport = found.find(({ reading }) => reading.transport !== undefined)?.reading.transport;
   const suggestion = {
     ...(transport !== undefined && { transport }),
     ...(operations.length > 0 && { api: withOperations(manifest.api, operations) }),
   };
   const hasSuggestion = Object.keys(suggestion).length > 0;
-  const lacking = found.filter(({ reading, mend }) => reading.kind === 'no-route' && mend === null);
+  const lacking = found.filter(({ reading, fix }) => reading.kind === 'no-route' && fix === null);
   return {
     kind: 'api',
     explanation: [
-      `${manifest.name} does not answer ${found.map(({ kind }) => kind).join(' and ')} as its submission.json says`,
+      `${manifest.name} does not handle ${found.map(({ kind }) => kind).join(' and ')} as submission.json describes`,
       ...exchanges.flatMap(exchangeLines),
       ...(hasSuggestion ? suggestionLines(suggestion) : []),
       ...lacking.flatMap(({ kind }) => routeLines(kind, routes)),
@@ -62,7 +65,7 @@ export function apiProblem(
   };
 }
 
-/** The path that was asked for, as a source would write it. */
+/** The requested path, as source code would write it. */
 function triedPath({ operations }: ApiProfile, kind: string): string {
   const { path = '' } = operations[kind as keyof typeof operations] ?? {};
   return path.split('?', 1)[0] ?? '';
@@ -73,13 +76,13 @@ function fixFor(
   profile: ApiProfile,
   routes: readonly Route[],
 ): OperationOverride | null {
-  if (reading.kind !== 'no-route') return reading.mend ?? null;
+  if (reading.kind !== 'no-route') return reading.fix ?? null;
   const tried = triedPath(profile, kind);
   const others = routes.filter(
     (route) => !tried.startsWith(route.path) || (kind === 'read' && asksByParameter(route)),
   );
   const route = routeFor(kind, others);
-  // A route that is known has a known body, too.
+  // A route of a named profile also has a known body.
   const known = Object.values(namedProfiles)
     .map(({ operations }) => operations[kind])
     .find((operation) => operation?.path.split('?', 1)[0] === route?.path);
@@ -87,16 +90,16 @@ function fixFor(
   return route && { ...route, ...(body !== undefined && { body }) };
 }
 
-/** What the file says of its API already stays. */
+/** Keeps what the file already says about the API. */
 function withOperations(
   api: unknown,
   operations: readonly (readonly [string, OperationOverride])[],
 ): JsonObject {
   const given = typeof api === 'string' ? { profile: api } : isObject(api) ? api : {};
   const spelled = isObject(given['operations']) ? given['operations'] : {};
-  const changed = operations.map(([kind, mend]) => {
+  const changed = operations.map(([kind, fix]) => {
     const before = spelled[kind];
-    return [kind, { ...(isObject(before) ? before : {}), ...mend }] as const;
+    return [kind, { ...(isObject(before) ? before : {}), ...fix }] as const;
   });
   return { ...given, operations: { ...spelled, ...(Object.fromEntries(changed) as JsonObject) } };
 }
@@ -104,9 +107,9 @@ function withOperations(
 function exchangeLines({ operation, node, request, answer, why, curl }: Exchange): readonly string[] {
   return [
     `  ${operation}: ${request}`,
-    `    ${node} answered ${answer}`,
+    `    ${node} returned ${answer}`,
     `    ${why}`,
-    ...(curl === undefined ? [] : [`    once a node runs there: ${curl}`]),
+    ...(curl === undefined ? [] : [`    to reproduce, start a node on that port and run: ${curl}`]),
   ];
 }
 
@@ -114,16 +117,16 @@ function suggestionLines(suggestion: JsonObject): readonly string[] {
   const members = Object.entries(suggestion).map(
     ([name, value]) => `${JSON.stringify(name)}: ${laidOut(value)}`,
   );
-  return ['this in submission.json may mend it:', ...indented(members.join(',\n'))];
+  return ['suggested fix for submission.json:', ...indented(members.join(',\n'))];
 }
 
 function routeLines(kind: string, routes: readonly Route[]): readonly string[] {
   const paths = [...new Set(routes.map(({ path }) => path))].slice(0, routesShownMax);
-  const named = paths.length === 0 ? '' : `; its source names ${paths.join(', ')}`;
+  const named = paths.length === 0 ? '' : `; the source code mentions ${paths.join(', ')}`;
   return [
-    `no other route for ${kind} was found${named}. If there is one, submission.json has to say it:`,
+    `no other route for ${kind} was found${named}. If the program has one, set it in submission.json:`,
     `  "api": { "operations": { "${kind}": { "path": "/…" } } }`,
-    `if there is none, the program needs one to be judged`,
+    'otherwise add one: the program cannot be checked without it',
   ];
 }
 
@@ -133,7 +136,7 @@ function indented(text: string): readonly string[] {
 
 const lineLengthMax = 90;
 
-/** As people write it: on one line what fits there. */
+/** Formats JSON, keeping short values on one line. */
 function laidOut(value: Json): string {
   const short = JSON.stringify(value, null, 1)
     .replace(/\n\s*/g, ' ')

@@ -1,19 +1,19 @@
-/** The routes that a program's source names, and which of them does what somebody asked for in vain. Pure. */
+/** Finds routes in a program's source code, and guesses which one implements an operation. Pure. */
 import { isObserver, type ActionKind } from '../../contract/action.ts';
 import type { OperationOverride } from '../../contract/submission.ts';
 import type { WireMethod } from '../../../nodes/kernel/wire.ts';
 import { isKeyName } from './guesses.ts';
 
 export interface Route {
-  /** Null where the source does not say it beside the path. */
+  /** Null if the method is not on the same line as the path. */
   readonly method: WireMethod | null;
-  /** With `{key}` for what is no fixed part. */
+  /** Variable segments are written as `{key}`. */
   readonly path: string;
-  /** The parameter behind the `?` that seems to name the key, if the program looks for one. */
+  /** The query parameter that seems to hold the key, if any. */
   readonly keyParameter?: string;
 }
 
-/** A text in quotes that begins like a path; Go writes the method into it. */
+/** A string literal that looks like a path. In Go it may start with the method. */
 const quotedPath = /["'`](?:(GET|POST|PUT|PATCH|DELETE) )?(\/[\w\-./<>:{}]*)\??["'`]/g;
 /** `request.args.get('key')`, `url.searchParams.get("key")`, `req.query.key`, `@RequestParam String key` */
 const askedParameter =
@@ -41,7 +41,7 @@ export function routesIn(source: string): readonly Route[] {
 const reads = /get|read|leer|lectura|lee|obten|consult|val|dat|kv|key|clave|total|count|cont/i;
 const writes = /put|write|set|escri|guard|store|save|actuali|update|add|agreg|incr|sum|kv|key|clave|val|dat/i;
 
-/** The route that most likely does it: null where none has such a name. */
+/** The most likely route for an operation, judging by its name; null if none fits. */
 export function routeFor(kind: ActionKind, routes: readonly Route[]): OperationOverride | null {
   const observes = isObserver(kind);
   const candidates = routes.filter(
@@ -56,7 +56,7 @@ export function routeFor(kind: ActionKind, routes: readonly Route[]): OperationO
   return { method: found.method ?? (observes ? 'GET' : 'POST'), path };
 }
 
-/** Whether the key stands behind the path. */
+/** Whether the key is passed in the query string. */
 export function asksByParameter({ path, keyParameter }: Route): boolean {
   return keyParameter !== undefined && !path.includes('{key}');
 }

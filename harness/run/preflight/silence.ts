@@ -1,11 +1,11 @@
 /**
- * Whether a program answers anybody. If nobody ever did, a run need not go on: once all have ended by themselves, or when the
- * time is over in which they had to get ready. Pure.
+ * Detects a program that never responds: all its nodes have exited, or none has responded within the start-up
+ * timeout. Pure.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { WireOutcome } from '../../contract/world.ts';
 
-/** `ended`: no node is left. `mute`: they run, and say nothing. */
+/** `ended`: every node has exited. `mute`: nodes are running but do not respond. */
 export type SilenceKind = 'ended' | 'mute';
 
 export class Silence {
@@ -14,7 +14,7 @@ export class Silence {
   private readonly gone = new Set<NodeId>();
   private isBroken = false;
 
-  /** `readyMs`: how long nodes that accept connections may take to answer. */
+  /** `readyMs`: how long a node that accepts connections may take to respond. */
   constructor(entrances: readonly NodeId[], readyMs: number) {
     this.entrances = entrances;
     this.readyMs = readyMs;
@@ -28,7 +28,7 @@ export class Silence {
     this.gone.add(node);
   }
 
-  /** Null as long as somebody answers, or may still do so. */
+  /** Null if a node has responded or still may. */
   at(nowNs: number): SilenceKind | null {
     if (this.entrances.every((node) => this.gone.has(node))) return 'ended';
     return !this.isBroken && nowNs >= this.readyMs * 1e6 ? 'mute' : null;

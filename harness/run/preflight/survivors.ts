@@ -1,6 +1,6 @@
 /**
- * Ends a run once every node has ended by itself and no client was ever answered, as programs do that were started for another
- * workload than theirs. Pure.
+ * Interrupts a run when every node has exited before any client got a response, as happens when a program is
+ * started with a workload that it does not implement. Pure.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Command, Report, Run } from '../../contract/world.ts';

@@ -1,6 +1,7 @@
 /**
- * A program that looks for other members of the body than those it is sent may acknowledge every write all the same, and keep
- * nothing. That looks like a store that loses all data; but a source that never names a member cannot have read it. Pure.
+ * Detects a program that reads other fields of the request body than those we send. It may acknowledge every
+ * write and store nothing, which looks like total data loss. But a field that the source code never mentions
+ * cannot have been read. Pure.
  */
 import type { JsonObject } from '../../../nodes/kernel/wire.ts';
 import { isObject } from '../../../nodes/kernel/wire.ts';
@@ -12,7 +13,7 @@ import { bodyWithFields } from './guesses.ts';
 /** `datos.get("clave")`, `body['valor']` */
 const lookedUp = /(?:\.get\(|\[)\s*["'](\w+)["']/g;
 
-/** Null where something was read that had been written, or the source names what it is sent, or nothing like it. */
+/** Null if any read returned a value, or the source mentions our fields, or it mentions no similar ones. */
 export function unreadBody(
   name: string,
   { operations }: ApiProfile,
@@ -29,7 +30,7 @@ export function unreadBody(
     (member) =>
       ['{key}', '{value}'].some((template) => template === body[member]) &&
       /^\w+$/.test(member) &&
-      // Go and C# find members in any letter case.
+      // Go and C# match field names case-insensitively.
       !sources.some((source) => new RegExp(`\\b${member}\\b`, 'i').test(source)),
   );
   if (sources.length === 0 || unnamed.length === 0) return null;
@@ -40,9 +41,9 @@ export function unreadBody(
   return {
     kind: 'api',
     explanation: [
-      `${name} acknowledged ${writes} writes, and no read found any of them`,
-      `  its source never names ${unnamed.map((member) => `'${member}'`).join(' and ')}, which the body of a write has`,
-      'this in submission.json may mend it:',
+      `${name} acknowledged ${writes} writes, but every read returned nothing`,
+      `  write requests contain ${unnamed.map((member) => `'${member}'`).join(' and ')}, which the source code never mentions`,
+      'suggested fix for submission.json:',
       `  ${JSON.stringify(suggestion).slice(1, -1)}`,
     ].join('\n'),
     suggestion,

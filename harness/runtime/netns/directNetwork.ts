@@ -1,10 +1,10 @@
 /**
- * A network on which nodes reach each other directly, for programs that tell others their address, as databases do. Node i is
- * 10.77.0.i and has all ports for itself; the harness, at 10.77.0.254, reaches every node, cut off or not. What one node sends
- * to another goes through the harness's namespace, where any set of directions can be cut at once, in milliseconds.
+ * A routed network for programs that advertise their own address, as databases do. Node i is 10.77.0.i and
+ * owns all its ports. Traffic between nodes passes through the harness's namespace, where nftables can cut
+ * any set of directions atomically. The harness can always reach every node.
  *
- * A cut swallows packets, as a broken cable does. TCP acknowledges what arrives, so a cut in one direction stops a connection in
- * both after a while. For requests that arrive while their answers are lost, there are links (../cluster/links).
+ * A cut drops packets. TCP needs acknowledgements, so a one-way cut soon stalls a connection in both
+ * directions. Only link proxies (../process/links) can deliver requests while losing their responses.
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -49,12 +49,12 @@ export class DirectNetwork implements Wiring {
       }));
   }
 
-  /** The words that start a command on this node. It replaces them: its process id is that of the caller's child. */
+  /** A command prefix that enters this node's namespace. It execs the command, so the process id stays the same. */
   enter(node: NodeId): readonly string[] {
     return this.namespaces.enter(node);
   }
 
-  /** A direction carries everything, or nothing. */
+  /** Any mode other than `pass` drops all packets. */
   async set(settings: readonly LinkSetting[]): Promise<void> {
     for (const { from, to, rule } of settings)
       if (rule.mode === 'pass') this.cut.delete(`${from} ${to}`);
@@ -62,7 +62,7 @@ export class DirectNetwork implements Wiring {
     await this.namespaces.run('harness', cuts([...this.cut.values()]));
   }
 
-  /** Packets are counted for all directions together, under the first. */
+  /** There is one counter for all directions, reported under the first pair of nodes. */
   async traffic(): Promise<readonly LinkTraffic[]> {
     const [from, to = from] = this.ports.keys();
     if (from === undefined || to === undefined) return [];

@@ -1,6 +1,6 @@
 /**
- * A network namespace for every node of a cluster. The directed links of the cluster stay the only way between nodes, so all
- * faults of links work as they do without namespaces; and there is no other way out.
+ * Gives every node a network namespace whose only exits are its link proxies. Network faults work exactly as
+ * they do without namespaces.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { LinkAddress } from '../process/links/mesh.ts';
@@ -38,7 +38,7 @@ export class LinkedNetwork implements NodeNetwork {
     this.namespaces.close();
   }
 
-  /** A program that cannot be told where its links are dials the ports of its peers: it finds its links there, too. */
+  /** Peers' real ports also map to the links, for programs with hard-coded ports. */
   private mappingsOf(links: readonly LinkAddress[]): readonly PortMapping[] {
     const direct = links.map(({ port }) => ({ from: port, to: port }));
     const taken = new Set(links.map(({ port }) => port));

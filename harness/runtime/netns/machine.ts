@@ -1,11 +1,14 @@
-/** What this machine can do, found out by doing it: some systems have all the programs and forbid what they are for. */
+/**
+ * Probes whether namespaces and sandboxes work here. It tries them, because some systems have the tools but
+ * forbid their use.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { findProgram, systemPath } from './systemPath.ts';
 import { translation } from './translation.ts';
 import { isolatedCommand } from './isolation.ts';
 
-/** Debian's names of the packages that programs are in. */
+/** The Debian package of each tool. */
 const packages: Readonly<Record<string, string>> = {
   setpriv: 'util-linux',
   unshare: 'util-linux',
@@ -18,15 +21,15 @@ const packages: Readonly<Record<string, string>> = {
 const ofNamespaces = ['setpriv', 'unshare', 'nsenter', 'ip', 'nft'];
 const ofSandboxes = ['bwrap', 'prlimit'];
 
-/** What `--network netns --sandbox` keeps programs in, for reports. */
+/** How reports name the isolation of `--network netns --sandbox`. */
 export const sandboxName = 'bubblewrap, network namespaces';
 
 const probeMs = 10_000;
-/** All that a cluster will need of the kernel. */
+/** Exercises every kernel feature that a cluster needs. */
 const probe = `${translation.ofHarness}
 ip link add n1 type veth peer name n2`;
 
-/** Settings that keep ordinary users from making namespaces, and the value that lets them. */
+/** Sysctls that block unprivileged namespaces, with the value that allows them. */
 const forbidding = [
   { name: 'kernel.unprivileged_userns_clone', allowed: '1' },
   { name: 'kernel.apparmor_restrict_unprivileged_userns', allowed: '0' },
@@ -38,22 +41,22 @@ const sandboxProbe = 'bwrap --unshare-user --unshare-pid --ro-bind / / --proc /p
 let namespaces: string | null | undefined;
 let sandboxes: string | null | undefined;
 
-/** Why no node can have a network of its own here, and what mends that; null where it can. */
+/** Why network namespaces are unavailable and how to fix that; null if they work. */
 export function whyNoNamespaces(): string | null {
   return (namespaces ??= missingPrograms(ofNamespaces) ?? refusal(probe));
 }
 
-/** Why no node can run in a sandbox here, and what mends that; null where it can. */
+/** Why sandboxes are unavailable and how to fix that; null if they work. */
 export function whyNoSandbox(): string | null {
   return (sandboxes ??=
     missingPrograms([...ofNamespaces, ...ofSandboxes]) ?? refusal(`${probe}\n${sandboxProbe}`));
 }
 
-/** The packages that bring these programs, as a sentence; null where all are there. */
+/** A message with the install command for missing tools; null if none is missing. */
 function missingPrograms(programs: readonly string[]): string | null {
   const missing = programs.filter((program) => findProgram(program) === null);
   if (missing.length === 0) return null;
-  if (process.platform !== 'linux') return 'only Linux has them';
+  if (process.platform !== 'linux') return 'namespaces need Linux';
   const needed = [...new Set(missing.map((program) => packages[program]))].join(' ');
   return `${missing.join(', ')} cannot be found: apt-get install ${needed}`;
 }
@@ -64,11 +67,11 @@ function refusal(script: string): string | null {
   const { status, stderr } = spawnSync(program, args, { env, encoding: 'utf8', timeout: probeMs });
   if (status === 0) return null;
   const said = stderr.trim().split('\n')[0] ?? '';
-  return `this system forbids it (${said}): ${permission()}`;
+  return `this system does not allow creating namespaces (${said}): ${permission()}`;
 }
 
 function permission(): string {
-  if (process.getuid?.() === 0) return 'a container needs to be started with --privileged';
+  if (process.getuid?.() === 0) return 'in a container, start it with --privileged';
   const setting = forbidding.find(({ name, allowed }) => {
     const value = valueOf(name);
     return value !== null && value !== allowed;

@@ -1,12 +1,12 @@
 /**
- * A shell that waits in a namespace: it keeps the namespace, and carries out there what it is told, without a new process
- * that would have to enter it first.
+ * A long-lived shell inside a namespace. It keeps the namespace alive and runs commands there, which saves
+ * entering it for each one.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { HarnessError } from '../../contract/exit.ts';
 import { systemPath } from './systemPath.ts';
 
-/** Ends what a script has printed, and says how it went. */
+/** The marker after a script's output, with its exit status. */
 const ending = /(?:^|\n)ended with (\d+)\n$/;
 
 export class NamespaceShell {
@@ -17,7 +17,7 @@ export class NamespaceShell {
   /** The last script; the next one waits for it. */
   private tail: Promise<unknown> = Promise.resolve();
 
-  /** `enter` makes or enters the namespace, and starts what follows it. */
+  /** `enter` is a command prefix that creates or enters the namespace. */
   constructor(enter: readonly string[] = []) {
     const [program = '', ...args] = [...enter, 'sh'];
     this.child = spawn(program, args, {
@@ -36,12 +36,12 @@ export class NamespaceShell {
       });
   }
 
-  /** For programs that look for the namespace: /proc/<id>/ns/net. */
+  /** Identifies the namespace: /proc/<id>/ns/net. */
   get processId(): number {
     return this.child.pid ?? 0;
   }
 
-  /** Runs commands, in their order. Rejects with what they said if one fails. */
+  /** Runs scripts one at a time. Rejects with the output of a script that fails. */
   run(script: string): Promise<void> {
     const done = this.tail.then(() => this.execute(script));
     this.tail = done.catch(() => undefined);
@@ -58,7 +58,7 @@ export class NamespaceShell {
       this.onPrinted = () => {
         const [, status] = ending.exec(this.printed) ?? [];
         if (status !== undefined) resolve(status);
-        else if (this.hasEnded) resolve('the end of its shell');
+        else if (this.hasEnded) resolve('its shell exited');
       };
     });
     this.child.stdin?.write(`(set -e\n${script}\n) </dev/null 2>&1\necho "\nended with $?"\n`);
@@ -66,6 +66,6 @@ export class NamespaceShell {
     const status = await ended;
     if (status === '0') return;
     const said = this.printed.replace(ending, '').trim();
-    throw new HarnessError(`the network of the nodes could not be changed (${status}): ${said}\n${script}`);
+    throw new HarnessError(`could not configure the cluster network (${status}): ${said}\n${script}`);
   }
 }

@@ -1,9 +1,9 @@
-/** The network namespaces of nodes, each with a cable to that of the harness. To be used inside `isolatedCommand`. */
+/** The nodes' network namespaces, each connected to the harness's by a veth pair. Use inside `isolatedCommand`. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { NamespaceShell } from './namespaceShell.ts';
 import { nodeVeth, hostVeth } from './veth.ts';
 
-/** What is carried out in a namespace before it is used. */
+/** Setup scripts for each kind of namespace. */
 export interface Rules {
   readonly ofHarness: string;
   readonly ofNode: string;
@@ -11,7 +11,7 @@ export interface Rules {
 
 export class Namespaces {
   private readonly rules: Rules;
-  /** There once there are nodes. */
+  /** Created with the first node. */
   private harness: NamespaceShell | undefined;
   private readonly shells = new Map<NodeId, NamespaceShell>();
 
@@ -31,17 +31,17 @@ export class Namespaces {
     await Promise.all(nodes.map((node) => this.open(node)));
   }
 
-  /** Carries out commands in the namespace of a node, or of the harness. */
+  /** Runs a script in the namespace of a node or of the harness. */
   async run(where: NodeId | 'harness', script: string): Promise<void> {
     await (where === 'harness' ? this.harness : this.shells.get(where))?.run(script);
   }
 
-  /** The words that start a command in the namespace of a node. It replaces them: its process id is that of the caller's child. */
+  /** A command prefix that enters a node's namespace. It execs the command, so the process id stays the same. */
   enter(node: NodeId): readonly string[] {
     return ['nsenter', `--net=${this.processFolder(node)}/ns/net`];
   }
 
-  /** Where the kernel tells of the connections of a node. */
+  /** The /proc folder with the node's socket tables. */
   tablesOf(node: NodeId): string {
     return `${this.processFolder(node)}/net`;
   }
@@ -57,7 +57,7 @@ export class Namespaces {
   private async open(node: NodeId): Promise<void> {
     const shell = new NamespaceShell(['unshare', '--net']);
     this.shells.set(node, shell);
-    // Its namespace is there once it answers.
+    // The namespace exists once the shell responds.
     await shell.run(':');
     await this.run('harness', hostVeth(node, shell.processId));
     await shell.run([nodeVeth(node), this.rules.ofNode].join('\n'));

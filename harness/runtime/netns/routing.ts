@@ -1,6 +1,6 @@
 /**
- * Lets nodes reach each other by their addresses, through the namespace of the harness, which drops what is cut. Pure: the text of
- * commands.
+ * Shell commands that route traffic between nodes through the harness's namespace, and drop it in the
+ * directions that are cut. Pure.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { addressOf, harnessAddress } from './veth.ts';
@@ -13,8 +13,8 @@ export interface Direction {
 }
 
 /**
- * TCP waits ever longer before it tries again: after a cut of 30 s, 24 s. With these it is back within a second. The first is
- * new in Linux 6.15; without it the others would give connections up too late, or not at all.
+ * TCP backs off exponentially: after a 30 s cut it waits 24 s. These settings make it recover within a
+ * second. tcp_rto_max_ms needs Linux 6.15; without it the other settings would delay timeouts too much.
  */
 const settings = `cd /proc/sys/net/ipv4
 if [ -e tcp_rto_max_ms ]; then
@@ -41,10 +41,10 @@ ${settings}`,
 ${settings}`,
 };
 
-/** In the namespace of the harness: says how many packets were swallowed, as `packets 12 bytes 720`. */
+/** Run in the harness's namespace: prints the dropped packets, as `packets 12 bytes 720`. */
 export const countSwallowed = ['nft', 'list', 'counter', 'inet', 'ordeal', 'swallowed'] as const;
 
-/** In the namespace of the harness: cuts these directions, and no others, at once. */
+/** Run in the harness's namespace: atomically replaces the set of cut directions. */
 export function cuts(directions: readonly Direction[]): string {
   const pairs = directions.map(({ from, to }) => `${addressOf(from)} . ${addressOf(to)}`);
   const added = pairs.length === 0 ? '' : `\nadd element inet ordeal cut { ${pairs.join(', ')} }`;

@@ -1,10 +1,10 @@
-/** Where programs of the system are, though some may not be on the path of an ordinary user. */
+/** Finds system tools, including those that are not on an ordinary user's PATH. */
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 export const systemPath = (): string => `${process.env['PATH'] ?? ''}:/usr/sbin:/sbin`;
 
-/** The path of a program; null where it is neither there nor in one of these further folders. */
+/** The path of a program on the system path or in `further`; null if it is not found. */
 export function findProgram(name: string, further: readonly string[] = []): string | null {
   const folders = [...systemPath().split(delimiter), ...further];
   return folders.map((folder) => join(folder, name)).find(isExecutable) ?? null;

@@ -1,25 +1,25 @@
 /**
- * Lets programs on both sides of a cable speak to 127.0.0.1, as they do without namespaces: the kernel translates between the two.
- * Pure: the text of commands.
+ * NAT rules that let programs on both sides of a veth pair use 127.0.0.1, as they do without namespaces.
+ * Pure.
  *
- *   node n1, 10.77.0.1                        harness, 10.77.0.254
- *   127.0.0.1:LINK ──(translated)── cable ──(translated)──▶ 127.0.0.1:LINK, a link of n1
- *   127.0.0.1:PORT ◀─(translated)── cable ──(translated)─── 127.0.0.1:PORT, for clients and links
+ *   node n1, 10.77.0.1                harness, 10.77.0.254
+ *   127.0.0.1:LINK ──NAT── veth ──NAT──▶ 127.0.0.1:LINK, a link of n1
+ *   127.0.0.1:PORT ◀─NAT── veth ──NAT─── 127.0.0.1:PORT, for clients and links
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { LinkAddress } from '../process/links/mesh.ts';
 import { addressOf, harnessAddress } from './veth.ts';
 import type { Rules } from './namespaces.ts';
 
-/** A port under which a node finds something, and the port that it is at. */
+/** The port that a node dials, and the harness port that it reaches. */
 export interface PortMapping {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * Connections that are over are forgotten at once: thousands a second are usual, and the table is finite. And whatever belongs
- * to a connection is translated, also what the table finds strange after a pause.
+ * Expire closed connections quickly: thousands per second would fill the conntrack table. Also translate
+ * out-of-window packets, which occur after a pause.
  */
 const settings = `echo 1 >/proc/sys/net/ipv4/conf/all/route_localnet
 for name in time_wait close last_ack; do
@@ -27,7 +27,7 @@ for name in time_wait close last_ack; do
 done 2>/dev/null
 echo 1 2>/dev/null >/proc/sys/net/netfilter/nf_conntrack_tcp_be_liberal || true`;
 
-/** A node can open its own links at the harness, and nothing else. */
+/** A node can connect to its own links and nothing else. */
 const ofHarness = `nft -f - <<'END'
 table inet ordeal {
   map nodes { type inet_service : ipv4_addr; }
@@ -81,7 +81,7 @@ ${settings}`;
 
 export const translation: Rules = { ofHarness, ofNode };
 
-/** In the namespace of the harness: nodes are found at these ports. */
+/** Run in the harness's namespace: forwards each port to its node. */
 export function nodePorts(ports: ReadonlyMap<NodeId, number>): string {
   return added(
     'nodes',
@@ -89,7 +89,7 @@ export function nodePorts(ports: ReadonlyMap<NodeId, number>): string {
   );
 }
 
-/** In the namespace of the harness: each of these links is open to the node that it starts from. */
+/** Run in the harness's namespace: opens each link to its source node. */
 export function openLinks(links: readonly Pick<LinkAddress, 'from' | 'port'>[]): string {
   return added(
     'links',
@@ -97,7 +97,7 @@ export function openLinks(links: readonly Pick<LinkAddress, 'from' | 'port'>[]):
   );
 }
 
-/** In the namespace of a node: what it finds at ports of its own. */
+/** Run in a node's namespace: forwards local ports to the harness. */
 export function ways(found: readonly PortMapping[]): string {
   return added(
     'links',

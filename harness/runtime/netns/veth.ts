@@ -1,6 +1,6 @@
 /**
- * The cables between the namespace of the harness, at 10.77.0.254, and those of the nodes: node i is 10.77.0.i, and its cable is
- * named after it where the harness is. Pure: the text of commands.
+ * Shell commands that connect the harness's namespace (10.77.0.254) to node i (10.77.0.i) with a veth pair.
+ * The harness's end is named after the node. Pure.
  */
 import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
 
@@ -10,7 +10,7 @@ export function addressOf(node: NodeId): string {
   return `10.77.0.${nodeNumber(node)}`;
 }
 
-/** In the namespace of the harness: a cable to the namespace that a process lives in. */
+/** Run in the harness's namespace: creates a veth pair into the namespace of a process. */
 export function hostVeth(node: NodeId, processId: number): string {
   return `ip -batch - <<'END'
 link add ${node} type veth peer name eth0 netns ${processId}
@@ -19,7 +19,7 @@ link set ${node} up
 END`;
 }
 
-/** There: its other end. */
+/** Run in the node's namespace: configures its end. */
 export function nodeVeth(node: NodeId): string {
   return `ip -batch - <<'END'
 link set lo up

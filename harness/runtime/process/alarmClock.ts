@@ -1,13 +1,12 @@
 /**
- * Wakes the event loop at a time, a tenth of a millisecond late on a quiet machine. Node's own timers count whole
- * milliseconds, and to wait for the rest turn by turn would take a core that the cluster needs. So a thread sleeps until
- * then: `Atomics.wait` takes fractions of a millisecond.
+ * A sub-millisecond timer. Node's timers count whole milliseconds, and spinning would take a core from the
+ * cluster, so a thread sleeps in `Atomics.wait` and then wakes the event loop.
  */
 import { Worker } from 'node:worker_threads';
 
 /**
- * Two cells are shared: a number that changes with every order, on which the thread sleeps, and the time that is waited
- * for, 0 for none. It is written as text since a thread cannot load TypeScript.
+ * The thread's source, as a string because it cannot load TypeScript. Two cells are shared: a counter that it
+ * sleeps on, incremented by every `set`, and the deadline (0 for none).
  */
 const sleeper = `
 const { parentPort, workerData } = require('node:worker_threads');
@@ -27,7 +26,7 @@ export class AlarmClock {
   private readonly wanted: BigInt64Array;
   private readonly thread: Worker;
 
-  /** `onRing` is called once for each time that was set and not replaced before it came. */
+  /** `onRing` is called once for each deadline that is not replaced first. */
   constructor(onRing: () => void) {
     const shared = new SharedArrayBuffer(16);
     this.orders = new Int32Array(shared, 0, 1);
@@ -36,7 +35,7 @@ export class AlarmClock {
     this.thread.on('message', onRing);
   }
 
-  /** A time of `process.hrtime.bigint()`; replaces the earlier one, which may just have rung. */
+  /** `atNs` is a `process.hrtime.bigint()` time. It replaces the previous deadline, which may just have fired. */
   set(atNs: bigint): void {
     Atomics.store(this.wanted, 0, atNs);
     Atomics.add(this.orders, 0, 1);

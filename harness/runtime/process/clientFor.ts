@@ -1,10 +1,10 @@
-/** Which client speaks the transport of a cluster. */
+/** Chooses the client for a cluster's transport. */
 import { transportOf } from '../../../nodes/kernel/transport.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HttpClient } from './httpClient.ts';
 import type { NodeClient } from './nodeClient.ts';
 
-/** A client for these nodes, also for a program with a protocol of its own. What gRPC needs is loaded only where it is spoken. */
+/** The gRPC modules are loaded only when needed. */
 export async function clientOf({
   options,
   submission,

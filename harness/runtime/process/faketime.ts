@@ -1,8 +1,7 @@
 /**
- * Moves the wall clocks of programs that cannot be told to do it themselves: libfaketime answers their questions for the
- * time of day, and reads how wrong they shall be from a file. What it gets wrong about monotonic time is put right by
- * a library of ours before it (monotonic.c), which is compiled for the run. Linux only, and only for programs that ask
- * the C library: those of Go, and whatever is linked statically, ask the kernel.
+ * Clock faults for black-box programs. libfaketime intercepts wall-clock calls and reads the offset from a
+ * file. It breaks waits on monotonic time, so monotonic.c is compiled for the run and preloaded ahead of it.
+ * This works only on Linux, and not for Go or statically linked programs, which bypass the C library.
  */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -12,10 +11,10 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 
-/** In the path of the library, wherever it is. */
+/** Part of the library's path on every distribution. */
 export const faketimeName = 'libfaketime';
 
-/** Where Debian and its kin, and Fedora, put it. The first of each place is for programs with several threads. */
+/** Install locations on Debian and Fedora. The multi-threaded build is preferred. */
 const places = [
   '/usr/lib/x86_64-linux-gnu/faketime',
   '/usr/lib/aarch64-linux-gnu/faketime',
@@ -25,7 +24,7 @@ const libraries = places.flatMap((place) =>
   ['libfaketimeMT.so.1', 'libfaketime.so.1'].map((name) => join(place, name)),
 );
 
-/** Asked for only where it is compiled: bundles, as the jobs of a simulation are, have no such file beside them. */
+/** Resolved lazily, because bundles such as simulation jobs do not have this file next to them. */
 const sourceFile = (): string => fileURLToPath(new URL('monotonic.c', import.meta.url));
 const compiler = 'cc';
 const compileTimeoutMs = 60_000;
@@ -35,7 +34,7 @@ export function faketimeLibrary(): string | null {
   return libraries.find((file) => existsSync(file)) ?? null;
 }
 
-/** What this machine lacks for it, and how that is mended on Debian and its kin; empty where nothing is. */
+/** The missing prerequisites, each with its Debian install command. */
 export function lackingForFaketime(): readonly string[] {
   const hasCompiler = (process.env['PATH'] ?? '')
     .split(delimiter)
@@ -46,25 +45,24 @@ export function lackingForFaketime(): readonly string[] {
   ];
 }
 
-/** Where the loader splits its list of libraries; it knows no way to quote. */
+/** LD_PRELOAD splits on these characters and has no quoting. */
 const splits = /[\s:]/;
 
-/** For runs in folders that are called like people. It goes with this process. */
+/** For run folders with spaces, such as those named after students. Removed on exit. */
 function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-clock-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
-/** Compiles our part into the folder, or beside it; answers what programs have to preload. */
+/** Compiles monotonic.c and returns the value for LD_PRELOAD. */
 export async function prepareFaketime(folder: string): Promise<string> {
   const library = faketimeLibrary();
   const ours = join(splits.test(folder) ? temporaryFolder() : folder, 'monotonic.so');
-  if (library === null)
-    throw new UsageError(`wall clocks cannot be moved without ${lackingForFaketime().join(', ')}`);
+  if (library === null) throw new UsageError(`clock faults need ${lackingForFaketime().join(', ')}`);
   if (splits.test(ours))
     throw new UsageError(
-      `wall clocks cannot be moved in ${folder}: a preloaded library needs a path without spaces or colons; choose another --out, or another TMPDIR`,
+      `clock faults cannot run in ${folder}: a preloaded library needs a path without spaces or colons; choose another --out, or another TMPDIR`,
     );
   try {
     const options = ['-shared', '-fPIC', '-O1', '-o', ours, sourceFile(), '-ldl'];

@@ -1,7 +1,6 @@
 /**
- * Free ports on the loopback interface. They are taken below the range from which the kernel gives ports to outgoing
- * connections: a port in that range could be given to anyone's connection while its node is down, and the restarted
- * node would find it taken.
+ * Finds free loopback ports below the kernel's ephemeral range. An ephemeral port could be given to an
+ * outgoing connection while its node is down, and the restart would fail.
  */
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -12,23 +11,23 @@ import { HarnessError } from '../../contract/exit.ts';
 const host = '127.0.0.1';
 const lowestPort = 10_240;
 const attemptsMax = 50;
-/** How long a port that was ours may stay taken before that is an error. */
+/** How long to wait for one of our ports to become free again. */
 const reopenMs = 2_000;
 
 /** Makes `server` listen on a port that is free, and returns the port. */
 export async function listenOnFreePort(server: Server): Promise<number> {
   const end = firstOutgoingPort();
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    // Where the kernel's range leaves no room, let the kernel choose.
+    // If there are too few ports below the ephemeral range, let the kernel choose.
     const port = end > lowestPort * 2 ? randomInt(lowestPort, end) : 0;
     if (await tryListen(server, port)) return portOf(server);
   }
   throw new HarnessError(
-    `no free port was found in ${attemptsMax} attempts; close some programs that listen`,
+    `no free port was found in ${attemptsMax} attempts; stop some of the servers on this machine`,
   );
 }
 
-/** Makes `server` listen on this very port, waiting a moment for whoever may still have it. */
+/** Makes `server` listen on this port, retrying briefly if it is in use. */
 export async function listenOnPort(server: Server, port: number): Promise<void> {
   const deadline = performance.now() + reopenMs;
   while (!(await tryListen(server, port))) {
@@ -37,7 +36,7 @@ export async function listenOnPort(server: Server, port: number): Promise<void> 
   }
 }
 
-/** A port that is free now. It is not reserved: whoever is told to listen there may still find it taken. */
+/** A port that is free now. It is not reserved, so another program may still take it. */
 export async function freePort(): Promise<number> {
   const server = createServer();
   const port = await listenOnFreePort(server);
@@ -45,7 +44,7 @@ export async function freePort(): Promise<number> {
   return port;
 }
 
-/** Whether nobody listens on this port now. */
+/** Whether the port can be bound now. */
 export async function isPortFree(port: number): Promise<boolean> {
   const server = createServer();
   if (!(await tryListen(server, port))) return false;
@@ -77,7 +76,7 @@ function portOf(server: Server): number {
 
 let outgoing: number | undefined;
 
-/** The lowest port of outgoing connections; 32768 where the system does not say. */
+/** The start of the ephemeral range; 32768 if it cannot be read. */
 function firstOutgoingPort(): number {
   if (outgoing !== undefined) return outgoing;
   try {

@@ -1,11 +1,11 @@
 /**
- * The harness's gRPC client. It speaks HTTP/2 by `node:http2` instead of a library of gRPC: those connect, wait and try
- * again on their own account, and what is left of that at the end does not tell a request that never left from one that
- * may have arrived. Here a connection is opened when it is needed, a call is sent once, and whatever ends it is seen.
+ * The harness's gRPC client. It uses `node:http2` because gRPC libraries reconnect and retry on their own,
+ * which hides whether a failed request may have arrived. Here connections open on demand and each call is
+ * sent once.
  *
- * A request names the method as its path, `/ordeal.KeyValue/Read`, and its body says the fields of the message. Whatever
- * is no method (changes of members) goes over HTTP, which nodes speak at the same port. Which methods there are, and what
- * their messages mean, is up to whoever makes the client (clientFor.ts).
+ * A request's path names the method, such as `/ordeal.KeyValue/Read`, and its body holds the message fields.
+ * Other paths (membership changes) go over HTTP on the same port. The caller supplies the methods
+ * (clientFor.ts).
  */
 import { connect, constants, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';
 import { NotJson } from '../../../nodes/host/grpc/messages.ts';
@@ -17,10 +17,10 @@ import { answerBytesMax } from './responseParser.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 
-/** What a method asks and answers, as bytes. */
+/** Encodes a method's requests and decodes its responses. */
 export interface GrpcMethod {
   readonly request: (body: Json) => Buffer;
-  /** Throws for bytes that are no such message. */
+  /** Throws if the message is malformed. */
   readonly answer: (message: Buffer) => Json;
 }
 /** By path. */
@@ -28,8 +28,8 @@ export type GrpcMethods = ReadonlyMap<string, GrpcMethod>;
 
 /** Before every message: whether it is compressed, and its length (gRPC over HTTP/2, "Length-Prefixed-Message"). */
 const prefixBytes = 5;
-/** A server of HTTP/1.1 refuses the first bytes of HTTP/2 in its own way. */
-const otherProtocol = 'it answered, but not in HTTP/2, which gRPC requires';
+/** What an HTTP/1.1 server's reaction to the HTTP/2 preface is reported as. */
+const otherProtocol = 'the response was not HTTP/2, which gRPC requires';
 
 export class GrpcClient implements NodeClient {
   private readonly methods: GrpcMethods;
@@ -68,7 +68,7 @@ export class GrpcClient implements NodeClient {
 class Connection {
   private readonly session: ClientHttp2Session;
   private hasStood = false;
-  /** Whether the node has begun to speak HTTP/2: that begins with its settings. */
+  /** Set when the server's SETTINGS frame arrives. */
   private speaksHttp2 = false;
   private error: string | null = null;
 
@@ -80,7 +80,7 @@ class Connection {
     this.session.on('close', onClosed);
   }
 
-  /** A node that is about to end says so, and takes no more calls here. */
+  /** False after a GOAWAY or an error. */
   get isUsable(): boolean {
     return !this.session.closed && !this.session.destroyed;
   }
@@ -93,7 +93,7 @@ class Connection {
     return new Promise((resolve) => {
       const stream = this.session.request(headersOf(request, timeoutMs), { endStream: false });
       const call = new Call(stream, method, {
-        // What happens before the connection stands has certainly not reached the node.
+        // A request that fails before the connection opens has certainly not reached the node.
         lost: (why, error) => (this.hasStood ? this.broken(why, error) : { kind: 'refused' }),
         resolve,
       });
@@ -101,7 +101,7 @@ class Connection {
     });
   }
 
-  /** The error of a stream comes before that of its connection, which is the same. */
+  /** The stream reports the error before the connection does. */
   private broken(why: string, error: string | undefined): WireOutcome {
     const isOther = !this.speaksHttp2 && error === 'ERR_HTTP2_ERROR';
     return { kind: 'broken', why: isOther ? otherProtocol : (this.error ?? why) };
@@ -109,14 +109,14 @@ class Connection {
 }
 
 interface CallEvents {
-  /** How a call ended whose connection is gone. */
+  /** The outcome of a call whose connection was lost. */
   readonly lost: (why: string, error: string | undefined) => WireOutcome;
   readonly resolve: (outcome: WireOutcome) => void;
 }
 
 type Headers = Readonly<Record<string, unknown>>;
 
-/** One call: a message out, at most one back, and a status in the trailers, or in the headers if nothing came before. */
+/** One unary call. The status is in the trailers, or in the headers if there is no message. */
 class Call {
   private readonly stream: ClientHttp2Stream;
   private readonly method: GrpcMethod;
@@ -152,7 +152,7 @@ class Call {
     else this.give({ kind: 'broken', why: `more than ${answerBytesMax} bytes` });
   }
 
-  /** Ends the call before the node does. */
+  /** Cancels the call. */
   private give(outcome: WireOutcome): void {
     this.finish(outcome);
     this.stream.close(constants.NGHTTP2_CANCEL);
@@ -165,18 +165,18 @@ class Call {
     this.events.resolve(outcome);
   }
 
-  /** What the node said until the stream was closed. */
+  /** The outcome once the stream has closed. */
   private outcome(): WireOutcome {
     const { head, stream } = this;
     const trailers: Headers = this.trailers ?? head;
     const status = numberOf(trailers['grpc-status']);
     if (status === null) {
-      // By this code a server promises that it has not looked at the request (RFC 9113 §8.7).
+      // REFUSED_STREAM guarantees that the request was not processed (RFC 9113 §8.7).
       if (stream.rstCode === constants.NGHTTP2_REFUSED_STREAM) return { kind: 'refused' };
       const http = head[':status'];
       return http === undefined || http === 200
         ? this.events.lost(`the stream was closed without a status (code ${stream.rstCode})`, this.error)
-        : { kind: 'broken', why: `HTTP ${textOf(http)} is not an answer of gRPC` };
+        : { kind: 'broken', why: `HTTP ${textOf(http)} is not a gRPC response` };
     }
     return status === statuses.OK ? this.success() : refusal(status, trailers);
   }
@@ -194,10 +194,10 @@ class Call {
   }
 }
 
-/** A status other than OK, and what its trailers say. */
+/** The outcome for a status other than OK. */
 function refusal(status: number, trailers: Headers): WireOutcome {
   const { code, leader, context, session } = trailers;
-  // A deadline that the node counted itself, or a library for it: as if nothing had come.
+  // The server enforced the deadline, which is the same as a timeout here.
   if (status === statuses.DEADLINE_EXCEEDED && code === undefined) return { kind: 'timeout' };
   const told = Object.entries({ code, leader, context, session }).flatMap(([name, value]) =>
     typeof value === 'string' ? [[name, value] as const] : [],
@@ -229,12 +229,12 @@ function framed(message: Buffer): Buffer {
   return frame;
 }
 
-/** The one message of an answer. */
+/** Extracts the single message of a response. */
 function unframed(bytes: Buffer): Buffer {
   if (bytes.length < prefixBytes) throw new BadFrame('OK without a message');
   if (bytes[0] !== 0) throw new BadFrame('a compressed message, although none was requested');
   if (bytes.readUInt32BE(1) !== bytes.length - prefixBytes)
-    throw new BadFrame('a message whose length is not the announced one, or more than one message');
+    throw new BadFrame('a wrong length prefix, or more than one message');
   return bytes.subarray(prefixBytes);
 }
 

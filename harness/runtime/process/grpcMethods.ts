@@ -1,4 +1,4 @@
-/** The methods that a gRPC client may call: those of kv.proto, or those of a program with a .proto of its own. */
+/** The methods that a gRPC client can call: those of kv.proto, or of a submission's own .proto file. */
 import { Long } from '@grpc/proto-loader';
 import protobuf from 'protobufjs';
 import { fieldsOf, messageOf, type Fields } from '../../../nodes/host/grpc/messages.ts';
@@ -8,11 +8,11 @@ import type { GrpcMethods } from './grpcClient.ts';
 import { readProto } from './protoFile.ts';
 import { decoded, encoded } from './protoMessages.ts';
 
-// Without this, 64-bit integers are rounded where no package of this name is found at run time.
+// Without this, protobufjs rounds 64-bit integers when it cannot load `long` at run time.
 protobuf.util.Long = Long;
 protobuf.configure();
 
-/** Values of the node are compared, and given back, digit by digit. */
+/** Large numbers must round-trip exactly. */
 const exactly = { parse: parseAnswer, stringify: exactText };
 
 export function kvMethods(): GrpcMethods {

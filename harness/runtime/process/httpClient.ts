@@ -1,11 +1,11 @@
 /**
- * The harness's HTTP client. It speaks HTTP/1.1 on plain sockets instead of `node:http`, because the harness shares its
- * cores with the cluster that it measures: a request costs less than half the processor time this way (README.md).
- * One request at a time per connection; a connection is kept and used again by whoever asks that node next.
+ * The harness's HTTP/1.1 client. It uses plain sockets, which take less than half the CPU time of
+ * `node:http`, because the harness shares its cores with the cluster. Each connection carries one request at
+ * a time and is pooled.
  *
- * Simple servers close after each answer without saying so (RFC 9112 §9.3 asks them to). A request that meets the end of
- * its connection may have been read, and cannot be sent again. So a node is taken at its word when it promises to keep
- * connections, and by its deeds otherwise: until one has outlived its answer for a while, none is used again.
+ * Simple servers close after every response without saying so (contrary to RFC 9112 §9.3). A request that
+ * races with the close may have been read, so it cannot be resent and its outcome is unknown. Connections are
+ * therefore reused only if the node announces keep-alive, or after one has been seen to stay open.
  */
 import { STATUS_CODES } from 'node:http';
 import { connect, type Socket } from 'node:net';
@@ -16,25 +16,25 @@ import type { RawAnswer, WireOutcome } from '../../contract/world.ts';
 import { ResponseParser, type Answer } from './responseParser.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 
-/** How long the end of a connection may take to follow the answer: the server has to get its turn on a busy machine. */
+/** How long a connection must stay open after a response to prove keep-alive, allowing for a busy machine. */
 const trialMs = 100;
-/** Servers end what is idle, after two seconds and more. A request must not meet that. */
+/** Servers close idle connections after two seconds or more; stay well below that. */
 const idleMsMax = 1_000;
 
-/** The connections to one node that nobody uses now. */
+/** The idle connections to one node. */
 interface Pool {
   readonly idle: Connection[];
-  /** Whether the node keeps connections after an answer. On trial is one; all others are closed until it is known. */
+  /** Whether the node keeps connections open. While one is on trial, the others are closed after use. */
   habit: 'unknown' | 'onTrial' | 'keeps';
 }
-/** So much of an answer is kept for people. */
+/** How much of a response is kept for error messages. */
 const rawLengthMax = 2000;
 
 export class HttpClient implements NodeClient {
   private readonly pools = new Map<string, Pool>();
   private readonly all = new Set<Connection>();
 
-  /** Sends one request and resolves, never later than `timeoutMs` plus a little, with how it ended. */
+  /** Sends one request. Always resolves with its outcome, shortly after `timeoutMs` at the latest. */
   send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
     return new Promise((resolve) => {
       const connection = this.take(endpoint);
@@ -51,7 +51,7 @@ export class HttpClient implements NodeClient {
     const key = `${endpoint.host}:${endpoint.port}`;
     let pool = this.pools.get(key);
     if (pool === undefined) this.pools.set(key, (pool = { idle: [], habit: 'unknown' }));
-    // The one used last: the others may then time out, and a run needs no more than it has threads.
+    // Take the most recent one, so that surplus connections expire.
     const last = pool.idle.pop();
     if (last === undefined || last.idleMs() < idleMsMax) return last ?? this.open(endpoint, pool);
     for (const old of [last, ...pool.idle]) old.break('it was idle');
@@ -93,7 +93,7 @@ interface Pending {
 }
 
 interface ConnectionEvents {
-  /** An answer is there, and nothing speaks against another request; `isPromised`: the node said that it waits for one. */
+  /** The connection can take another request. `isPromised`: the node announced keep-alive. */
   readonly onIdle: (isPromised: boolean) => void;
   readonly onClosed: () => void;
 }
@@ -132,7 +132,7 @@ class Connection {
   }
 
   private onData(chunk: Buffer): void {
-    // Bytes that nobody asked for: the next answer could not be told from them.
+    // Unsolicited bytes could be mistaken for the next response.
     if (this.pending === null) return this.break('unexpected bytes');
     const parsed = this.parser.push(chunk);
     if (parsed === null) return;
@@ -147,7 +147,7 @@ class Connection {
     else this.break(parsed?.malformed ?? 'the connection ended');
   }
 
-  /** What happens before the connection stands has certainly not reached the node. */
+  /** A request that fails before the connection opens has certainly not reached the node. */
   private onError(error: NodeJS.ErrnoException): void {
     if (this.isConnected) this.break(error.code ?? error.message);
     else this.finish({ kind: 'refused' }, 'close');
@@ -172,9 +172,9 @@ class Connection {
   }
 }
 
-/** What could not be written into a history again, or would overflow the stack of whoever does, is no JSON for us. */
+/** JSON that cannot be stored in a history, for example because it is nested too deeply, counts as no JSON. */
 function outcomeOf({ status, body: text }: Answer, head: string): WireOutcome {
-  // Frameworks fill an answer without content with the name of its status.
+  // Frameworks use the status text as the body of an empty response.
   const isEmpty = text === '' || text === STATUS_CODES[status];
   const body = isEmpty ? undefined : jsonIn(text);
   return {

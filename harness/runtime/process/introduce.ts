@@ -6,7 +6,7 @@ import type { Endpoint } from './nodeClient.ts';
 
 const timeoutMs = 2_000;
 
-/** Answers with what went wrong, or null. */
+/** Returns an error message, or null on success. */
 export async function introduce(endpoint: Endpoint, peers: NodePlace['peers']): Promise<string | null> {
   const client = new HttpClient();
   const body = Object.fromEntries(peers.map(({ number, url }) => [String(number), url]));
@@ -15,7 +15,7 @@ export async function introduce(endpoint: Endpoint, peers: NodePlace['peers']): 
   return outcome.kind === 'answer' && outcome.status === 200 ? null : describeOutcome(outcome);
 }
 
-/** How an attempt ended, for people. */
+/** Describes an outcome for a message. */
 export function describeOutcome(outcome: WireOutcome): string {
   switch (outcome.kind) {
     case 'answer':
@@ -23,8 +23,8 @@ export function describeOutcome(outcome: WireOutcome): string {
     case 'refused':
       return 'refused the connection';
     case 'broken':
-      return `broke off (${outcome.why})`;
+      return `lost the connection (${outcome.why})`;
     case 'timeout':
-      return 'did not answer in time';
+      return 'timed out';
   }
 }

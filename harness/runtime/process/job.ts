@@ -1,6 +1,6 @@
 /**
- * A program that runs to its end beside the nodes (a build), in the care of the supervisor like them: its output is
- * captured, and it is gone when the cluster is, with whatever it has started.
+ * Runs a one-off command, such as a build, under the supervisor. Its output is captured, and its processes
+ * die with the cluster.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { HarnessError } from '../../contract/exit.ts';
@@ -10,18 +10,18 @@ import type { Exit, Launch } from './supervisor/control.ts';
 import type { SupervisorClient } from './supervisorClient.ts';
 
 export interface Job {
-  /** Of no node. */
+  /** Must differ from every node id. */
   readonly name: string;
   readonly command: readonly string[];
   readonly workingDirectory: string;
   /** The whole environment. */
   readonly env: Readonly<Record<string, string>>;
-  /** Takes what it prints. */
+  /** The file that receives its output. */
   readonly output: string;
   readonly timeoutMs: number;
   /** As in a Launch. */
   readonly sandbox?: Launch['sandbox'];
-  /** Ends it early. */
+  /** Aborts the job. */
   readonly signal?: AbortSignal | undefined;
 }
 

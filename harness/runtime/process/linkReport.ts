@@ -1,4 +1,4 @@
-/** What the links of a run did, all together: whether its network faults met any message at all. */
+/** Totals of link traffic, which show whether a run's network faults affected any message. */
 import { faultsOf } from '../../faults/index.ts';
 import type { LinkTraffic } from './links/link.ts';
 
@@ -16,7 +16,7 @@ export function linkProbes(traffic: readonly LinkTraffic[]): Readonly<Record<str
   };
 }
 
-/** A warning when faults of the network were injected and no message ever met one. */
+/** Warns if network faults were injected but affected no message. */
 export function linkWarnings(
   probes: Readonly<Record<string, number>>,
   injected: (fault: string) => number,

@@ -1,11 +1,12 @@
 /*
- * Preloaded before libfaketime, which moves the time of day of a program. Told to leave monotonic time alone, it still
- * takes waits until a moment of monotonic time (TIMER_ABSTIME) for waits until a time of day: clock_nanosleep answers
- * EINVAL, which is what Python's time.sleep does from 3.11 on, and timers of timerfd are due at once. A correct program
- * would be blamed, so such waits go to the C library, past libfaketime.
+ * Preloaded ahead of libfaketime, to repair two kinds of wait that would make a correct program fail.
  *
- * And it does not know all functions that wait until a time of day. The kernel has the right time, and would wait for as
- * long as the clock is ahead. For these, the moment is told by the right clock.
+ * libfaketime treats absolute monotonic deadlines (TIMER_ABSTIME) as wall-clock times, even when told to leave monotonic
+ * time alone. clock_nanosleep, which Python's time.sleep uses since 3.11, then returns EINVAL, and timerfd timers fire at
+ * once. These calls go straight to the C library.
+ *
+ * It also misses some functions that wait for a wall-clock deadline. The kernel has the real time, so they would wait too
+ * long by the clock's offset. Their deadlines are converted to real time.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>

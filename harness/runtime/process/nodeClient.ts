@@ -1,11 +1,11 @@
-/** Whoever asks nodes for a run or a person: one attempt goes out, and how it ended comes back. */
+/** A client that makes one attempt per request and reports its outcome. */
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import type { WireOutcome } from '../../contract/world.ts';
 
 export interface NodeClient {
-  /** Is told when the clock of the run starts, by `process.hrtime`. */
+  /** Receives the run's start time, from `process.hrtime`. */
   begin?(startedNs: bigint): void;
-  /** Resolves, never later than `timeoutMs` plus a little. */
+  /** Always resolves, shortly after `timeoutMs` at the latest. */
   send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome>;
   /** Closes every connection; requests in flight end as broken. */
   close(): void;

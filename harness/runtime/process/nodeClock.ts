@@ -1,7 +1,7 @@
 /**
- * The wall clock of one node, as a fault wants it. A reference node is told (`POST /host/clock`), and told again by its
- * command line when it starts; of other programs, libfaketime answers the questions for the time of day, and reads how
- * wrong they shall be from a file. Monotonic time is left alone by both.
+ * The wall-clock offset of one node. A reference node receives it by `POST /host/clock`, and on its command
+ * line when it restarts. Other programs get it from libfaketime, which reads a file. Monotonic time is
+ * unaffected.
  */
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,45 +15,44 @@ const tellTimeoutMs = 2_000;
 
 export class NodeClock {
   private readonly file: string;
-  /** What the program does now; null while nobody knows. */
+  /** The offset in effect; null if unknown. */
   private currentMs: number | null = 0;
-  /** What it shall do. */
+  /** The requested offset. */
   private wantedMs = 0;
   /** Whether the program was started with libfaketime. */
   private isPreloaded = false;
 
-  /** `folder` is where the file for libfaketime stands. */
+  /** `folder` holds the offset file for libfaketime. */
   constructor(folder: string) {
     this.file = join(folder, 'clock');
   }
 
-  /** By how much the clock shall be wrong. */
   get offsetMs(): number {
     return this.wantedMs;
   }
 
-  /** Wanted from now on; a program that libfaketime serves has it at once, one that is told needs `settle`. */
+  /** Requests an offset. Under libfaketime it applies at once; a reference node needs `settle`. */
   want(offsetMs: number, program: Pick<NodeProgram, 'clock'>): void {
     if (offsetMs === this.wantedMs) return;
-    if (program.clock === undefined) throw new Error('the wall clock of this program cannot be moved');
+    if (program.clock === undefined) throw new Error('this program does not support clock faults');
     this.wantedMs = offsetMs;
     if (program.clock === 'told') return;
     this.write();
     this.currentMs = offsetMs;
   }
 
-  /** Tells a node that is up and awake. Throws when it did not take it. */
+  /** Sends the offset to a running node. Throws if the node does not confirm it. */
   async settle(endpoint: Endpoint): Promise<void> {
     const { wantedMs } = this;
     if (wantedMs === this.currentMs) return;
     const client = new HttpClient();
     const request = { method: 'POST', path: '/host/clock', body: { offsetMs: wantedMs } } as const;
-    // It may have taken what it did not answer in time: then it has to be told again, whatever is wanted next.
+    // After a timeout the offset is unknown, so the next one must be sent in any case.
     this.currentMs = null;
     const outcome = await client.send(endpoint, request, tellTimeoutMs);
     client.close();
     if (outcome.kind !== 'answer' || outcome.status !== 200)
-      throw new Error(`its clock was not moved: ${describeOutcome(outcome)}`);
+      throw new Error(`the node did not change its clock: ${describeOutcome(outcome)}`);
     this.currentMs = wantedMs;
   }
 
@@ -69,19 +68,19 @@ export class NodeClock {
       FAKETIME_TIMESTAMP_FILE: this.file,
       FAKETIME_NO_CACHE: '1',
       FAKETIME_DONT_FAKE_MONOTONIC: '1',
-      // Otherwise waits with a condition of monotonic time are over at once.
+      // Otherwise condition waits on the monotonic clock return immediately.
       FAKETIME_FORCE_MONOTONIC_FIX: '0',
-      // A clock that jumps changes no times of files.
+      // A clock jump does not change file timestamps.
       NO_FAKE_STAT: '1',
     };
   }
 
-  /** Takes away what a process that is gone has left behind. */
+  /** Removes the shared memory that a dead process left behind. */
   clear(processId: number): void {
     if (this.isPreloaded) clearFaketime(processId);
   }
 
-  /** In one piece: the library reads it whenever it is asked for the time. */
+  /** Written atomically, because libfaketime reads it on every call. */
   private write(): void {
     const sign = this.wantedMs < 0 ? '-' : '+';
     writeFileSync(`${this.file}.new`, `${sign}${(Math.abs(this.wantedMs) / 1000).toFixed(3)}\n`);

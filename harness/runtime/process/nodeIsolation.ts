@@ -1,23 +1,23 @@
-/** What may surround the nodes of a cluster: each may have a network of its own, and run in a sandbox. */
+/** The two ways to isolate a node: its own network, and a sandbox. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { LinkAddress } from './links/mesh.ts';
 import type { Limits } from './supervisor/limits.ts';
 
-/** A network for each node, out of which only its links lead. Without one all nodes are beside the harness. */
+/** A private network for each node, whose only exits are its links. */
 export interface NodeNetwork {
-  /** Takes in new nodes, by the ports that they will have, and new links between any nodes. */
+  /** Adds nodes, with their ports, and new links between any nodes. */
   add(ports: ReadonlyMap<NodeId, number>, links: readonly LinkAddress[]): Promise<void>;
-  /** The words that start a command in the network of this node, where it will have this port. */
+  /** A command prefix that enters this node's network, where it will listen on `port`. */
   enter(node: NodeId, port: number): Promise<readonly string[]>;
-  /** Where the kernel tells of the connections of this node; /proc/net tells of those of the harness. */
+  /** This node's equivalent of /proc/net. */
   tablesOf(node: NodeId): string;
   close(): void;
 }
 
-/** Shows programs what they need of this machine, and nothing else. */
+/** Exposes only the parts of the machine that a program needs. */
 export interface Sandbox {
   readonly limits: Limits;
-  /** The words that start a command in it. */
+  /** A command prefix that enters the sandbox. */
   enter(program: SandboxedProgram): readonly string[];
 }
 

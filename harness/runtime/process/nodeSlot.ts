@@ -1,6 +1,6 @@
 /**
- * One place of a cluster and the life of the node in it: down, up, paused, up again. A restart finds the same port,
- * data and links. Actions on one node happen one after the other.
+ * The life cycle of one node: down, up, paused, restarted. A restart keeps the port, data and links. Actions
+ * on a node run one at a time.
  */
 import { mkdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -32,25 +32,25 @@ export interface SlotOptions {
   readonly env: Readonly<Record<string, string>>;
   readonly readyMs: number;
   readonly stopGraceMs: number;
-  /** The port may be changed before the node was ready for the first time. */
+  /** If false, the port may change until the node has been ready once. */
   readonly isPortFixed: boolean;
   readonly network: Pick<NodeNetwork, 'enter' | 'tablesOf'> | undefined;
   readonly prepare: ((place: NodePlace) => Promise<void>) | undefined;
-  /** How a node is found to be ready that has no port. */
+  /** The readiness check for nodes without a port. */
   readonly handshake: Handshake | undefined;
   readonly sandbox: Sandbox | undefined;
 }
 
-/** How often a fresh node may find its port taken. */
+/** How many ports a new node tries. */
 const portsMax = 5;
 const portRetryMs = 250;
-/** How often a node is frozen to see whether something is unsynced, and how long it goes on in between. */
+/** How often a node is paused to look for unsynced data, and how long it runs in between. */
 const looksMax = 40;
 const betweenLooksMs = 3;
-/** How long the news of an exit may take after the process is gone. */
+/** How long to wait for the exit event of a killed process. */
 const newsMs = 2_000;
 
-/** Whether the node has answered in time. */
+/** Resolves to whether the node responded in time. */
 export type Handshake = (place: NodePlace, readyMs: number, isOver: () => boolean) => Promise<boolean>;
 
 export type NodeState = 'up' | 'paused' | 'down';
@@ -65,7 +65,7 @@ export class NodeSlot {
   private isPaused = false;
   /** The process id of the last incarnation. */
   private group = 0;
-  /** By process id: the news of an exit may come late, when the next incarnation runs already. */
+  /** By process id, because an exit event may arrive after the next incarnation has started. */
   private readonly exits = new Map<number, Exit>();
   /** The last action; the next one waits for it. */
   private tail: Promise<unknown> = Promise.resolve();
@@ -87,8 +87,8 @@ export class NodeSlot {
   }
 
   /**
-   * Resolves when the node is ready; rejects with a HarnessError that tells what it said. `signal` ends the wait, as if
-   * the node had had its time.
+   * Resolves when the node is ready. Rejects with a HarnessError that quotes its output. Aborting `signal`
+   * acts like a timeout.
    */
   start(signal?: AbortSignal): Promise<void> {
     return this.next(async () => {
@@ -106,7 +106,7 @@ export class NodeSlot {
     });
   }
 
-  /** A kill, and then damage to what was not synced: says what it did, or null when there was nothing to damage. */
+  /** Kills the node and damages its unsynced data. Returns a description, or null if everything was synced. */
   losePower(damage: Damage, prng: Prng): Promise<string | null> {
     return this.next(async () => {
       const hasJournal = this.options.program(this.place).hasJournal === true;
@@ -114,14 +114,16 @@ export class NodeSlot {
       this.isUp = false;
       await this.supervisor.order({ kind: 'kill', node: this.place.node });
       if (!hasJournal)
-        throw new Error('it is unknown what this program has synced, so its disk was left unchanged');
+        throw new Error(
+          'the disk was left unchanged, because Ordeal cannot tell which data this program has synced',
+        );
       return damageJournal(this.place.dataDirectory, damage, prng);
     });
   }
 
   /**
-   * Freezes the node at a moment when something is written and not synced, if one comes soon: a sync takes about a
-   * millisecond, and a kill at any moment would mostly find nothing.
+   * Tries to pause the node between a write and its sync. That window is about a millisecond, so a kill at a
+   * random moment would usually miss it.
    */
   private async awaitUnsynced(): Promise<void> {
     const { node, dataDirectory } = this.place;
@@ -141,7 +143,7 @@ export class NodeSlot {
     });
   }
 
-  /** Gone for good: the process, and the disk. */
+  /** Kills the node and deletes its data. */
   async discard(): Promise<void> {
     await this.kill();
     await rm(this.place.dataDirectory, { recursive: true, force: true });
@@ -162,7 +164,7 @@ export class NodeSlot {
     });
   }
 
-  /** Makes the wall clock wrong by so much: now, or when the node starts or wakes up. */
+  /** Sets the wall-clock offset, now or when the node next starts or resumes. */
   setClock(offsetMs: number): Promise<void> {
     return this.next(async () => {
       const program = this.options.program(this.place);
@@ -172,16 +174,16 @@ export class NodeSlot {
     });
   }
 
-  /** Who asks the kernel for the time, and not the C library, is not told what it shall be. */
+  /** Programs that bypass the C library ignore libfaketime. */
   private checkPreloaded(): void {
     if (hasMapped(this.group, faketimeName)) return;
     throw new Error(
-      `some processes of ${this.place.node} run without libfaketime, so their clocks do not move: ` +
-        'statically linked programs, such as those of Go, cannot load it',
+      `some processes of ${this.place.node} run without libfaketime, so clock faults do not affect them: ` +
+        'statically linked programs, such as Go binaries, cannot load it',
     );
   }
 
-  /** Takes the news of an exit; answers whether it came out of the blue. */
+  /** Records an exit. Returns whether it was unexpected. */
   onExit(exit: Exit): boolean {
     this.exits.set(exit.processId, exit);
     this.cleanUpAfter(exit.processId);
@@ -190,7 +192,7 @@ export class NodeSlot {
     return true;
   }
 
-  /** Nothing runs any more, and no news of exits come. */
+  /** Called once the cluster has closed and no more exit events will come. */
   onClosed(): void {
     this.cleanUpAfter(this.group);
   }
@@ -215,13 +217,13 @@ export class NodeSlot {
   }
 
   /**
-   * Nobody can reserve a port for a program that opens it itself. A fresh node that finds it taken gets another one;
-   * a restarted one must have the same, since its peers and clients know it, and waits until it is free.
+   * A port cannot be reserved for a program that binds it itself. A new node whose port is in use gets
+   * another. A restarted node waits for its own, because peers and clients know it.
    */
   private async startOnFreePort(signal: AbortSignal | undefined): Promise<void> {
     const end = performance.now() + this.options.readyMs;
     for (let attempt = 1; ; attempt++) {
-      // Whoever listens there now would be mistaken for the node.
+      // Another listener on this port would be mistaken for the node.
       const isTaken = await accepts(this.place);
       const failure = isTaken ? this.portTaken() : await this.launchOnce(signal);
       if (failure === null) return;
@@ -325,7 +327,7 @@ export class NodeSlot {
       env: {
         HOME: dataDirectory,
         ...this.options.env,
-        // Reference hosts start nobody, and to look for strays takes a while.
+        // Reference nodes have no children, so skip the slow search for escaped processes.
         ...(program.hasJournal === true ? {} : { [nodeVariable]: node }),
         ...this.clock.environment(program),
         ...program.env,

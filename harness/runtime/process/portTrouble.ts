@@ -1,8 +1,8 @@
-/** Why a node cannot have its port: another program has it, or its own old connections are in the way. */
+/** Diagnoses why a node cannot bind its port, or listens on the wrong one. */
 import { existsSync, readFileSync } from 'node:fs';
 import { socketsOf } from './supervisor/processGroup.ts';
 
-/** Whether a node could not listen on its port, by what it said. */
+/** Whether a node's error output reports a port in use. */
 export function foundPortTaken(stderrTail: string): boolean {
   return /EADDRINUSE|address already in use|port \d+ is in use/i.test(stderrTail);
 }
@@ -10,7 +10,7 @@ export function foundPortTaken(stderrTail: string): boolean {
 /** Why a node cannot have a port that it wants to open. */
 export type PortTrouble = 'none' | 'taken' | 'old-connections' | 'another-port';
 
-/** What is wrong with the port of a node that complained; looked up in the tables of the kernel for its network. */
+/** Finds the cause of a reported bind error in the socket tables of the node's network. */
 export function portTrouble(stderrTail: string, port: number, network = '/proc/net'): PortTrouble {
   if (!foundPortTaken(stderrTail)) return 'none';
   const sockets = socketsIn(network);
@@ -22,7 +22,7 @@ export function portTrouble(stderrTail: string, port: number, network = '/proc/n
 
 const listening = '0A';
 
-/** The ports on which the processes of a group listen, as far as the system tells. */
+/** The ports that a process group listens on; empty without /proc. */
 export function listeningPorts(group: number, network = '/proc/net'): readonly number[] {
   const own = socketsOf(group);
   const ports = (socketsIn(network) ?? []).flatMap(({ port, state, id }) =>
@@ -31,12 +31,12 @@ export function listeningPorts(group: number, network = '/proc/net'): readonly n
   return [...new Set(ports)];
 }
 
-/** Between looks, which take some milliseconds. */
+/** The polling interval. Each poll takes a few milliseconds. */
 const lookMs = 250;
-/** Programs may open a second port first; so long at least is their own given time. */
+/** A program may open another port first, so wait at least this long for the right one. */
 const patienceMinMs = 3_000;
 
-/** Knows when a program that listens on other ports alone will not come to its own, though it has `readyMs` for that. */
+/** Detects a program that keeps listening only on other ports, without waiting for all of `readyMs`. */
 export class WrongPort {
   private readonly port: number;
   private readonly patienceMs: number;
@@ -80,7 +80,7 @@ function socketsIn(network: string): readonly KernelSocket[] | null {
   );
 }
 
-/** What to do about it; null where that is not the trouble. */
+/** A hint for the user; null if the port is not the problem. */
 export function portHint(trouble: PortTrouble, port: number): string | null {
   switch (trouble) {
     case 'none':
@@ -90,14 +90,14 @@ export function portHint(trouble: PortTrouble, port: number): string | null {
     case 'old-connections':
       return `port ${port} ${reuseAddress}`;
     case 'another-port':
-      return `port ${port} is free: does the program open a second port, the same for every node?`;
+      return `port ${port} is free, so the conflict is on another port. Check whether every node binds the same extra port`;
   }
 }
 
-const reuseAddress = `still waits for its old connections (TIME_WAIT, up to a minute); no other program has it.
-    Set SO_REUSEADDR before you bind, and the node can come back at once:
+const reuseAddress = `is blocked by the node's own old connections (TIME_WAIT, up to a minute).
+    Set SO_REUSEADDR before binding, so that the node can restart immediately:
       C       int on = 1; setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
       Python  s.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-              with socketserver: allow_reuse_address = True in the class of the server
+              with socketserver: allow_reuse_address = True in the server class
       Java    serverSocket.setReuseAddress(true)
-    Node.js, Go and most web frameworks do it by themselves`;
+    Node.js, Go and most web frameworks set it by default`;

@@ -1,6 +1,6 @@
 /**
- * A cluster of real processes behind directed links, as a run sees it: it performs primitives and says when they have
- * taken effect. Nodes and links live in a supervising process, which outlives the harness just long enough to clean up.
+ * A cluster of real processes. It performs fault actions and reports when they have taken effect. Nodes and
+ * links run under a supervisor process, which outlives the harness just long enough to clean up.
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
@@ -30,34 +30,34 @@ import type { Wiring } from './wiring.ts';
 
 export interface ClusterOptions {
   readonly nodes: number;
-  /** The number of the first one; 1 when absent. */
+  /** The number of the first node. Default: 1. */
   readonly firstNumber?: number;
-  /** So many start first; the others (proxies in front of them) once these are ready. All at once when absent. */
+  /** How many nodes start first; the rest (proxies) start once those are ready. Default: all. */
   readonly first?: number;
   readonly program: ProgramOf;
   /** Where nodes/<id>/ are made: the run's folder. */
   readonly folder: string;
-  /** Of the links: latencies, jitter, resets, duplicates. */
+  /** Seeds the links' latencies, jitter, resets and duplicates. */
   readonly seed: string | number;
-  /** How long messages travel between nodes, whatever faults add to that; as fast as they can when absent. */
+  /** The base latency between nodes, before faults. Default: none. */
   readonly latency?: NetworkLatency;
-  /** Puts each node in a network of its own; closed with the cluster. They are all beside the harness when absent. */
+  /** Gives each node its own network. Closed with the cluster. Default: the harness's network. */
   readonly network?: NodeNetwork;
-  /** How they reach each other; by links when absent. Closed with the cluster. */
+  /** How nodes reach each other. Closed with the cluster. Default: link proxies. */
   readonly wiring?: (supervisor: SupervisorClient) => Wiring;
   /** Runs each node in a sandbox. */
   readonly sandbox?: Sandbox;
   /** Node i listens on basePort + i − 1; free ports are chosen when absent. */
   readonly basePort?: number;
-  /** Where the nodes listen, in their order, if they cannot be told. */
+  /** Fixed ports, in node order. */
   readonly ports?: readonly number[];
   readonly readyMs?: number;
   readonly stopGraceMs?: number;
-  /** What a node needs before each of its starts. */
+  /** Runs before every start of a node. */
   readonly prepare?: (place: NodePlace) => Promise<void>;
-  /** For programs that are spoken to over their pipes: how a node is found to be ready. */
+  /** The readiness check for programs that talk over stdin and stdout. */
   readonly handshake?: Handshake;
-  /** Ends the start of all nodes early, and has no say afterwards. */
+  /** Aborts the initial start-up. Ignored afterwards. */
   readonly signal?: AbortSignal;
 }
 
@@ -81,7 +81,7 @@ export class ProcessCluster implements DrivenCluster {
   private readonly mark = `${process.pid}-${randomUUID()}`;
   private readonly slots = new Map<NodeId, NodeSlot>();
   private readonly watchers = new Set<ClusterWatcher>();
-  /** Who waits for the end of which job. */
+  /** Exit callbacks of running jobs. */
   private readonly jobs = new Map<NodeId, (exit: Exit) => void>();
   private opened: { readonly supervisor: SupervisorClient; readonly wiring: Wiring } | undefined;
   private closing: Promise<void> | undefined;
@@ -89,7 +89,7 @@ export class ProcessCluster implements DrivenCluster {
   private readonly diskPrng: Prng;
 
   private constructor(options: ClusterOptions) {
-    // Nodes run in their own folders: relative paths would lead elsewhere there.
+    // Nodes have their own working directories, so paths must be absolute.
     this.options = { ...options, folder: resolve(options.folder) };
     this.diskPrng = createPrng(options.seed).fork('disks');
   }
@@ -122,7 +122,7 @@ export class ProcessCluster implements DrivenCluster {
     return { host, port };
   }
 
-  /** Where clients reach a node: not by a link. */
+  /** The node's own address, which clients use. It bypasses the links. */
   url(node: NodeId): string {
     const { host, port } = this.place(node);
     return `http://${host}:${port}`;
@@ -150,8 +150,8 @@ export class ProcessCluster implements DrivenCluster {
   }
 
   /**
-   * Performs actions: the links all at once, then the nodes side by side, each node's own in their order. Resolves when
-   * all have taken effect, with a sentence for each that could not be done.
+   * Applies all link changes together, then the node actions: concurrently across nodes, in order on each.
+   * Resolves when all have taken effect, with a message for each that failed.
    */
   async perform(actions: readonly ClusterAction[]): Promise<readonly string[]> {
     const settings = actions.filter((action) => action.kind === 'link');
@@ -161,8 +161,8 @@ export class ProcessCluster implements DrivenCluster {
   }
 
   /**
-   * Starts one more node, which is a member of nothing yet, with links from and to all others, and tells the running
-   * ones where it is. For reference models, whose hosts can be told.
+   * Starts a node that is not yet a cluster member, links it to all others and announces it to them.
+   * Reference nodes only.
    */
   async addNode(): Promise<{ readonly node: NodeId; readonly problems: readonly string[] }> {
     const node = nodeId(Math.max(0, ...this.nodes.map(nodeNumber)) + 1);
@@ -173,13 +173,13 @@ export class ProcessCluster implements DrivenCluster {
     this.hasGrown = true;
     await this.addSlots([node]);
     await this.slot(node).start();
-    // Those that are down or paused are told when they are back.
+    // Nodes that are down or paused are told when they come back.
     const running = this.nodes.filter((other) => this.slot(other).state === 'up');
     const problems = await Promise.all(running.map((other) => this.introducePeers(other)));
     return problems.filter((problem) => problem !== null);
   }
 
-  /** Runs a program to its end beside the nodes, in the care of the supervisor. */
+  /** Runs a one-off command under the supervisor. */
   runJob(job: Job): Promise<JobEnd> {
     const env = { ...job.env, [markVariable]: this.mark };
     return runJob({ ...job, env }, this.supervisor, this.jobs);
@@ -238,7 +238,7 @@ export class ProcessCluster implements DrivenCluster {
         ? await this.introducePeers(action.node)
         : null;
     } catch (error) {
-      // A node that cannot be acted on is news for the run; a supervisor that does not answer is the end of it.
+      // A failed node action is reported to the run. An unresponsive supervisor is fatal.
       const isStart = action.kind === 'start' || action.kind === 'create';
       if (error instanceof HarnessError && !isStart) throw error;
       return `${action.kind}: ${(error as Error).message}`;
@@ -283,7 +283,7 @@ export class ProcessCluster implements DrivenCluster {
 
   private async addSlots(nodes: readonly NodeId[]): Promise<void> {
     const ports = new Map<NodeId, number>();
-    // Also of nodes that are gone: who still asks one of those must not reach another.
+    // Include removed nodes, so that a stale request cannot reach a different node.
     const used = [...this.slots.values()].map(({ place }) => place.port);
     for (const node of nodes) ports.set(node, await this.choosePort(node, [...used, ...ports.values()]));
     await this.wiring.add(ports);
@@ -316,7 +316,7 @@ export class ProcessCluster implements DrivenCluster {
       const free = await freePort();
       return taken.includes(free) ? this.choosePort(node, taken) : free;
     }
-    // On addresses of their own nodes have all ports for themselves.
+    // A node with its own address cannot have a port conflict.
     if (this.options.wiring !== undefined || (await isPortFree(port))) return port;
     const choice =
       this.options.ports === undefined

@@ -1,6 +1,7 @@
 /**
- * Carries a run out on real processes: hands it the reports of the world, stamped with one monotonic clock, and does
- * what it commands. The twin of the simulator's world; a run cannot tell the two apart.
+ * Drives a run on real processes: it feeds the run events, stamped by one monotonic clock, and executes the
+ * commands that the run returns. The simulator does the same in virtual time, and a run cannot tell the
+ * difference.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
@@ -11,13 +12,13 @@ import { AlarmClock } from './alarmClock.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 
-/** What the real world needs of a cluster (ProcessCluster has it). */
+/** What the driver needs from a cluster. ProcessCluster implements it. */
 export interface DrivenCluster {
   endpoint(node: NodeId): Endpoint;
-  /** Resolves, when they have taken effect, with what could not be done. */
+  /** Resolves when the actions have taken effect, with a message for each that failed. */
   perform(actions: readonly ClusterAction[]): Promise<readonly string[]>;
   isDown(node: NodeId): boolean;
-  /** Where the cluster reports what nobody had ordered. */
+  /** Subscribes to unexpected events. */
   watch(watcher: ClusterWatcher): void;
   close(): Promise<void>;
 }
@@ -32,18 +33,18 @@ export interface ClusterWatcher {
 export interface DriverOptions {
   readonly run: Run;
   readonly cluster: DrivenCluster;
-  /** Asks the nodes, by HTTP when absent; closed with the run. */
+  /** Closed with the run. Default: an HTTP client. */
   readonly client?: NodeClient;
-  /** Takes every event of the history, before the request of an invocation leaves. */
+  /** Receives every history event. An invocation is recorded before its request is sent. */
   readonly record: (op: Op) => void;
-  /** The run is interrupted when it has not finished by then, and given up `interruptGraceMs` later. */
+  /** The run is interrupted at this deadline, and abandoned `interruptGraceMs` later. */
   readonly deadlineMs: number;
   readonly interruptGraceMs?: number;
   /** Interrupts the run when aborted: it heals and ends early. */
   readonly signal?: AbortSignal;
-  /** Wakes the run within a fraction of a millisecond, as measurements need it; takes a thread. */
+  /** Use sub-millisecond timers, for benchmarks. Costs a thread. */
   readonly isPunctual?: boolean;
-  /** Called after every report was handed in, for live views. */
+  /** Called after the run has processed each report, for live views. */
   readonly onReport?: (report: Report, nowNs: number) => void;
 }
 
@@ -145,7 +146,7 @@ class ProcessDriver {
       for (const command of this.options.run.on(report, nowNs)) this.execute(command);
       this.options.onReport?.(report, nowNs);
       if (!this.isOver && this.openCount === 0 && this.wakeAtNs === null)
-        throw new HarnessError('the run waits for nothing: no request is open, and no wake is set');
+        throw new HarnessError('the run is stuck: no request is pending and no timer is set');
     } catch (error) {
       this.fail(error);
     }
@@ -190,7 +191,7 @@ class ProcessDriver {
     );
   }
 
-  /** Timers count milliseconds and may fire a fraction early; the rest is waited for turn by turn of the event loop. */
+  /** Timers may fire up to a millisecond early; `onTimer` waits out the rest with setImmediate. */
   private setWake(atNs: number): void {
     this.wakeAtNs = atNs;
     if (this.alarmClock !== null) return this.alarmClock.set(this.startedNs + BigInt(Math.ceil(atNs)));

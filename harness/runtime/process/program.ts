@@ -1,7 +1,7 @@
-/** How a node is started, whatever it is: a reference model, a submission, a toy of a test. */
+/** How to start a node: a reference node, a submission or a test fixture. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 
-/** What a node must know of its place in the cluster. */
+/** A node's identity and addresses. */
 export interface NodePlace {
   readonly node: NodeId;
   /** From 1; the number in its name. */
@@ -12,7 +12,7 @@ export interface NodePlace {
   readonly peers: readonly { readonly node: NodeId; readonly number: number; readonly url: string }[];
   /** Kept across its restarts. */
   readonly dataDirectory: string;
-  /** How wrong its wall clock has to be when it starts; right when absent. */
+  /** Its wall-clock offset at start-up. Default: 0. */
   readonly clockOffsetMs?: number;
 }
 
@@ -20,20 +20,17 @@ export interface NodeProgram {
   readonly command: readonly string[];
   /** Added to the clean environment. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Its data directory when absent. */
+  /** Default: its data directory. */
   readonly workingDirectory?: string;
-  /** What it reads besides, for a sandbox. */
+  /** Extra paths to expose in a sandbox, read-only. */
   readonly reads?: readonly string[];
   /** Written to its standard input. */
   readonly stdin?: string;
-  /** The reference model that it runs, if it runs one: links can tell its messages apart. */
+  /** The reference model that it runs, if any. Links can split such a node's message batches. */
   readonly model?: string;
-  /**
-   * How its wall clock is moved: it is told by `POST /host/clock`, or it preloads libfaketime (faketime.ts). Not at all
-   * when absent.
-   */
+  /** How clock faults reach it: by `POST /host/clock` (`told`) or libfaketime. Absent if they are unsupported. */
   readonly clock?: 'told' | { readonly preload: string };
-  /** Its data directory is that of a reference host, which says there what is durable. */
+  /** It keeps a reference host's journal, which records what is durable. */
   readonly hasJournal?: true;
 }
 

@@ -1,33 +1,33 @@
 /**
- * Reads a .proto, and what it imports: the methods that a program has. Whatever is wrong with it is said with the file
- * and the line, which the parser tells only of some mistakes.
+ * Reads the methods of a .proto file and its imports. Errors name the file and line, which the parser gives
+ * only for some.
  */
 import protobuf, { type Method, type Root, type Service } from 'protobufjs';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { closest } from '../../../nodes/kernel/options.ts';
 
-/** By their paths, as requests have them: `/node.Proxy/Leer`. */
+/** By request path, such as `/node.Proxy/Leer`. */
 export type ProtoMethods = ReadonlyMap<string, Method>;
 
-/** Says what is wrong with a .proto, and where. */
+/** A problem in a .proto file, with its location. */
 export class ProtoError extends Error {
   override name = 'ProtoError';
 }
 
 const bytesMax = 1024 * 1024;
 const filesMax = 100;
-/** The mistake is looked for line by line in files that are no longer. */
+/** In longer files, the failing line is not searched for. */
 const searchedLinesMax = 2000;
 const options = { keepCase: true };
 
 interface Source {
-  /** As people know it: from the folder of the submission. */
+  /** Relative to the submission's folder. */
   readonly name: string;
   readonly text: string;
 }
 
-/** The methods of all services. Imports are looked for beside the file that has them, and in `folder`. Throws ProtoError. */
+/** The methods of all services. Imports resolve next to the importing file, then in `folder`. Throws ProtoError. */
 export function readProto(folder: string, name: string): ProtoMethods {
   const root = new protobuf.Root();
   const sources = new Map<string, Source>();
@@ -56,14 +56,17 @@ export function readProto(folder: string, name: string): ProtoMethods {
     const places = [resolve(dirname(file), wanted), resolve(folder, wanted)];
     const found = places.find((place) => isFile(place));
     if (found !== undefined) return [found, relative(folder, found)];
-    throw new ProtoError(`${source.name}, line ${lineNaming(source.text, wanted)}: there is no ${wanted}`);
+    throw new ProtoError(
+      `${source.name}, line ${lineNaming(source.text, wanted)}: cannot find the import ${wanted}`,
+    );
   }
 }
 
 function textOf(file: string, name: string): string {
   if (!isFile(file)) throw new ProtoError(`there is no file ${name}`);
   const { size } = statSync(file);
-  if (size > bytesMax) throw new ProtoError(`${name} has ${size} bytes; at most ${bytesMax} are read`);
+  if (size > bytesMax)
+    throw new ProtoError(`${name} is too large: ${size} bytes, and the limit is ${bytesMax}`);
   try {
     return readFileSync(file, 'utf8');
   } catch (error) {
@@ -79,16 +82,16 @@ function parsed({ name, text }: Source, root: Root): protobuf.IParserResult {
   try {
     return protobuf.parse(text, root, options);
   } catch (error) {
-    // The parser stumbles over the end of a file instead of naming it.
+    // The parser throws a TypeError at an unexpected end of file.
     if (error instanceof TypeError)
-      throw new ProtoError(`${name} ends in the middle of something: is a } or ; missing?`);
+      throw new ProtoError(`${name} ends unexpectedly: a } or ; may be missing`);
     const { message } = error as Error;
     const [, what = message, line] = /^(.*?) \((?:.*, )?line (\d+)\)$/.exec(message) ?? [];
     throw new ProtoError(`${name}, line ${line ?? lineFailing(text, message)}: ${what}`);
   }
 }
 
-/** The line up to which a text has to be read to fail like this. */
+/** The number of lines in the shortest prefix that fails with this message. */
 function lineFailing(text: string, message: string): number | string {
   const lines = text.split('\n');
   if (lines.length > searchedLinesMax) return '?';

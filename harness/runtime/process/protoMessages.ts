@@ -1,6 +1,6 @@
 /**
- * Messages of a .proto as JSON, and back, by the types of their fields. A value comes back as what was written: in a text
- * it travels as JSON unless it is a text itself, and integers keep all their digits. Pure.
+ * Converts between JSON and protobuf messages so that values round-trip. A non-string value in a string field
+ * is encoded as JSON, and integers keep all their digits. Pure.
  */
 import type { Long } from '@grpc/proto-loader';
 import protobuf, { type Field, type Type } from 'protobufjs';
@@ -11,7 +11,7 @@ import { closest } from '../../../nodes/kernel/options.ts';
 
 type Members = Readonly<Record<string, Json>>;
 
-/** A message cannot say this; `problems` says why, a phrase each. */
+/** A body does not fit its message type. */
 export class EncodingError extends HarnessError {
   override name = 'EncodingError';
   readonly problems: readonly string[];
@@ -22,7 +22,7 @@ export class EncodingError extends HarnessError {
   }
 }
 
-/** The bytes of the message that says this. Throws EncodingError. */
+/** Encodes a body. Throws EncodingError. */
 export function encoded(type: Type, body: Json): Buffer {
   const problems: string[] = [];
   const message = messageOf(type, body, '', problems);
@@ -30,12 +30,12 @@ export function encoded(type: Type, body: Json): Buffer {
   return Buffer.from(type.encode(type.fromObject(message as object)).finish());
 }
 
-/** What a message says; a field that it does not hold is as empty as its type can be. */
+/** Decodes a message. Absent fields get their default values. */
 export function decoded(type: Type, bytes: Uint8Array): Members {
   return membersOf(type, type.decode(bytes) as unknown as Record<string, unknown>, []);
 }
 
-/** A field of a message, or what there is instead. */
+/** The named field, or an error message that lists the existing ones. */
 export function fieldNamed(type: Type, name: string): Field | string {
   const fields = type.fieldsArray.map((field) => field.name);
   const field = Object.hasOwn(type.fields, name) ? type.fields[name] : undefined;
@@ -47,7 +47,7 @@ export function fieldNamed(type: Type, name: string): Field | string {
 
 function messageOf(type: Type, body: Json, where: string, problems: string[]): unknown {
   if (body === null || typeof body !== 'object' || Array.isArray(body)) {
-    problems.push(`${where || 'the body'} is the message ${type.name}, so it needs an object`);
+    problems.push(`${where || 'the body'} has the message type ${type.name}, so it needs an object`);
     return {};
   }
   return Object.fromEntries(
@@ -119,13 +119,13 @@ function isWithin(type: string, value: bigint): boolean {
   return value === (isUnsigned ? BigInt.asUintN(bits, value) : BigInt.asIntN(bits, value));
 }
 
-/** The text for a value: itself if it is one, and would not be taken for anything else. */
+/** Encodes a value for a string field. A string stays as it is unless it would decode as something else. */
 function textOf(value: Json): string {
   const text = plainText(value);
   return typeof value === 'string' && valueOf(text) !== value ? JSON.stringify(text) : text;
 }
 
-/** All that JSON can be begins like this. */
+/** Every JSON value starts with one of these. */
 const mayBeJson = /^[-\d"[{tfn]/;
 
 function valueOf(text: string): Json {
@@ -133,7 +133,7 @@ function valueOf(text: string): Json {
     try {
       return parseAnswer(text);
     } catch {
-      // A text like any other.
+      // Not JSON, so a plain string.
     }
   }
   return exactString(text);
@@ -158,7 +158,7 @@ function mapped(map: Record<string, unknown>, read: (item: unknown) => Json): Me
 
 function read({ type, resolvedType }: Field, value: unknown, outer: readonly Type[]): Json {
   if (resolvedType instanceof protobuf.Type) {
-    // A message that may hold itself would have no end.
+    // Defaults of a recursive message type would never end.
     if (value === null && outer.includes(resolvedType)) return null;
     return membersOf(resolvedType, (value ?? resolvedType.create()) as Record<string, unknown>, outer);
   }

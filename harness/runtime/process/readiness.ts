@@ -1,6 +1,6 @@
 /**
- * When a node is ready, and what to tell a person when it never gets there. Ready means that its port accepts a
- * connection; that needs no cooperation, so it holds for every program.
+ * Waits for a node to become ready, and explains why it did not. Ready means that its port accepts a
+ * connection, which needs no cooperation from the program.
  */
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,7 +9,7 @@ import { HarnessError } from '../../contract/exit.ts';
 import { describeCommand, type NodePlace, type NodeProgram } from './program.ts';
 import type { Exit } from './supervisor/control.ts';
 
-/** A process did not get as far as it had to. Whether that is our fault depends on whose program it is. */
+/** A process failed to build or start. The caller decides whether the harness or the user's program is at fault. */
 export class NotStarted extends HarnessError {
   override name = 'NotStarted';
 }
@@ -17,10 +17,7 @@ export class NotStarted extends HarnessError {
 const pollMs = 4;
 const attemptMs = 1_000;
 
-/**
- * Resolves with true when the port accepts a connection, with false at the deadline, once `isOver` says so, or once it `isHopeless` to
- * wait for one.
- */
+/** Polls until the port accepts a connection. Gives up at the deadline, or when `isOver` or `isHopeless` holds. */
 export async function acceptsWithin(
   deadlineMs: number,
   place: Pick<NodePlace, 'host' | 'port'>,
@@ -36,7 +33,7 @@ export async function acceptsWithin(
   return false;
 }
 
-/** Whether somebody listens there now. */
+/** Whether the port accepts a connection now. */
 export function accepts({ host, port }: Pick<NodePlace, 'host' | 'port'>): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host, port });
@@ -47,7 +44,7 @@ export function accepts({ host, port }: Pick<NodePlace, 'host' | 'port'>): Promi
     socket.setTimeout(attemptMs, () => end(false));
     socket.once('connect', () => {
       const isOther = !isSelfConnected(socket);
-      // An orderly end would keep the port from the node for a minute.
+      // A normal close would leave the port in TIME_WAIT for a minute.
       if (!isOther) socket.resetAndDestroy();
       end(isOther);
     });
@@ -55,10 +52,7 @@ export function accepts({ host, port }: Pick<NodePlace, 'host' | 'port'>): Promi
   });
 }
 
-/**
- * Where nobody listens on a port from which connections may go out, the kernel may choose just that one for the
- * connection to it, and connect it to itself.
- */
+/** When an ephemeral port has no listener, the kernel may pick it as the source port and connect it to itself. */
 export function isSelfConnected({ localPort, remotePort, localAddress, remoteAddress }: Socket): boolean {
   return localPort === remotePort && localAddress === remoteAddress;
 }
@@ -68,7 +62,7 @@ export interface NeverReady extends Unready {
   readonly readyMs: number;
 }
 
-/** Why a node did not get ready, as far as that can be known, and what to look at. */
+/** The error message for a node that did not become ready, with a hint. */
 export function describeNeverReady(failure: NeverReady): string {
   const { place, program, printed } = failure;
   const lines =
@@ -77,15 +71,15 @@ export function describeNeverReady(failure: NeverReady): string {
     `node ${place.node} ${describeFailure(failure)}`,
     `  command: ${describeCommand(program.command)}`,
     ...(program.workingDirectory === undefined ? [] : [`  in: ${program.workingDirectory}`]),
-    `  last lines that it printed (${printed.file}):`,
+    `  last lines of output (${printed.file}):`,
     ...lines,
     `  hint: ${isPortUnspecified(failure) ? untold : startHint(failure)}`,
   ].join('\n');
 }
 
-const untold = 'nothing tells it its port: "run" needs {port}, or "env" or "stdin"';
+const untold = 'the program is never given its port: add {port} to "run", "env" or "stdin"';
 
-/** Whether it opens another port because nobody has named its own. */
+/** Whether it uses another port because it was never given its own. */
 function isPortUnspecified({ place: { port }, program, portTrouble, listensOn }: NeverReady): boolean {
   const isElsewhere = listensOn.length > 0 && !listensOn.includes(port);
   const { command, env, stdin } = program;
@@ -93,27 +87,27 @@ function isPortUnspecified({ place: { port }, program, portTrouble, listensOn }:
   return (isElsewhere || portTrouble === 'another-port') && !told.includes(String(port));
 }
 
-/** What Maelstrom says first. */
-const greeting = 'init (and topology, where it is told)';
+/** Maelstrom's start-up messages. */
+const greeting = 'init (or topology, if the workload sends it)';
 
 function describeFailure({ place: { host, port }, exit, readyMs, listensOn }: NeverReady): string {
-  // It is spoken to over its pipes.
+  // Port 0 means that it talks over stdin and stdout.
   if (port === 0)
     return exit === null
-      ? `did not answer ${greeting} within ${readyMs} ms`
-      : `${describeExit(exit)} before it had answered ${greeting}`;
+      ? `did not respond to ${greeting} within ${readyMs} ms`
+      : `${describeExit(exit)} before responding to ${greeting}`;
   if (exit !== null) return `${describeExit(exit)} before it listened on ${host}:${port}`;
   return listensOn.length === 0 || listensOn.includes(port)
     ? `did not listen on ${host}:${port} within ${readyMs} ms`
-    : `listens on port ${listensOn.join(', ')}, and not on ${host}:${port}`;
+    : `listens on port ${listensOn.join(', ')} instead of ${host}:${port}`;
 }
 
 export function describeExit({ code, signal, broken }: Pick<Exit, 'code' | 'signal' | 'broken'>): string {
-  if (broken !== null) return `was ended for ${broken}`;
-  return signal === null ? `exited with code ${code}` : `was ended by ${signal}`;
+  if (broken !== null) return `was killed for ${broken}`;
+  return signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
 }
 
-/** The line that says what was wrong: behind it interpreters print from where it came, and which version they are. */
+/** The line with the error message. Interpreters print a stack trace and their version after it. */
 export function errorLineIn(printed: string): string {
   const lines = printed.split('\n').filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
   return lines.findLast((line) => /error|exception|panic|fatal/i.test(line)) ?? lines.at(-1) ?? '';

@@ -1,6 +1,6 @@
 /**
- * Reads HTTP/1.1 answers from the bytes of a connection: one at a time, since a client sends its next request only
- * after the answer to the last one. Bodies end by Content-Length, by chunks, or with the connection (RFC 9112 §6).
+ * Parses HTTP/1.1 responses, one at a time since the client does not pipeline. Bodies are delimited by
+ * Content-Length, chunked encoding or the end of the connection (RFC 9112 §6).
  */
 import { headEnd, isBodyless, parseHead, statusOf, type Next } from './links/httpHead.ts';
 
@@ -28,12 +28,12 @@ const needMore = null;
 const carriageReturn = 0x0d;
 
 export class ResponseParser {
-  /** Start line and headers of the last answer; empty for a 200, whose headers nobody asks for. */
+  /** The status line and headers of the last response; empty for a 200, whose headers are never needed. */
   head = '';
   private bytes: Buffer | null = null;
   private open: OpenAnswer | null = null;
 
-  /** Takes bytes; `chunk` is copied if it must be kept. After an answer the parser is ready for the next one. */
+  /** Consumes bytes, copying `chunk` if it must be kept. After a response the parser is ready for the next. */
   push(chunk: Buffer): Parsed {
     let bytes = this.bytes === null ? chunk : Buffer.concat([this.bytes, chunk]);
     if (bytes.length > answerBytesMax + headBytesMax)
@@ -51,11 +51,12 @@ export class ResponseParser {
     return this.parseBody(this.open, bytes) ?? this.keep(bytes, chunk);
   }
 
-  /** The connection has ended: that is the end of an answer without a length, and cuts every other one. */
+  /** The connection closed. This completes a response without a length and truncates any other. */
   end(): Parsed {
     const { open, bytes } = this;
     if (open === null && bytes !== null) return { malformed: whatElse(bytes) };
-    if (open?.body !== 'until-close') return { malformed: 'the connection ended before the answer' };
+    if (open?.body !== 'until-close')
+      return { malformed: 'the connection closed before a complete response' };
     return this.finish(open, bytes?.toString('utf8', open.headBytes) ?? '', 'close');
   }
 
@@ -77,7 +78,7 @@ export class ResponseParser {
     return this.finish(open, body, bytes.length === end ? open.next : 'close');
   }
 
-  /** Bytes behind the answer belong to no request: whoever sent them is not to be asked again (`close`). */
+  /** Callers pass `close` when there are trailing bytes, which belong to no request. */
   private finish(open: OpenAnswer, body: string, next: Next): Answer {
     this.bytes = null;
     this.open = null;
@@ -85,32 +86,32 @@ export class ResponseParser {
   }
 }
 
-/** What came in the place of a whole head. A server of HTTP/2 begins with its settings (RFC 9113 §3.4). */
+/** Describes bytes that are not a complete header. An HTTP/2 server starts with SETTINGS (RFC 9113 §3.4). */
 function whatElse(bytes: Buffer): string {
   const settingsFrame = 4;
   if (bytes.length >= 9 && bytes[3] === settingsFrame && bytes.readUInt32BE(5) === 0)
-    return 'an answer in HTTP/2';
+    return 'an HTTP/2 response';
   return bytes.toString('latin1', 0, 5) === 'HTTP/'
-    ? 'the connection ended before the answer'
-    : 'not an HTTP answer';
+    ? 'the connection closed before a complete response'
+    : 'not an HTTP response';
 }
 
-/** 100 Continue and its like come before the answer proper. */
+/** Interim responses, such as 100 Continue, precede the final one. */
 function isInterim(status: number): boolean {
   return status < 200 && status !== 101;
 }
 
 function readHead(bytes: Buffer): OpenAnswer | { malformed: string } | null {
-  // Servers written by hand may end their lines by the second character alone, which clients understand (RFC 9112 §2.2).
+  // Hand-written servers may end lines with a bare LF, which clients may accept (RFC 9112 §2.2).
   const isBare = bytes[bytes.indexOf('\n', 0, 'latin1') - 1] !== carriageReturn;
   const mark = isBare ? '\n\n' : headEnd;
   const end = bytes.indexOf(mark, 0, 'latin1');
-  if (end < 0) return bytes.length > headBytesMax ? { malformed: 'a head without end' } : needMore;
+  if (end < 0) return bytes.length > headBytesMax ? { malformed: 'response headers too long' } : needMore;
   const text = bytes.toString('latin1', 0, end);
   const head = parseHead(isBare ? text.replaceAll('\n', '\r\n') : text);
   const status = statusOf(head.startLine);
-  if (Number.isNaN(status)) return { malformed: 'not an HTTP answer' };
-  if (head.body === 'opaque') return { malformed: 'contradictory lengths' };
+  if (Number.isNaN(status)) return { malformed: 'not an HTTP response' };
+  if (head.body === 'opaque') return { malformed: 'invalid or conflicting length headers' };
   if (typeof head.body === 'number' && head.body > answerBytesMax)
     return { malformed: `more than ${answerBytesMax} bytes` };
   const body = isBodyless(status, '') ? 0 : (head.body ?? 'until-close');

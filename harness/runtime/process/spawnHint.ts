@@ -1,18 +1,18 @@
-/** What to do about a program that cannot even be started. */
+/** Hints for a command that cannot be spawned. */
 import { statSync } from 'node:fs';
 
-/** `why` is what the system says: only that something was not found, not allowed, or too much. */
+/** `why` is the system's error message, which gives only an error code. */
 export function spawnHint(program: string, why: string = ''): string {
-  if (program === '') return 'is a program named?';
-  if (/EMFILE|ENFILE/.test(why)) return 'too many files are open: allow more with ulimit -n';
-  if (why.includes('EAGAIN')) return 'too many processes run: end some, or allow more with ulimit -u';
+  if (program === '') return 'the command is empty; name a program';
+  if (/EMFILE|ENFILE/.test(why)) return 'too many open files: raise the limit with ulimit -n';
+  if (why.includes('EAGAIN')) return 'too many processes: stop some, or raise the limit with ulimit -u';
   const found = statSync(program, { throwIfNoEntry: false });
-  if (found?.isDirectory() === true) return `${program} is a folder; name the program in it`;
+  if (found?.isDirectory() === true) return `${program} is a folder; give the path of the program inside it`;
   if (found === undefined)
     return program.includes('/')
       ? `there is no file ${program}`
       : `is '${program}' installed and on the PATH?`;
   return (found.mode & 0o111) === 0
-    ? `allow it to be executed: chmod +x ${program}`
-    : 'is the interpreter there that its first line names?';
+    ? `make it executable: chmod +x ${program}`
+    : 'check that the interpreter in its #! line is installed';
 }

@@ -1,4 +1,7 @@
-/** What to do about a program that does not get ready, by how it ended, what it printed, and where it listens. Pure. */
+/**
+ * Hints for a node that did not become ready, based on its exit status, its output and the ports it listens
+ * on. Pure.
+ */
 import { portHint, type PortTrouble } from './portTrouble.ts';
 import type { NodePlace } from './program.ts';
 import type { Exit } from './supervisor/control.ts';
@@ -8,22 +11,22 @@ export interface Unready {
   readonly place: NodePlace;
   /** How it ended; null when it had to be killed. */
   readonly exit: Exit | null;
-  /** Its last lines: errors, or all else where there are none. */
+  /** The tail of stderr or, if that is empty, of stdout. */
   readonly printed: { readonly text: string; readonly file: string };
   readonly portTrouble: PortTrouble;
   /** The ports on which it listens. */
   readonly listensOn: readonly number[];
 }
 
-/** What people forget, by what interpreters say then. */
+/** Common mistakes, recognized by the interpreter's error message. */
 const forgotten: readonly (readonly [RegExp, (name: string) => string])[] = [
   [/can't open file '(?:[^'\n]*\/)?([^'/\n]+)': \[Errno 2\]/, noFile],
-  // What is required from nowhere is the program itself.
+  // An empty require stack means that the missing module is the program itself.
   [/Cannot find module '\/(?:[^'\n]*\/)?([^'/\n]+)'[^]*requireStack: \[\]/, noFile],
   [
     /Cannot find (?:module|package) '((?![./])[^']+)'/,
     (name) =>
-      `the package '${name}' is not installed: run npm install in the folder of the program, or let "build" do it: ["npm", "install"]`,
+      `the package '${name}' is not installed: run npm install in the program's folder, or set "build" to ["npm", "install"]`,
   ],
   [
     /ModuleNotFoundError: No module named '([\w.]+)'/,
@@ -31,18 +34,17 @@ const forgotten: readonly (readonly [RegExp, (name: string) => string])[] = [
   ],
   [
     /env: .?(\w+)\\r/,
-    (name) =>
-      `its first line ends as on Windows: save the file with the line ends of Unix, or let "run" begin with "${name}"`,
+    (name) => `the script has Windows line endings: convert them to LF, or start "run" with "${name}"`,
   ],
   [
     /Could not find or load main class (\S+)/,
     (name) =>
-      `there is no compiled class ${name}: compile it with "build", such as ["javac", "${name}.java"]`,
+      `the class ${name} has not been compiled: set "build", for example to ["javac", "${name}.java"]`,
   ],
 ];
 
 function noFile(name: string): string {
-  return `there is no file ${name} where it runs: does "run" name the right one?`;
+  return `${name} does not exist in the working directory: check the file name in "run"`;
 }
 
 export function startHint({ place, exit, printed, portTrouble, listensOn }: Unready): string {
@@ -50,15 +52,16 @@ export function startHint({ place, exit, printed, portTrouble, listensOn }: Unre
   const ofPort = portHint(portTrouble, port);
   if (ofPort !== null) return ofPort;
   if (exit?.code === 0)
-    return 'it exited normally: does it continue in the background? The command must run until it is stopped';
+    return 'the command must stay in the foreground until it is stopped; do not start the server in the background';
   if (exit !== null)
-    return lacking(printed.text) ?? 'run the command above by hand, in a shell, to see it fail';
+    return lacking(printed.text) ?? 'run the command above in a shell to reproduce the failure';
   if (port === 0)
-    return 'it runs, but answers nothing: does it read lines from its standard input, and write whole ones at once?';
-  if (listensOn.includes(port)) return `it listens on port ${port}, but not on ${host}: let it listen there`;
+    return 'the program is running but silent: check that it reads stdin line by line, ends each message with a newline and flushes stdout';
+  if (listensOn.includes(port))
+    return `the program listens on port ${port}, but on another address: bind to ${host}`;
   if (listensOn.length > 0)
-    return `it listens on port ${listensOn.join(', ')} instead: it has to take the port that its command, input or environment says`;
-  return `it runs, but nothing listens: does it take the port from its command line, and listen on ${host}? If it needs longer, say so with "readySeconds"`;
+    return `the program must use the port that it is given in its arguments, environment or stdin, not ${listensOn.join(', ')}`;
+  return `the program is running but not listening: check that it binds the given port on ${host}. If it starts slowly, raise "readySeconds"`;
 }
 
 function lacking(text: string): string | undefined {

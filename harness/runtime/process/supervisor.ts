@@ -1,9 +1,9 @@
 /**
- * The supervising process of a run. It spawns the nodes and carries the links between them, on orders of the harness,
- * and outlives the harness by a moment: when the pipe to it closes, however it died, every process group goes.
+ * The supervisor process. It spawns nodes and runs the link proxies on behalf of the harness. When its stdin
+ * closes, however the harness died, it kills every process group and exits.
  *
- * It has a session of its own, so signals of the terminal do not reach it. As the parent of every node it cannot fail
- * to know one: what is spawned is in its table in the same step.
+ * It has its own session, so terminal signals do not reach it. As the parent of every node, it registers each
+ * one in the same step that spawns it.
  */
 import { writeFileSync } from 'node:fs';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
@@ -29,18 +29,18 @@ import { Marked } from './supervisor/marked.ts';
 import { NodeProcess } from './supervisor/nodeProcess.ts';
 import { within } from './supervisor/processGroup.ts';
 
-/** How long the last sweep waits to see the groups gone. */
+/** How long the final sweep waits for the groups to die. */
 const sweepMs = 3_000;
 
 class Supervisor {
   private readonly mesh: Mesh;
-  /** Of each reference model; empty where it makes no difference. */
+  /** Identifies write messages, by reference model. Empty without `--latency`. */
   private readonly storing: ReadonlyMap<string, Stores>;
   private readonly processes = new Map<NodeId, NodeProcess>();
   private readonly marked: Marked;
   private readonly limits = new LimitWatch();
   private readonly newSwitchboard: () => Switchboard;
-  /** There once somebody speaks Maelstrom's protocol; then no links are needed. */
+  /** Created for the first Maelstrom node. It replaces the links. */
   private switchboard: Switchboard | undefined;
   private isClosing = false;
 
@@ -101,8 +101,8 @@ class Supervisor {
     this.mesh.close();
     const all = [...this.processes.values()];
     for (const node of all) node.sweep();
-    // Whoever left its group for one of its own still carries the mark of this cluster, and so do those that it starts
-    // while we look: until a look finds nobody.
+    // Processes that left their group still carry the cluster's mark, as do any they spawn meanwhile, so
+    // repeat until none is found.
     await within(sweepMs, () => this.marked.kill() && all.every((node) => node.isGone()));
   }
 
@@ -144,7 +144,7 @@ function tell(line: NewsLine): void {
   write(JSON.stringify(line));
 }
 
-/** Which messages store something. The models are only loaded where links want to know. */
+/** The models are loaded only with `--latency`, where writes may have their own latency. */
 async function storingOf(latency: NetworkLatency | null): Promise<ReadonlyMap<string, Stores>> {
   if (latency === null) return new Map();
   const { models } = await import('../../../nodes/index.ts');
@@ -152,14 +152,14 @@ async function storingOf(latency: NetworkLatency | null): Promise<ReadonlyMap<st
 }
 
 /**
- * Delays are exact only where this process gets a core when it wants one. Linux shares cores out among sessions, and ours is our own;
- * to have more than others takes the rights of root.
+ * Accurate delays need prompt scheduling. Linux shares CPU between sessions; raising this session's share
+ * needs root.
  */
 function raisePriority(): void {
   try {
     writeFileSync('/proc/self/autogroup', '-10');
   } catch {
-    // Then it is one among many.
+    // Keep the default priority.
   }
 }
 
@@ -181,7 +181,7 @@ async function main(): Promise<void> {
     process.stderr.write(`${error.stack ?? error.message}\n`);
     end(1);
   });
-  // Nobody may be left to read what we say; the end of stdin is what counts.
+  // The harness may already be gone. Only the end of stdin triggers the shutdown.
   process.stdout.on('error', () => undefined);
   const onOrder = (text: string): void => {
     const { id, order } = JSON.parse(text) as OrderLine;

@@ -1,6 +1,6 @@
 /**
- * The harness's end of the pipe to its supervisor: orders go out, results and news of exited nodes come in. Should the
- * supervisor die first, the harness kills what it left, found by the mark that every process of the cluster carries.
+ * The harness's end of the pipe to its supervisor. If the supervisor dies first, this kills the remaining
+ * processes, which it finds by their marker variable.
  */
 import { spawn, type ChildProcessByStdio } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
@@ -27,14 +27,14 @@ export interface SupervisorOptions {
   readonly latency?: NetworkLatency;
   /** Unique among all clusters of this machine. */
   readonly mark: string;
-  /** Takes what it prints on stderr: nothing, unless it crashes. */
+  /** Receives its stderr, which is empty unless it crashes. */
   readonly logFile: string;
   readonly onExit: (exit: Exit) => void;
-  /** It died without being asked to; its nodes are gone already when this is called. */
+  /** Called if it dies unexpectedly, after its nodes have been killed. */
   readonly onDeath: (error: HarnessError) => void;
 }
 
-/** No order takes longer; a stop may take its grace in addition. */
+/** The timeout of every order, in addition to the order's own grace period or timeout. */
 const orderMs = 10_000;
 const startMs = 10_000;
 const endMs = 5_000;
@@ -96,7 +96,7 @@ export class SupervisorClient {
     return client;
   }
 
-  /** Resolves when the order was carried out; rejects with the reason why not, at the latest after its deadline. */
+  /** Resolves with the order's result. Rejects if it fails or times out. */
   order<Kind extends Order['kind']>(order: Extract<Order, { kind: Kind }>): Promise<OrderResult[Kind]> {
     if (this.hasEnded) return Promise.reject(this.deathError('it is gone'));
     const id = ++this.lastId;
@@ -106,7 +106,7 @@ export class SupervisorClient {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
         this.waiting.delete(id);
-        reject(new HarnessError(`the supervisor did not ${order.kind} within ${deadlineMs} ms`));
+        reject(new HarnessError(`the supervisor did not complete "${order.kind}" within ${deadlineMs} ms`));
       }, deadlineMs);
       this.waiting.set(id, { resolve: resolve as (result: unknown) => void, reject, timer });
       this.write(JSON.stringify(line));

@@ -1,4 +1,4 @@
-/** The end of what a program has printed into a file, for people who look for its last words. */
+/** Reads the last lines of a log file. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
 const tailBytes = 4096;

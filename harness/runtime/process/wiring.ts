@@ -1,6 +1,6 @@
 /**
- * How the nodes of a cluster reach each other, and how that is disturbed: by links of the supervisor, or, where servers tell
- * others their address, over a network.
+ * How nodes reach each other and how faults affect that: through link proxies, a routed network or the
+ * Maelstrom switchboard.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { LinkTraffic } from './links/link.ts';
@@ -11,7 +11,7 @@ import type { NodeNetwork } from './nodeIsolation.ts';
 export interface Wiring {
   /** Where a node listens, for clients. */
   hostOf(node: NodeId): string;
-  /** Takes in new nodes, by the ports that they will have. */
+  /** Adds nodes, with their ports. */
   add(ports: ReadonlyMap<NodeId, number>): Promise<void>;
   /** Where a node reaches the others. */
   peersOf(node: NodeId): NodePlace['peers'];
@@ -19,7 +19,7 @@ export interface Wiring {
   set(settings: readonly LinkSetting[]): Promise<void>;
   /** What every link has done so far. */
   traffic(): Promise<readonly LinkTraffic[]>;
-  /** What each node is started in, if it has a network of its own. */
+  /** Set if each node has its own network. */
   readonly network: Pick<NodeNetwork, 'enter' | 'tablesOf'> | undefined;
   close(): void;
 }

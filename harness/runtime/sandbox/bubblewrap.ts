@@ -1,6 +1,6 @@
 /**
- * A sandbox around a program: bubblewrap shows it the programs of this machine, read-only, and its own folders. It sees and
- * signals no process but its own. The network is that of whoever starts it.
+ * Sandboxes a program with bubblewrap. It sees the machine's tools read-only, its own folders and only its
+ * own processes. It shares the caller's network.
  */
 import { existsSync, lstatSync, mkdirSync, readdirSync, readlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -9,7 +9,7 @@ import type { Limits } from '../process/supervisor/limits.ts';
 import type { Sandbox, SandboxedProgram } from '../process/nodeIsolation.ts';
 import { holds, packagesAbove, programFolders, toolFolders, type Machine } from './toolFolders.ts';
 
-/** Generous for a node of a small cluster; they end what runs away. */
+/** Generous for one node; meant to stop runaway programs. */
 export const limitsOfNodes: Limits = {
   memoryMiB: 1024,
   processes: 256,
@@ -18,12 +18,12 @@ export const limitsOfNodes: Limits = {
   diskMiB: 2048,
 };
 
-/** Compilers and package managers take more than what they make. */
+/** Compilers and package managers need more. */
 export const limitsOfBuilds: Limits = { ...limitsOfNodes, memoryMiB: 4096, processes: 1024, diskMiB: 4096 };
 
-/** On many systems these are links into /usr; then they are so in the sandbox, too. */
+/** Where these are symlinks into /usr, they are recreated as symlinks. */
 const systemFolders = ['bin', 'sbin', 'lib', 'lib32', 'lib64', 'libx32', 'nix', 'gnu'];
-/** What programs read of /etc: names, time, certificates, and the settings of languages. No keys and no passwords. */
+/** The parts of /etc that are exposed: name resolution, time zone and language settings. No keys or passwords. */
 const settings =
   /^(alternatives|crypto-policies|fonts|group|host\.conf|hosts|java.*|ld\.so\..*|locale.*|localtime|magic|mime\.types|mono|nsswitch\.conf|os-release|perl|php|protocols|python.*|R|resolv\.conf|services|timezone)$/;
 const further = [
@@ -34,12 +34,12 @@ const further = [
   // Runtimes count the processors there.
   '/sys/devices/system/cpu',
 ];
-/** What package managers keep beside the programs to log in with. */
+/** Credential files that package managers keep next to their tools. */
 const secrets = ['credentials', 'credentials.toml'];
 
-/** Java takes a home as short as this for none, and then uses HOME, as others do at once. */
+/** Java ignores a home of "/" and falls back to HOME, like other runtimes. */
 const user = { id: '1000', entry: 'node:x:1000:1000::/:/bin/sh\n' };
-/** Where memory runs out before the limits are looked at, the kernel ends this program, and none beside it. */
+/** If memory runs out between polls, the OOM killer picks this program first. */
 const firstOomVictim = ['sh', '-c', 'echo 1000 >/proc/self/oom_score_adj; exec "$@"', 'sh'];
 const alone = ['user', 'pid', 'ipc', 'uts'].map((kind) => `--unshare-${kind}`);
 
@@ -48,7 +48,7 @@ export class Bubblewrap implements Sandbox {
   private readonly machine: Machine;
   private readonly users: string;
 
-  /** `folder` takes a file that all programs see. */
+  /** `folder` receives the sandbox's passwd file. */
   constructor(folder: string, machine: Machine, limits: Limits) {
     this.machine = machine;
     this.limits = limits;
@@ -82,7 +82,7 @@ export class Bubblewrap implements Sandbox {
     ];
   }
 
-  /** In images of containers a project often lies below /usr, which is shown as a whole. */
+  /** Private folders to mask. In container images a project is often under /usr, which is exposed whole. */
   private coveredFolders(): readonly string[] {
     const path = (this.machine.env['PATH'] ?? '').split(delimiter);
     return this.machine.hidden.filter(
@@ -91,7 +91,7 @@ export class Bubblewrap implements Sandbox {
   }
 }
 
-/** For programs of a run in this folder. What else is there of runs and submissions stays hidden. */
+/** The sandbox for a run in this folder. Other runs and submissions are hidden. */
 export function sandboxFor(folder: string, limits: Limits, submission?: string): Sandbox {
   const home = homedir();
   const others = [folder, ...(submission === undefined ? [] : [submission])].map(dirname);
@@ -99,7 +99,7 @@ export function sandboxFor(folder: string, limits: Limits, submission?: string):
   return new Bubblewrap(join(folder, 'nodes'), { env: process.env, home, hidden }, limits);
 }
 
-/** Whether every program sees it. */
+/** Whether the path is in a system folder, which every sandbox exposes. */
 export function isOfSystem(path: string): boolean {
   return ['usr', ...systemFolders].some((name) => holds(`/${name}`, path));
 }

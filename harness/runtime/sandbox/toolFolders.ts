@@ -1,20 +1,20 @@
 /**
- * Programs and packages that are no part of the system: version managers of languages, virtual environments, what `pip install
- * --user` has installed. A sandbox shows them, read-only, and nothing else of the home folder that they lie in.
+ * Finds tools outside the system folders: version managers, virtual environments and `pip install --user`
+ * packages. A sandbox exposes them read-only, without the rest of the home folder.
  */
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { userPackages } from './userPackages.ts';
 
-/** Whose programs they are. */
+/** The user's environment. */
 export interface Machine {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly home: string;
-  /** No folder that holds one of these is shown as a whole. */
+  /** Private paths. A folder that contains one is never exposed whole. */
   readonly hidden: readonly string[];
 }
 
-/** Where the programs on the path are, with what belongs to them, and the packages of the user. */
+/** The installations on the PATH, and the user's packages. */
 export function toolFolders(machine: Machine): readonly string[] {
   const { env, home } = machine;
   const onPath = (env['PATH'] ?? '').split(delimiter).flatMap((folder) => toolOf(folder, machine));
@@ -24,7 +24,7 @@ export function toolFolders(machine: Machine): readonly string[] {
   return shown([...onPath, ...packages], machine);
 }
 
-/** Where a program really is, with what belongs to it. */
+/** The installation that a program belongs to, following symlinks. */
 export function programFolders(program: string, machine: Machine): readonly string[] {
   const path = (machine.env['PATH'] ?? '').split(delimiter);
   const places = isAbsolute(program) ? [program] : path.map((folder) => join(folder, program));
@@ -44,14 +44,14 @@ export function packagesAbove(folder: string): readonly string[] {
   return [...(existsSync(packages) ? [packages] : []), ...(parent === folder ? [] : packagesAbove(parent))];
 }
 
-/** `~/.nvm/versions/node/v20/bin` needs what lies beside it; `~/bin` does not. */
+/** `~/.nvm/versions/node/v20/bin` needs its sibling folders; `~/bin` does not. */
 function toolOf(folder: string, machine: Machine): readonly string[] {
   const whole = dirname(folder);
   const isTool = /^(s?bin|shims)$/.test(basename(folder)) && !isPrivate(whole, machine);
   return isTool ? partsOf(whole, machine) : [folder];
 }
 
-/** Two folders hold programs, and much else. */
+/** `~/.local` and GOPATH also contain private data, so only parts are exposed. */
 function partsOf(folder: string, { env, home }: Machine): readonly string[] {
   const parts: Readonly<Record<string, readonly string[]>> = {
     [join(home, '.local')]: ['bin', 'lib'],

@@ -1,13 +1,12 @@
 /**
- * What a user has installed for all of their programs (`pip install --user`, gems, Go modules …) lies below their home folder,
- * where runtimes look for it. But the home of a node is its data folder, so that nodes do not meet in files. So each node is
- * told where packages are, in variables that each runtime has for that; and nothing that leads programs to write there, as
- * XDG_DATA_HOME would.
+ * Runtimes look for user-installed packages (`pip install --user`, gems, Go modules) under HOME, but a node's
+ * HOME is its data folder. These variables point them to the real locations. Variables that would make
+ * programs store data there, such as XDG_DATA_HOME, are left out.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** Variables, and what they are by default, below the home folder. Caches are made by tools that share them safely. */
+/** Each variable with its default under the home folder. The caches listed here are safe to share. */
 const places: Readonly<Record<string, string | null>> = {
   PYTHONUSERBASE: '.local',
   PYTHONPATH: null,
@@ -35,7 +34,7 @@ const places: Readonly<Record<string, string | null>> = {
 /** Has a folder for each version of Ruby. */
 const gems = ['.gem/ruby', '.local/share/gem/ruby'];
 
-/** The variables for a program whose home is another one; only those of packages that are there. */
+/** The variables that are set, or whose default folder exists. */
 export function userPackages(
   env: Readonly<Record<string, string | undefined>>,
   home: string,
@@ -49,7 +48,7 @@ export function userPackages(
     .map((folder) => join(home, folder))
     .filter((folder) => existsSync(folder))
     .flatMap((folder) => readdirSync(folder).map((version) => join(folder, version)));
-  // An empty entry stands for Ruby's own places.
+  // An empty entry stands for Ruby's default paths.
   const gemPath = gemFolders.length === 0 ? {} : { GEM_PATH: [...gemFolders, ''].join(delimiter) };
   return { ...gemPath, ...Object.fromEntries(found) };
 }

@@ -1,18 +1,18 @@
 /**
- * Writes down what becomes of messages, one a line (contract/carriedMessage.ts), for those who want to see how a value got lost.
- * An aid, not a result: its size has a bound, and where it cannot be written the run goes on.
+ * Logs the fate of every message as a JSON line (contract/carriedMessage.ts), to show how a value was lost.
+ * The log is bounded, and a write error does not stop the run.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { CarriedMessage } from '../../contract/carriedMessage.ts';
 
-/** A message under way. */
+/** A message in transit. */
 export interface Letter extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs'> {
   /** JSON, as it was written. */
   readonly line: string;
 }
 
 const fileBytesMax = 64 * 1024 * 1024;
-/** Of a longer message both ends are kept: what was added last mostly stands near the end. */
+/** Longer messages keep both ends, because the newest entries are usually near the end. */
 const messageLengthMax = 2048;
 const beginningLength = 256;
 const flushAtLength = 64 * 1024;
@@ -25,7 +25,7 @@ export class Journal {
   private lines = '';
   private timer: NodeJS.Timeout | undefined;
 
-  /** `startedNs` is when the run began, by `process.hrtime`: all processes of a machine share that clock. */
+  /** `startedNs` is the run's start on the `process.hrtime` clock, which all processes share. */
   constructor(path: string, startedNs: bigint, bytesMax: number = fileBytesMax) {
     this.startedNs = startedNs;
     this.bytesLeft = bytesMax;
@@ -33,7 +33,7 @@ export class Journal {
       this.file = openSync(path, 'w');
       process.once('exit', () => this.close());
     } catch {
-      // There is none then.
+      // Run without a log.
     }
   }
 
@@ -55,7 +55,7 @@ export class Journal {
     this.file = undefined;
   }
 
-  /** Whole lines. Once some have no room, nothing more is written. */
+  /** Writes whole lines, and stops for good at the size limit. */
   private flush(): void {
     clearTimeout(this.timer);
     this.timer = undefined;

@@ -1,13 +1,13 @@
-/** Puts a process at its place of the switchboard: a message is a line of its standard input or output. */
+/** Connects a process's stdin and stdout to the switchboard, one message per line. */
 import type { Readable, Writable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { lineReader, lineWriter } from '../process/supervisor/control.ts';
 import type { Switchboard } from './switchboard.ts';
 
-/** What a node has not read yet: beyond this, messages to it are lost. */
+/** Messages to a node are dropped while it has this much unread input. */
 const unreadBytesMax = 64 * 1024 * 1024;
-/** Longer lines are no messages. */
+/** Longer lines are split, and so reported as invalid. */
 const lineLengthMax = 64 * 1024 * 1024;
 
 export function seatProcess(switchboard: Switchboard, node: NodeId, stdin: Writable, stdout: Readable): void {
@@ -21,6 +21,6 @@ export function seatProcess(switchboard: Switchboard, node: NodeId, stdin: Writa
   const text = new StringDecoder('utf8');
   const take = lineReader((line) => switchboard.hear(node, line), lineLengthMax);
   stdout.on('data', (chunk: Buffer) => take(text.write(chunk)));
-  // Some end without ending their last line.
+  // The last line may lack its newline.
   stdout.on('end', () => take('\n'));
 }

@@ -1,9 +1,9 @@
 /**
- * Carries the messages of programs that speak Maelstrom's protocol: nodes and clients, as they print and read them. Messages
- * between nodes travel over the network of the simulator in real time, which delays, loses, repeats and holds them as faults
- * want it; services take as long to reach, and are never cut off; clients are next to every node.
+ * Routes Maelstrom messages between nodes, clients and services. Messages between nodes go through the
+ * simulator's network in real time, which applies latency and faults. Services have latency but are never
+ * partitioned. Clients have neither.
  *
- * What is wrong with a message is counted, and told by its first example; the next line is read as if nothing had been.
+ * Protocol errors are counted, with the first example of each, and do not stop the node.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
@@ -20,41 +20,41 @@ import { exactBody, lineFor, messageIn } from './message.ts';
 import { services } from './services/index.ts';
 import type { Service } from './services/service.ts';
 
-/** Writes a line to a process; answers false when that has not taken what it was told before, null when it has ended. */
+/** Writes a line to a process. Returns false if its input buffer is full, null if it has exited. */
 export type Tell = (line: string) => boolean | null;
 
-/** The body of an answer; null when none came in time. `refused`: there is nobody who could read the request. */
+/** The response body; null on timeout, or `refused` if the request could not be delivered. */
 export type Answer = JsonObject | 'refused' | null;
 
 export interface SwitchboardParts {
   readonly prng: Prng;
   readonly time: RealTime;
-  /** Messages travel no time when null. */
+  /** Null for no latency. */
   readonly latency: NetworkLatency | null;
 }
 
 export interface SwitchboardReport {
-  /** What faults did to them, under the first two nodes. */
+  /** Fault statistics for all links, reported under the first pair of nodes. */
   readonly traffic: readonly LinkTraffic[];
-  /** Messages that no client has sent or is to get. */
+  /** The number of messages among nodes and services. */
   readonly between: number;
-  /** What was wrong, with its first example, and how often. */
+  /** Protocol errors, each with its count and first example. */
   readonly problems: Readonly<Record<string, { readonly count: number; readonly first: string }>>;
-  /** Processor time of the process that carries them. */
+  /** The supervisor's CPU time. */
   readonly cpuMs: number;
 }
 
 interface Seat {
   readonly tell: Tell;
-  /** What came before its `init`: that has to be the first thing that it reads. */
+  /** Messages held until `init`, which must be the first one that a node reads. */
   held: string[] | null;
 }
 
 const exampleLength = 300;
-/** For one request, of as many as let each node tell every other one; and in all. More are a storm. */
+/** A storm is at least `stormMin` messages, and at least `stormRatio` × nodes² per client request. */
 const stormRatio = 10;
 const stormMin = 50_000;
-/** Messages that a node does not read are kept up to so many; a storm must not fill the memory. */
+/** The limit on messages held for a node before its `init`. */
 const unreadMax = 100_000;
 
 export class Switchboard {
@@ -62,7 +62,7 @@ export class Switchboard {
   private readonly network: SimNetwork;
   private readonly seats = new Map<string, Seat>();
   private readonly services: ReadonlyMap<string, Service>;
-  /** Who waits for the answer to which request; numbers are never used again, since some nodes know a request by its number. */
+  /** Pending requests by msg_id. Ids are never reused, because some programs deduplicate by them. */
   private readonly waiting = new Map<number, (answer: Answer) => void>();
   private lastId = 0;
   private asked = 0;
@@ -83,25 +83,25 @@ export class Switchboard {
       (_from, _to, letter) => this.deliver(letter as Letter),
       (_from, _to, what, letter) => {
         this.done[what] += 1;
-        // The second one tells of itself when it arrives.
+        // A duplicate is logged when it arrives.
         if (what !== 'duplicated') this.journal?.note(what, letter as Letter);
       },
     );
     this.services = new Map(Object.entries(services).map(([name, make]) => [name, make(prng.fork(name))]));
   }
 
-  /** From now on the journal tells what becomes of messages. */
+  /** Starts logging messages. */
   keep(journal: Journal): void {
     this.journal = journal;
   }
 
-  /** A process sits down at a place; whoever sat there is gone. */
+  /** Connects a node's process, replacing the previous incarnation. */
   seat(node: NodeId, tell: Tell): void {
     const { held } = this.seats.get(node) ?? {};
     this.seats.set(node, { tell, held: held ?? [] });
   }
 
-  /** Asks a node as a client does. */
+  /** Sends a client request. */
   ask(node: NodeId, body: JsonObject, timeoutMs: number): Promise<Answer> {
     const id = ++this.lastId;
     this.asked += 1;
@@ -135,13 +135,13 @@ export class Switchboard {
       this.between += 1;
       this.firstBetween ??= line;
       this.parts.time.now(() => this.network.send(node, dest as NodeId, letter));
-      // What takes no time is there already.
+      // Deliver zero-latency messages now.
       return this.parts.time.now();
     }
     const service = this.services.get(dest);
     if (service !== undefined) return this.serve(service, letter, node, exactBody(line, message));
     if (/^c\d+$/.test(dest)) return this.answerTo(letter, exactBody(line, message));
-    this.complain('it is for nobody that there is', `${node} printed ${line}`);
+    this.complain('a message has an unknown "dest"', `${node} printed ${line}`);
   }
 
   setRule(from: NodeId, to: NodeId, rule: LinkRule): void {
@@ -161,7 +161,7 @@ export class Switchboard {
     };
   }
 
-  /** There will be these nodes. What comes for them until their process is there waits for its `init`. */
+  /** Registers nodes that have not started yet. Messages to them are held until their `init`. */
   private expect(nodes: readonly NodeId[]): void {
     for (const node of nodes) if (!this.seats.has(node)) this.seat(node, () => null);
   }
@@ -185,7 +185,7 @@ export class Switchboard {
     });
   }
 
-  /** To a service, or back. */
+  /** Applies the latency to or from a service. */
   private travel(arrive: () => void): void {
     const { time, latency, prng } = this.parts;
     const legs = latency === null ? undefined : anyLegs(latency);
@@ -193,17 +193,17 @@ export class Switchboard {
     time.now(() => time.scheduler.at(time.scheduler.nowUs + drawUs(legs.other, prng), arrive));
   }
 
-  /** Late answers find nobody waiting. */
+  /** Completes a client request. Late responses are ignored. */
   private answerTo(letter: Letter, body: JsonObject): void {
     this.journal?.note('arrived', letter);
     const { in_reply_to: id = null } = body;
     const example = `${letter.from} printed ${letter.line}`;
-    if (id === null) return this.complain('it is for a client, and has no "in_reply_to"', example);
-    // Some programs make a string of it.
+    if (id === null) return this.complain('a response to a client has no "in_reply_to"', example);
+    // Some programs send the id as a string.
     this.waiting.get(Number(id))?.(body);
   }
 
-  /** Whether the node will have it, as far as can be known. */
+  /** Returns whether the message was written or queued. */
   private deliver(letter: Letter): boolean {
     const { to, line } = letter;
     const seat = this.seats.get(to);
@@ -211,7 +211,7 @@ export class Switchboard {
     const isTaken = seat.held === null ? seat.tell(line) : seat.held.length < unreadMax;
     this.journal?.note(isTaken === true ? 'arrived' : 'dropped', letter);
     if (isTaken === false)
-      this.complain('it was lost: the node does not read what it is sent', `to ${to}: ${line}`);
+      this.complain('messages were dropped because a node does not read its stdin', `to ${to}: ${line}`);
     if (isTaken === true) seat.held?.push(line);
     return isTaken === true;
   }
@@ -219,7 +219,7 @@ export class Switchboard {
   private detectStorm(): void {
     const most = stormRatio * this.seats.size ** 2 * this.asked;
     if (this.between < stormMin || this.between < most) return;
-    const what = 'they are a storm, as when nodes pass on what they have already';
+    const what = 'message storm: check whether nodes forward values that they have already seen';
     this.problems.set(what, {
       count: this.between,
       first: (this.firstBetween ?? '').slice(0, exampleLength),
@@ -233,7 +233,7 @@ export class Switchboard {
   }
 }
 
-/** Services have no place of their own: they are as far away as the first one is from itself. */
+/** Services have no location, so they use the local latency of the first one. */
 function anyLegs({ places: [place = ''], between }: NetworkLatency): Legs | undefined {
   return between[place]?.[place];
 }

@@ -1,14 +1,14 @@
-/** A database as plans, runs and verdicts know whatever is tested. Pure. */
+/** Adapts a database definition to the `System` that plans and verdicts use. Pure. */
 import type { FaultKind, System } from '../../../nodes/kernel/model.ts';
 import { OptionsError } from '../../../nodes/kernel/options.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import type { Database } from './database.ts';
 
-/** What nobody can do to a server that he knows nothing about. */
+/** Faults that cannot be injected into any database. */
 const unsupportedFaults: Readonly<Partial<Record<FaultKind, string>>> = {
-  'poor-links': 'nodes reach each other by their addresses, and that carries everything or nothing',
-  disks: 'nobody outside knows what it has synced',
-  members: 'its members are fixed',
+  'poor-links': 'database nodes connect directly, so traffic can be blocked but not degraded',
+  disks: 'Ordeal cannot tell which data the server has synced',
+  members: 'its cluster membership is fixed',
 };
 
 const kinds: readonly FaultKind[] = [
@@ -27,7 +27,8 @@ export function whyImmune(
   network: NetworkKind,
   kind: FaultKind,
 ): string | undefined {
-  if (kind === 'partitions' && network === 'loopback') return 'without network namespaces nothing can be cut';
+  if (kind === 'partitions' && network === 'loopback')
+    return 'partitions need network namespaces (--network netns)';
   return immune[kind] ?? unsupportedFaults[kind];
 }
 

@@ -1,6 +1,6 @@
 /**
- * A real database under test, as its folder describes it: how its servers are started, when the cluster is whole and who
- * leads, how clients speak to it, and what it claims. A plain object, so one outside of this repository needs no import.
+ * The definition of a database under test: how to start its servers, when the cluster is ready, how clients
+ * talk to it and what it guarantees. It is a plain object, so a user's definition needs no imports.
  */
 import type { Claim, FaultKind, Guarantee, OptionSpec, OptionValues } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -9,44 +9,48 @@ import type { Action, ActionKind } from '../../contract/action.ts';
 export interface Database<Connection = unknown> {
   readonly name: string;
   readonly summary: string;
-  /** What it runs, the server first. */
+  /** The executables it needs, the server first. */
   readonly programs: readonly ServerProgram[];
-  /** Where every node listens: each has an address of its own. */
+  /** The port of every node. Each node has its own address. */
   readonly port: number;
   readonly nodesDefault: number;
-  /** How many nodes there are, where options decide that. */
+  /** The cluster size, if the options determine it. */
   nodesWith?(options: OptionValues): number;
   /** `--set name=value`. */
   readonly options?: readonly OptionSpec[];
-  /** Why so many nodes cannot have these options; null where they can. */
+  /** Why these options are invalid for this cluster size; null if they are valid. */
   refuses?(options: OptionValues, nodes: number): string | null;
-  /** The names of those that it is made for, the default one first. It runs all others that `operations` serve, too. */
+  /** Its main workloads, the default first. Any other workload that `operations` covers also runs. */
   readonly workloads: readonly string[];
-  /** What its makers promise, in their words; that may be nothing, or less to those who use it for one workload. */
+  /** What its documentation guarantees, which may be nothing and may depend on the workload. */
   claim(options: OptionValues, workload?: string): Claim;
-  /** The level that is judged where people rely on more than is promised; the claim when absent, or null. */
+  /** The guarantee to check when users commonly rely on more than is documented. Default: the claim. */
   judged?(workload: string, options: OptionValues): Guarantee | null;
   /** Kinds of faults that cannot be injected, each with the reason. */
   readonly immune?: Readonly<Partial<Record<FaultKind, string>>>;
   /** How long nodes may take until they accept connections (default: 20 s). */
   readonly readySeconds?: number;
-  /** So many nodes start before the others; all at once when absent. */
+  /** How many nodes start before the rest. Default: all start together. */
   readonly first?: number;
-  /** What a node needs before each of its starts: files, a copy of another node's data. */
+  /** Runs before every start of a node, for example to write configuration files. */
   prepare?(node: DatabaseNode): Promise<void> | void;
-  /** Runs the server, and whatever belongs to it, until it is killed. */
+  /** The command that runs the server, and any companion processes, until it is killed. */
   command(node: DatabaseNode): readonly string[];
-  /** What an operator does while the cluster runs, such as a failover; answers how to stop. */
+  /** Starts background administration, such as failover. Returns a function that stops it. */
   operate?(nodes: readonly DatabaseNode[]): () => void;
   connect(node: DatabaseNode): Promise<Connection>;
   close(connection: Connection): void;
-  /** Whether requests can still be sent on it; as long as none has failed when absent. */
+  /** Whether a connection is still usable. By default it is until a request on it fails. */
   readonly isOpen?: (connection: Connection) => boolean;
-  /** What a node says of the cluster. Without it a node is ready when it accepts connections, and nobody leads. */
+  /**
+   * A node's view of the cluster. Without it, a node is ready once it accepts connections and there is no
+   * leader.
+   */
   readonly status?: (connection: Connection, node: DatabaseNode) => Promise<Status>;
   /**
-   * One call, one attempt. The answer is the result of the action (none is null). An error with `applied: false` promises
-   * that nothing happened and never will (refusals.ts); after any other nobody knows.
+   * Each call makes one attempt and returns the action's result. An error with `applied: false` guarantees
+   * that the operation did not and will not take effect (definiteErrors.ts). After any other error the
+   * outcome is unknown.
    */
   readonly operations: Operations<Connection>;
 }
@@ -59,7 +63,7 @@ export type Operations<Connection> = {
   ) => Promise<Json | void>;
 };
 
-/** Some kinds share a form, as `acquire` and `release` do. */
+/** Some kinds share one type, such as `acquire` and `release`. */
 type ActionOf<Kind extends ActionKind, Form = Action> = Form extends { readonly kind: unknown }
   ? Kind extends Form['kind']
     ? Form
@@ -68,36 +72,36 @@ type ActionOf<Kind extends ActionKind, Form = Action> = Form extends { readonly 
 
 export interface ServerProgram {
   readonly name: string;
-  /** Debian's package that brings it. */
+  /** The Debian package that provides it. */
   readonly package: string;
-  /** Where it may be besides the PATH; `*` is any folder, the highest version first. */
+  /** A folder to search after the PATH. `*` matches any folder name, highest version first. */
   readonly folder?: string;
 }
 
-/** A place in the cluster. */
+/** One node, as a definition sees it. */
 export interface DatabaseNode {
   /** From 1. */
   readonly number: number;
   readonly address: string;
   readonly port: number;
-  /** Its own, absolute, and kept across its restarts. */
+  /** The node's data folder: an absolute path, kept across restarts. */
   readonly folder: string;
   /** The addresses of all nodes, in their order. */
   readonly addresses: readonly string[];
   readonly options: OptionValues;
-  /** How many clients there are at a time. */
+  /** The number of concurrent clients. */
   readonly clients: number;
-  /** Where one of the database's programs is. */
+  /** The path of one of the definition's `programs`. */
   program(name: string): string;
-  /** Runs a command to its end, in the node's network and folder; rejects with what it printed if it fails. */
+  /** Runs a command in the node's network and folder. Rejects with its output if it fails. */
   run(command: readonly string[]): Promise<void>;
 }
 
 export interface Status {
-  /** The node has its place in the cluster, and the cluster is whole. */
+  /** True when this node has joined and the cluster is fully formed. */
   readonly isReady: boolean;
-  /** The address of the node that leads, as this one knows it. */
+  /** The leader's address, according to this node. */
   readonly leader?: string | null;
-  /** Grows with every change of the leader. */
+  /** Increases with every change of leader. */
   readonly term?: number;
 }

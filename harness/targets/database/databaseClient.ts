@@ -1,6 +1,6 @@
 /**
- * Asks the nodes of a database for a run: each action is one call of one operation, on a connection that does nothing else
- * meanwhile, and it ends in an honest outcome. A connection on which something went wrong is thrown away.
+ * The client for databases. Each action is one call of one operation, on a connection used for nothing else
+ * at the time. A connection is discarded after a timeout or an indefinite error.
  */
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { errorAnswer, fieldsOf, type JsonObject, type WireRequest } from '../../../nodes/kernel/wire.ts';
@@ -19,10 +19,10 @@ type Operation<Connection> = (
 export class DatabaseClient<Connection> implements NodeClient {
   private readonly database: Database<Connection>;
   private readonly nodes: ReadonlyMap<string, DatabaseNode>;
-  /** Those that nobody uses now, by node. */
+  /** Idle connections, by node. */
   private readonly idle = new Map<DatabaseNode, Connection[]>();
   private readonly open = new Set<Connection>();
-  /** Stops whoever works beside it. */
+  /** Stops the definition's `operate` task. */
   onClose: (() => void) | undefined;
 
   constructor(database: Database<Connection>, nodes: readonly DatabaseNode[]) {
@@ -32,14 +32,14 @@ export class DatabaseClient<Connection> implements NodeClient {
 
   async send({ host }: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
     const node = this.nodes.get(host);
-    if (node === undefined) throw new Error(`${host} is no node`);
+    if (node === undefined) throw new Error(`${host} is not a node of the cluster`);
     let timer: NodeJS.Timeout | undefined;
     const overdue = new Promise<null>((resolve) => (timer = setTimeout(() => resolve(null), timeoutMs)));
     try {
       const connecting = this.take(node);
       const connection = await Promise.race([connecting.catch(() => null), overdue]);
       if (connection === null) {
-        // Whoever is connected too late has nothing to say any more.
+        // A connection that opens after the deadline is not used.
         connecting.then((late) => this.discard(late)).catch(() => undefined);
         return { kind: 'refused' };
       }
@@ -93,7 +93,10 @@ export class DatabaseClient<Connection> implements NodeClient {
   private async statusOf(connection: Connection, path: string, node: DatabaseNode): Promise<WireOutcome> {
     const { isReady, leader, term } = (await this.database.status?.(connection, node)) ?? { isReady: true };
     if (path === '/ready' && !isReady)
-      return { kind: 'answer', ...errorAnswer('temporarily-unavailable', 'not in its place yet') };
+      return {
+        kind: 'answer',
+        ...errorAnswer('temporarily-unavailable', 'the node has not joined the cluster yet'),
+      };
     return {
       kind: 'answer',
       status: 200,

@@ -1,10 +1,13 @@
-/** How an operation of a database says that nothing happened and never will. After any other error nobody knows. */
+/**
+ * Errors which guarantee that an operation did not and will not take effect. After any other error the
+ * outcome is unknown.
+ */
 
-/** It could not be tried: the node is no primary, lacks replicas, or was not reached. */
+/** The operation was not attempted: the node is unreachable, is not the primary, or has too few replicas. */
 export class NotApplied extends Error {
   override name = 'NotApplied';
   readonly applied = false;
-  /** The address of the node to ask instead. */
+  /** The address of the node to try instead. */
   readonly leader: string | undefined;
 
   constructor(why: string, leader?: string) {
@@ -13,7 +16,7 @@ export class NotApplied extends Error {
   }
 }
 
-/** It was tried, and what holds in the database forbids it: the expected value was not there, the lock is taken. */
+/** The operation ran and its precondition failed, as when a cas does not match or a lock is held. */
 export class Rejected extends Error {
   override name = 'Rejected';
   readonly applied = false;

@@ -1,6 +1,6 @@
-/** Servers that refuse to run as root, though it is root that runs them. */
+/** Some servers, such as PostgreSQL's, do not run as root. */
 
-/** The words that start a command as a user without rights, to whom all files of the caller belong. */
+/** A command prefix that maps root to an unprivileged user who owns the caller's files. Empty for other users. */
 export function dropRoot(): readonly string[] {
   const isRoot = process.getuid?.() === 0;
   return isRoot ? ['unshare', '--user', '--map-user=65534', '--map-group=65534'] : [];

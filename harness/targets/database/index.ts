@@ -1,4 +1,4 @@
-/** The registry of databases: one folder and one line each. */
+/** The registry of built-in databases, and the loader for users' definitions. */
 import { existsSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
@@ -9,7 +9,7 @@ import { mariadb } from './mariadb/index.ts';
 import { postgresql } from './postgresql/index.ts';
 import { redis } from './redis/index.ts';
 
-/** Forgets what the connections of a database are. Sound as long as each gets back its own, which every client does. */
+/** Erases the connection type. This is sound because a definition only ever receives its own connections. */
 function anyConnection<Connection>(database: Database<Connection>): Database {
   return database as unknown as Database;
 }
@@ -23,18 +23,18 @@ export const databases: readonly Database[] = [
 
 const entries = ['index.js', 'index.mjs', 'index.cjs'];
 
-/** The database that `--system` names, or describes in a folder; undefined where there is none. */
+/** The built-in database that `--system` names, or the definition at that path; undefined if neither exists. */
 export function databaseOf(given: string): Database | undefined {
   const known = databases.find(({ name }) => name === given.toLowerCase());
   if (known !== undefined || !existsSync(given)) return known;
   const files = statSync(given).isDirectory() ? entries.map((name) => join(given, name)) : [given];
   const file = files.find((path) => existsSync(path));
   if (file === undefined)
-    throw new UsageError(`${given} describes no database: it has no ${entries.join(', ')}`);
+    throw new UsageError(`${given} contains no database definition; expected one of ${entries.join(', ')}`);
   return checked(described(resolve(file)), file);
 }
 
-/** Of a module of either kind. Commands are compiled to CommonJS, where `import()` would not find it. */
+/** Loads CommonJS or ESM. Commands are compiled to CommonJS, where `import()` would not find the file. */
 function described(file: string): unknown {
   try {
     const loaded = createRequire(file)(file) as { readonly default?: unknown };
@@ -51,7 +51,7 @@ function checked(value: unknown, file: string): Database {
   const missing = needed.filter((member) => members[member] === undefined);
   if (missing.length > 0)
     throw new UsageError(
-      `${file} has to export a database by default, an object; it lacks ${missing.join(', ')}`,
+      `${file} must export a database definition as its default export; missing fields: ${missing.join(', ')}`,
     );
   return { summary: members.name ?? '', nodesDefault: 1, programs: [], ...members } as Database;
 }

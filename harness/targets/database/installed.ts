@@ -1,4 +1,4 @@
-/** Where the programs of a database are on this machine, and what brings those that are missing. */
+/** Locates a database's executables, and names the packages that provide missing ones. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -7,7 +7,7 @@ import type { Database, ServerProgram } from './database.ts';
 
 const versionMs = 10_000;
 
-/** The line that installs what is missing; null where all is there. */
+/** A message with the install command for missing executables; null if none is missing. */
 export function installLine({ programs }: Pick<Database, 'programs'>): string | null {
   const missing = programs.filter((program) => whereIs(program) === null);
   if (missing.length === 0) return null;
@@ -20,7 +20,7 @@ export function whereIs({ name, folder }: ServerProgram): string | null {
   return findProgram(name, folder === undefined ? [] : expandGlob(folder));
 }
 
-/** `7.0.15`, as the server says it. */
+/** The version that the server reports, such as `7.0.15`. */
 export function versionOf({ programs: [server] }: Pick<Database, 'programs'>): string | null {
   const path = server === undefined ? null : whereIs(server);
   if (path === null) return null;

@@ -1,6 +1,6 @@
 /**
- * Where there are no network namespaces: each node has an address of its own on the loopback interface, which Linux gives
- * without being asked. Nothing between them can be cut.
+ * The fallback without network namespaces: each node gets its own loopback address, which needs no setup on
+ * Linux. Partitions are not possible.
  */
 import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { HarnessError } from '../../contract/exit.ts';
@@ -12,7 +12,7 @@ export class LoopbackNetwork implements Wiring {
   readonly network = undefined;
   private readonly ports = new Map<NodeId, number>();
 
-  /** Runs side by side have different ones: no two processes have the same id. */
+  /** Derived from the process id, so that concurrent runs use different addresses. */
   hostOf(node: NodeId): string {
     const { pid } = process;
     return `127.${1 + ((pid >> 8) % 254)}.${pid % 256}.${nodeNumber(node)}`;
@@ -33,7 +33,7 @@ export class LoopbackNetwork implements Wiring {
   }
 
   set(): Promise<void> {
-    return Promise.reject(new HarnessError('nothing can be cut without network namespaces'));
+    return Promise.reject(new HarnessError('partitions need network namespaces'));
   }
 
   traffic(): Promise<readonly LinkTraffic[]> {

@@ -1,4 +1,4 @@
-/** What the description of a database is told of each place in the cluster. */
+/** Builds the `DatabaseNode` objects that are passed to a definition. */
 import { join } from 'node:path';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -14,7 +14,7 @@ import { whereIs } from './installed.ts';
 interface Places {
   readonly database: Database;
   readonly config: Pick<RunConfig, 'nodes' | 'options' | 'concurrency'>;
-  /** Of the run; absolute. */
+  /** The run folder, as an absolute path. */
   readonly folder: string;
   readonly wiring: Wiring;
   readonly runJob: (job: Job) => Promise<JobEnd>;
@@ -65,6 +65,7 @@ async function runAt(
 function pathOf({ programs, name }: Database, wanted: string): string {
   const program = programs.find((one) => one.name === wanted);
   const path = program === undefined ? null : whereIs(program);
-  if (path === null) throw new HarnessError(`the programs of ${name} include no ${wanted}`);
+  if (path === null)
+    throw new HarnessError(`${wanted} is not installed, or is not listed in the "programs" of ${name}`);
   return path;
 }

@@ -1,6 +1,6 @@
 /**
- * What clients ask of a relational database, whichever it is: each action is one transaction over rows that have a key and a
- * value, written as applications write it.
+ * The operations for relational databases. Each action is one transaction on a key-value table, written as an
+ * application would write it.
  */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -9,16 +9,16 @@ import { NotApplied, Rejected } from './definiteErrors.ts';
 
 /** A connection, and the transaction that is open on it. */
 export interface SqlConnection {
-  /** Throws NotApplied where the node takes no transactions. */
+  /** Throws NotApplied if the node does not accept transactions. */
   begin(node: DatabaseNode): Promise<void>;
   read(key: string): Promise<Json>;
   write(key: string, value: Json): Promise<void>;
-  /** In one statement, which loses nothing at any isolation level. */
+  /** A single statement, so no update is lost at any isolation level. */
   append(key: string, element: Json): Promise<void>;
-  /** Throws Rejected where the transaction was certainly rolled back. After any other error nobody knows. */
+  /** Throws Rejected if the transaction was certainly rolled back. After any other error the outcome is unknown. */
   commit(): Promise<void>;
   rollback(): Promise<void>;
-  /** Whether the database gave up the transaction, because others stood in its way. */
+  /** Whether the database aborted the transaction because of a conflict. */
   isConflict(error: unknown): boolean;
 }
 
@@ -53,7 +53,7 @@ export const operations: Operations<SqlConnection> = {
     }),
 };
 
-/** What people rely on in workloads without transactions, of which no isolation level says anything. */
+/** The guarantees to check in non-transactional workloads, which isolation levels do not cover. */
 export const reliedOn: Readonly<Record<string, Guarantee>> = { register: 'no-lost-writes', session: 'ccv' };
 
 type Micro = readonly [f: string, key: string, value: Json];
@@ -75,7 +75,7 @@ async function transaction<Result>(
   return result;
 }
 
-/** Whatever went wrong: without a commit nothing has happened, and never will. */
+/** Any error before COMMIT is a definite failure. */
 function undone(error: unknown, connection: SqlConnection): Error {
   if (error instanceof NotApplied || error instanceof Rejected) return error;
   const { message } = error as Error;

@@ -1,4 +1,4 @@
-/** Starts a cluster of a database, and waits until it is whole. */
+/** Starts a database cluster and waits until it has formed. */
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -20,9 +20,9 @@ import { nodesOf } from './places.ts';
 export interface DatabaseOptions {
   readonly database: Database;
   readonly config: Pick<RunConfig, 'nodes' | 'options' | 'concurrency' | 'network' | 'seed'>;
-  /** Of the run. */
+  /** The run folder. */
   readonly folder: string;
-  /** The servers are started such that their wall clocks can be moved. */
+  /** Preload libfaketime, for clock faults. */
   readonly movesClocks: boolean;
   readonly signal: AbortSignal;
 }
@@ -31,7 +31,7 @@ const readySecondsDefault = 20;
 const pollMs = 50;
 const askMs = 1_000;
 
-/** Throws ProgramError where it does not start, or the cluster does not get whole; then nothing is left. */
+/** Throws ProgramError, after cleaning up, if a node does not start or the cluster does not form. */
 export async function startDatabase(options: DatabaseOptions): Promise<RunningSystem> {
   const { database, config, movesClocks, signal } = options;
   const folder = resolve(options.folder);
@@ -95,7 +95,7 @@ async function awaitFormed(
     if (signal.aborted) throw new Interrupted('interrupted while nodes were getting ready');
     if (performance.now() > end)
       throw new NotStarted(
-        `the cluster of ${name} was not whole after ${readyMs / 1000} s: ${left.join(', ')} had no place in it`,
+        `the ${name} cluster did not form within ${readyMs / 1000} s: ${left.join(', ')} never became ready. See the logs under nodes/ in the run folder`,
       );
   }
 }

@@ -1,4 +1,4 @@
-/** A program that solves one of Maelstrom's workloads, as plans, runs and verdicts know whatever is tested. Pure. */
+/** Adapts a Maelstrom workload to the `System` and API profile that plans and verdicts use. Pure. */
 import type { System } from '../../../nodes/kernel/model.ts';
 import type { JsonObject } from '../../../nodes/kernel/wire.ts';
 import { operationsProfile } from '../../client/profiles/operations.ts';
@@ -6,10 +6,10 @@ import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import type { Dialect } from './dialects.ts';
 
-/** Maelstrom begins with n0, and many programs make that one their leader. */
+/** Maelstrom numbers nodes from n0, and many programs make n0 their leader. */
 export const firstNumber = 0;
 
-/** `isDurable`: it keeps what it has acknowledged when it is killed. */
+/** `isDurable`: acknowledged operations survive a kill. */
 export function systemOf({ name, workload, claim, phrases }: Dialect, isDurable = false): System {
   return {
     name,
@@ -24,12 +24,12 @@ export function systemOf({ name, workload, claim, phrases }: Dialect, isDurable 
     leaderless: true,
     firstNumber,
     claim: () => claim,
-    // Most keep all that they know in memory, as Maelstrom lets them.
+    // Most programs keep their state in memory, which Maelstrom allows.
     survives: () => ['partitions', 'poor-links', 'pauses', ...(isDurable ? (['crashes'] as const) : [])],
   };
 }
 
-/** Without the names of keys where there are none. */
+/** Workloads with a single object leave the key out of their requests. */
 export function profileOf({ name, phrases, hasNoKeys, onlyGrows }: Dialect): ApiProfile {
   const operations = Object.entries(phrases).map(([kind, { type }]) => {
     const operation = operationsProfile.operations[kind as ActionKind] as ApiOperation;

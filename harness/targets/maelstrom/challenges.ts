@@ -1,5 +1,5 @@
 /**
- * The challenges that Fly.io and Kyle Kingsbury have set (Gossip Glomers, https://fly.io/dist-sys): what each asks, as flags and
+ * The Gossip Glomers challenges by Fly.io and Kyle Kingsbury (https://fly.io/dist-sys), as run options and
  * thresholds.
  */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
@@ -11,7 +11,7 @@ export interface Challenge {
   readonly nodes: number;
   readonly rate: number;
   readonly timeLimit: number;
-  /** Twice as many clients as nodes, where that is asked for. */
+  /** Set where the challenge specifies it: twice the number of nodes. */
   readonly concurrency?: number;
   readonly faults: 'none' | 'partition';
   readonly latency?: string;

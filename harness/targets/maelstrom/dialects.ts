@@ -1,6 +1,6 @@
 /**
- * Maelstrom's workloads: which of ours is played, what is claimed of programs that solve it, and how each action is said. Names
- * and members are those of its documentation.
+ * Maelstrom's workloads. Each names the workload of ours that it runs, the guarantee to check, and how
+ * actions translate to messages. Message types and fields follow Maelstrom's documentation.
  */
 import type { Claim } from '../../../nodes/kernel/model.ts';
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
@@ -8,15 +8,15 @@ import type { ActionKind } from '../../contract/action.ts';
 import { plainText } from '../../contract/exactJson.ts';
 import { nameOf } from '../../runtime/switchboard/services/requests.ts';
 
-/** How an action is said. The answer to a request has its type, and `_ok`. */
+/** The messages of one action. The response type is the request type plus `_ok`. */
 export interface Phrase {
   readonly type: string;
-  /** The members of the request, from those of the action. */
-  readonly said?: (action: JsonObject) => JsonObject;
-  /** The member of the answer that holds the result; there is none when absent. */
+  /** Builds the request's fields from the action's. */
+  readonly request?: (action: JsonObject) => JsonObject;
+  /** The response field that holds the result, if there is one. */
   readonly result?: string;
-  /** What it means, where that is not what it says; undefined if nothing that is known. */
-  readonly heard?: (result: Json | undefined, action: JsonObject) => Json | undefined;
+  /** Converts the result to our form; returns undefined if it is malformed. */
+  readonly parse?: (result: Json | undefined, action: JsonObject) => Json | undefined;
 }
 
 export interface Dialect {
@@ -25,66 +25,66 @@ export interface Dialect {
   readonly workload: string;
   readonly claim: Claim;
   readonly phrases: { readonly [Kind in ActionKind]?: Phrase };
-  /** Answers come soon, or not at all. */
+  /** Use short client timeouts: a response comes quickly or never. */
   readonly isImpatient?: true;
-  /** There is one object, without a name. */
+  /** The workload has a single, unnamed object. */
   readonly hasNoKeys?: true;
-  /** Nothing is taken away. */
+  /** There are no decrements. */
   readonly onlyGrows?: true;
-  /** Nodes are told who their neighbours are. */
+  /** Nodes receive a `topology` message. */
   readonly hasTopology?: true;
 }
 
-/** Many programs tell their peers every few seconds what they have, and try again after pauses that get longer. */
+/** Many programs gossip only every few seconds and retry with backoff. */
 const converges = { intervalMs: 3_000, deadlineMs: 30_000 };
 const agree: Claim = {
   guarantees: ['convergence', 'no-lost-writes'],
-  because: 'what one node has taken all of them have to show in the end',
+  because: 'every acknowledged update must eventually reach all nodes',
   converges,
 };
-const oneCopy: Claim = { guarantees: ['linearizable'], because: 'the store has to act as one copy' };
+const oneCopy: Claim = { guarantees: ['linearizable'], because: 'the store must behave like a single copy' };
 const exact = (because: string): Claim => ({ guarantees: ['linearizable'], because });
 const transactions: Claim = {
   guarantees: ['strict-serializable'],
-  because: 'it is what Maelstrom asks for unless told otherwise',
+  because: 'Maelstrom checks this by default',
 };
 
 const logs: Claim = {
   guarantees: ['no-lost-writes'],
-  because: 'whoever reads a log to its end has to see all that was sent to it',
-  // Some nodes end when an offset is committed that they have not shown.
+  because: 'a client that reads a log to its end must see every acknowledged message',
+  // Some programs crash when a client commits an offset that this node has not returned.
   sessions: 'one-node',
   converges,
 };
 
-/** Keys are numbers there: `k12` is 12. */
+/** Maelstrom's keys are numbers: `k12` becomes 12. */
 const numberOf = (key: Json): Json => (typeof key === 'string' ? Number(key.replace(/^\D+/, '')) : key);
 
-/** The keys of logs are strings of digits, since they are names of members. */
+/** Log keys are strings of digits, because they are used as JSON field names. */
 const logOf = (key: Json = null): string => plainText(numberOf(key));
 
-/** What is said of a log; null if nothing. */
-function saidOf(logs: Json = null, { key }: JsonObject): Json | undefined {
+/** The entry for one log in a response; null if there is none. */
+function entryFor(logs: Json = null, { key }: JsonObject): Json | undefined {
   if (logs === null) return null;
   return isObject(logs) ? (logs[logOf(key)] ?? null) : undefined;
 }
 
 const atOffset = ({ key, offset = null }: JsonObject): JsonObject => ({ offsets: { [logOf(key)]: offset } });
 
-/** Some programs list a value as often as they were told it; a set has it once. */
+/** Removes duplicates: some programs list a value once for each time they received it. */
 function elementsIn(list: Json | undefined): Json | undefined {
   if (!Array.isArray(list)) return list === null ? [] : undefined;
   return [...new Map((list as readonly Json[]).map((element) => [nameOf(element), element])).values()];
 }
 
-const increment: Phrase = { type: 'add', said: ({ amount = 0 }) => ({ delta: amount }) };
+const increment: Phrase = { type: 'add', request: ({ amount = 0 }) => ({ delta: amount }) };
 const sum: Phrase = { type: 'read', result: 'value' };
 
-/** `emptied`: what stands for a register that was never written, beside null. */
-function transaction(emptied?: Json): Phrase {
+/** `emptyValue`: a value that, like null, means that the register was never written. */
+function transaction(emptyValue?: Json): Phrase {
   return {
     type: 'txn',
-    said: ({ txn = [] }) => ({
+    request: ({ txn = [] }) => ({
       txn: (txn as readonly (readonly [string, Json, Json])[]).map(([f, key, value]) => [
         f,
         numberOf(key),
@@ -92,12 +92,12 @@ function transaction(emptied?: Json): Phrase {
       ]),
     }),
     result: 'txn',
-    heard: (txn, { txn: asked = [] }) =>
+    parse: (txn, { txn: asked = [] }) =>
       Array.isArray(txn)
         ? (txn as readonly (readonly [string, Json, Json])[]).map(([f, key, value = null], at) => [
             f,
             (asked as readonly (readonly [string, Json])[])[at]?.[1] ?? key,
-            f === 'r' && value === emptied ? null : value,
+            f === 'r' && value === emptyValue ? null : value,
           ])
         : undefined,
   };
@@ -107,15 +107,15 @@ export const dialects: readonly Dialect[] = [
   {
     name: 'echo',
     workload: 'echo',
-    claim: exact('an echo answers what it was told'),
+    claim: exact('an echo must return the value it received'),
     phrases: {
-      echo: { type: 'echo', said: ({ value = null }) => ({ echo: value }), result: 'echo' },
+      echo: { type: 'echo', request: ({ value = null }) => ({ echo: value }), result: 'echo' },
     },
   },
   {
     name: 'unique-ids',
     workload: 'unique-ids',
-    claim: exact('no id may be given out twice'),
+    claim: exact('every generated id must be unique'),
     phrases: { generate: { type: 'generate', result: 'id' } },
   },
   {
@@ -125,8 +125,8 @@ export const dialects: readonly Dialect[] = [
     hasNoKeys: true,
     hasTopology: true,
     phrases: {
-      add: { type: 'broadcast', said: ({ element = null }) => ({ message: element }) },
-      elements: { type: 'read', result: 'messages', heard: elementsIn },
+      add: { type: 'broadcast', request: ({ element = null }) => ({ message: element }) },
+      elements: { type: 'read', result: 'messages', parse: elementsIn },
     },
   },
   {
@@ -135,8 +135,8 @@ export const dialects: readonly Dialect[] = [
     claim: agree,
     hasNoKeys: true,
     phrases: {
-      add: { type: 'add', said: ({ element = null }) => ({ element }) },
-      elements: { type: 'read', result: 'value', heard: elementsIn },
+      add: { type: 'add', request: ({ element = null }) => ({ element }) },
+      elements: { type: 'read', result: 'value', parse: elementsIn },
     },
   },
   {
@@ -160,12 +160,12 @@ export const dialects: readonly Dialect[] = [
     claim: oneCopy,
     isImpatient: true,
     phrases: {
-      read: { type: 'read', said: ({ key = null }) => ({ key: numberOf(key) }), result: 'value' },
-      write: { type: 'write', said: ({ key = null, value = null }) => ({ key: numberOf(key), value }) },
+      read: { type: 'read', request: ({ key = null }) => ({ key: numberOf(key) }), result: 'value' },
+      write: { type: 'write', request: ({ key = null, value = null }) => ({ key: numberOf(key), value }) },
       cas: {
         type: 'cas',
-        // Values are numbers there, and some programs end on anything else. No client writes 0.
-        said: ({ key = null, from, to = null }) => ({ key: numberOf(key), from: from ?? 0, to }),
+        // Maelstrom's values are numbers, and some programs crash on null. No client writes 0.
+        request: ({ key = null, from, to = null }) => ({ key: numberOf(key), from: from ?? 0, to }),
       },
     },
   },
@@ -176,20 +176,20 @@ export const dialects: readonly Dialect[] = [
     phrases: {
       send: {
         type: 'send',
-        said: ({ key, message = null }) => ({ key: logOf(key), msg: message }),
+        request: ({ key, message = null }) => ({ key: logOf(key), msg: message }),
         result: 'offset',
       },
-      poll: { type: 'poll', said: atOffset, result: 'msgs', heard: saidOf },
-      commit: { type: 'commit_offsets', said: atOffset },
+      poll: { type: 'poll', request: atOffset, result: 'msgs', parse: entryFor },
+      commit: { type: 'commit_offsets', request: atOffset },
       committed: {
         type: 'list_committed_offsets',
-        said: ({ key }) => ({ keys: [logOf(key)] }),
+        request: ({ key }) => ({ keys: [logOf(key)] }),
         result: 'offsets',
-        heard: saidOf,
+        parse: entryFor,
       },
     },
   },
   { name: 'txn-list-append', workload: 'list-append', claim: transactions, phrases: { txn: transaction() } },
-  // Programs in Go often answer 0 for what was never written; no client writes it.
+  // Go programs often return 0 for a register that was never written. No client writes 0.
   { name: 'txn-rw-register', workload: 'rw-register', claim: transactions, phrases: { txn: transaction(0) } },
 ];

@@ -1,4 +1,4 @@
-/** The nodes of a Maelstrom program, as a cluster and as clients see them: behind the switchboard of the supervisor. */
+/** The wiring and the client for Maelstrom nodes. Both go through the supervisor's switchboard. */
 import { errorKinds } from '../../../nodes/kernel/errors.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { fieldsOf, type JsonObject, type WireRequest } from '../../../nodes/kernel/wire.ts';
@@ -19,7 +19,7 @@ export class MaelstromNodes implements Wiring, NodeClient {
   private readonly dialect: Dialect;
   private readonly journal: string;
 
-  /** `journal` is the file that tells what became of messages. */
+  /** `journal` is the path of messages.jsonl. */
   constructor(supervisor: SupervisorClient, dialect: Dialect, journal: string) {
     this.supervisor = supervisor;
     this.dialect = dialect;
@@ -28,11 +28,11 @@ export class MaelstromNodes implements Wiring, NodeClient {
 
   begin(startedNs: bigint): void {
     const order = { kind: 'keep-messages', file: this.journal, startedNs: String(startedNs) } as const;
-    // If the supervisor is gone, the run hears of that by itself.
+    // A dead supervisor is reported to the run separately.
     this.supervisor.order(order).catch(() => undefined);
   }
 
-  /** Nobody listens there: a node is known by its name. */
+  /** Nodes have no sockets and are addressed by name. */
   hostOf(node: NodeId): string {
     return node;
   }
@@ -57,14 +57,15 @@ export class MaelstromNodes implements Wiring, NodeClient {
     return this.supervisor.order({ kind: 'messages' });
   }
 
-  /** What was wrong with messages, a sentence for each kind. */
+  /** One warning for each kind of protocol error. */
   async problems(): Promise<readonly string[]> {
     return Object.entries((await this.report()).problems).map(
-      ([what, { count, first }]) => `${count} of the messages: ${what}. The first: ${first}`,
+      ([what, { count, first }]) =>
+        `${what} (${count} ${count === 1 ? 'message' : 'messages'}). First example: ${first}`,
     );
   }
 
-  /** Whether the node has answered `init`, and has been told its neighbours where it wants to know them. */
+  /** Sends `init`, then `topology` if the workload uses it. Returns whether the node responded to both. */
   async handshake(
     node: NodeId,
     all: readonly NodeId[],
@@ -85,28 +86,28 @@ export class MaelstromNodes implements Wiring, NodeClient {
     const phrase = Object.values(this.dialect.phrases).find((one) => one.type === type);
     if (phrase === undefined) throw new Error(`${this.dialect.name} has no ${type}`);
     const action = fieldsOf(body);
-    const answer = await this.ask(host as NodeId, { type, ...phrase.said?.(action) }, timeoutMs);
+    const answer = await this.ask(host as NodeId, { type, ...phrase.request?.(action) }, timeoutMs);
     if (answer === null) return { kind: 'timeout' };
     if (answer === 'refused') return { kind: 'refused' };
-    return answer['type'] === 'error' ? refusalIn(answer) : resultIn(answer, phrase, action);
+    return answer['type'] === 'error' ? errorOutcome(answer) : resultIn(answer, phrase, action);
   }
 
   close(): void {
-    // The supervisor ends all of it.
+    // The supervisor owns the pipes and closes them.
   }
 
   private ask(node: NodeId, body: JsonObject, timeoutMs: number): Promise<Answer> {
     return this.supervisor.order({ kind: 'ask', node, body, timeoutMs });
   }
 
-  /** A process that has ended answers nothing, and nobody has to wait for that. */
+  /** Stops waiting early if the process exits. */
   private async askUntil(
     node: NodeId,
     body: JsonObject,
     readyMs: number,
     isOver: () => boolean,
   ): Promise<JsonObject | null> {
-    // Who waits on would keep this process alive.
+    // Stop polling after the response, or the timer would keep this process alive.
     let isAnswered = false;
     const answer = this.ask(node, body, readyMs).finally(() => (isAnswered = true));
     const over = within(readyMs, () => isAnswered || isOver()).then(() => (isAnswered ? answer : null));
@@ -115,23 +116,27 @@ export class MaelstromNodes implements Wiring, NodeClient {
   }
 }
 
-function resultIn(answer: JsonObject, { type, result, heard }: Phrase, action: JsonObject): WireOutcome {
+function resultIn(answer: JsonObject, { type, result, parse }: Phrase, action: JsonObject): WireOutcome {
   const wanted = `${type}_ok`;
   if (answer['type'] !== wanted)
-    return unclear(`an answer of type ${exactText(answer['type'] ?? null)}, not "${wanted}"`);
+    return unclear(`expected a response of type "${wanted}", got ${exactText(answer['type'] ?? null)}`);
   if (result === undefined) return { kind: 'answer', status: 200, body: { result: null } };
   const found = answer[result];
-  const meant = heard === undefined ? found : heard(found, action);
+  const meant = parse === undefined ? found : parse(found, action);
   if (meant !== undefined) return { kind: 'answer', status: 200, body: { result: meant } };
-  return unclear(`${wanted} with "${result}": ${found === undefined ? 'absent' : exactText(found)}`);
+  return unclear(
+    found === undefined
+      ? `${wanted} has no "${result}" field`
+      : `${wanted} has an invalid "${result}": ${exactText(found)}`,
+  );
 }
 
-/** The codes are those of our own nodes. A code that is not listed says nothing about what has happened. */
-function refusalIn({ code = null, text = null }: JsonObject): WireOutcome {
+/** Maelstrom's error codes are also ours. After an unlisted code the outcome is unknown. */
+function errorOutcome({ code = null, text = null }: JsonObject): WireOutcome {
   const known = errorKinds.find((kind) => kind.code === code);
   const said = text === null ? '' : `: ${typeof text === 'string' ? text : exactText(text)}`;
   if (known === undefined) return unclear(`error with code ${exactText(code)}${said}`);
-  // Whom the node has not found is another node, and not what it was asked for.
+  // node-not-found refers to a peer, so it must not look like a missing key.
   const status = known.name === 'node-not-found' ? 503 : known.status;
   return { kind: 'answer', status, body: { error: known.name + said, code } };
 }

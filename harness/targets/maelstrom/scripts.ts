@@ -1,4 +1,4 @@
-/** Scripts that cannot be started as programs: copies lose the right to be executed, and some never had a first line for it. */
+/** Runs a script through its interpreter if it is not executable or has no shebang line. */
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { extname } from 'node:path';
 

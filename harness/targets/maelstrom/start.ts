@@ -19,11 +19,11 @@ import { neighboursIn, type Topology } from './topology.ts';
 export interface MaelstromOptions {
   readonly dialect: Dialect;
   readonly command: readonly string[];
-  /** Built, and copied for every node; a program alone runs in the node's folder. */
+  /** A submission is built and copied for every node. A bare program runs in the node's data folder. */
   readonly submission?: MaelstromSubmission;
   readonly topology: Topology;
   readonly config: Pick<RunConfig, 'nodes' | 'seed' | 'latency'>;
-  /** Of the run. */
+  /** The run folder. */
   readonly folder: string;
   readonly signal: AbortSignal;
 }
@@ -33,17 +33,17 @@ export interface StartedProgram {
   readonly client: MaelstromNodes;
 }
 
-/** Java, npx and go take their time, again after each restart. */
+/** Java, npx and `go run` start slowly, also after a restart. */
 export const readyMs = 30_000;
 
-/** Throws ProgramError where a node does not answer `init`; then nothing is left. */
+/** Throws ProgramError, after cleaning up, if a node does not respond to `init`. */
 export async function startMaelstrom(options: MaelstromOptions): Promise<StartedProgram> {
   const { dialect, command, submission, topology, config, signal } = options;
   const folder = resolve(options.folder);
   const names = Array.from({ length: config.nodes }, (_, at) => nodeId(firstNumber + at));
   const neighbours = neighboursIn(topology, names);
   let client: MaelstromNodes | undefined;
-  /** Then nobody waits for the other nodes any more. */
+  /** Once one node has failed, stop waiting for the others. */
   let hasFailed = false;
   const cluster = await ProcessCluster.open({
     nodes: config.nodes,
@@ -57,7 +57,7 @@ export async function startMaelstrom(options: MaelstromOptions): Promise<Started
     signal,
     handshake: async ({ node }, waitMs, isOver) =>
       (await client?.handshake(node, names, neighbours, waitMs, () => hasFailed || isOver())) ?? false,
-    // What people have set up for their language counts here, too.
+    // As under Maelstrom, nodes inherit the user's environment.
     program: ({ node }) => ({
       command,
       env: { ...(process.env as Record<string, string>) },

@@ -19,7 +19,7 @@ export interface MaelstromSubmission {
   };
 }
 
-/** Undefined for a program that speaks otherwise. Throws UsageError, with all that is wrong with the file. */
+/** Undefined for other transports. Throws a UsageError that lists every problem in the file. */
 export function maelstromSubmissionIn(given: string): MaelstromSubmission | undefined {
   const file = findManifest(given);
   const { value, mistakes } = readHandwritten(readManifest(file));

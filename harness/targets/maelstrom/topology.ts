@@ -1,4 +1,4 @@
-/** Who is whose neighbour, as Maelstrom has it. Pure. */
+/** Maelstrom's topologies. Pure. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 
 type Neighbours = Readonly<Record<string, readonly NodeId[]>>;

@@ -1,7 +1,7 @@
 /**
- * What a submission says of its API, where that differs from the profile of its model, or from another that it names:
- * operation by operation, and in an operation part by part. `null` takes away an operation that the program does not have,
- * or a part of one. A program with a .proto of its own says all of it (protoProblems.ts holds that against the file). Pure.
+ * Applies and validates the `api` field of submission.json. It overrides the model's API profile, or another
+ * named profile, field by field; `null` removes an operation or a field. With `proto` there is no base
+ * profile, and protoProblems.ts checks the mapping against the file. Pure.
  */
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import { closest, defaultOptions } from '../../../nodes/kernel/options.ts';
@@ -11,7 +11,7 @@ import type { ApiOverrides, Manifest, OperationOverride } from '../../contract/s
 import { membersOf, type ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 
-/** These answer what is there: without a result all answers would be that nothing is. */
+/** Operations that need a `result`. Without one, every response would mean "not found". */
 const answering: ReadonlySet<string> = new Set([
   'read',
   'txn',
@@ -26,14 +26,14 @@ const answering: ReadonlySet<string> = new Set([
   'poll',
   'committed',
 ]);
-/** The other fields are what an operation is about, or does. Balances may be answered of all accounts there are. */
+/** Placeholders that a request may omit. A balances request may simply return every account. */
 const optionalFields: ReadonlySet<string> = new Set(['restock region', 'sell region', 'balances accounts']);
 
 type Spoken = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options'>;
 
 /**
- * How clients speak to the program: `usual` is the profile of its model. The manifest has no problems. A profile that it
- * names says how requests are spelled, not that programs of this model compare and set, or have a leader.
+ * The profile that clients use, given a valid manifest and the model's profile `usual`. A named profile only
+ * sets the format of requests: the model still decides whether there is a cas or a leader.
  */
 export function spokenProfile(manifest: Spoken, usual: ApiProfile): ApiProfile {
   const { operations, contexts, leader } = overridesOf(manifest);
@@ -41,7 +41,7 @@ export function spokenProfile(manifest: Spoken, usual: ApiProfile): ApiProfile {
   const { leader: baseLeader = null, ...rest } = profile;
   const asked = leader === undefined ? usual.leader && baseLeader : leader;
   const changes = operations ?? {};
-  // What goes by the route of something that it does not have, it does not have either.
+  // Removing an operation also removes the others that share its route.
   const missing = new Set(
     Object.keys(changes)
       .filter((kind) => changes[kind] === null)
@@ -73,7 +73,7 @@ function overridesOf({ api = {} }: Spoken): ApiOverrides {
   return typeof api === 'string' ? { profile: api } : api;
 }
 
-/** What the submission changes. Of a protocol of its own nobody knows anything before. */
+/** The profile that the overrides apply to. It is empty for a custom .proto. */
 function changedProfile(manifest: Spoken, usual: ApiProfile): ApiProfile {
   const options = usual.options === undefined ? {} : { options: usual.options };
   const { proto } = manifest;
@@ -88,7 +88,7 @@ function baseOperation(profile: ApiProfile, kind: string): Partial<ApiOperation>
   return profile.isOwnProto === true ? { method: 'POST' } : usual;
 }
 
-/** What is wrong with them, a phrase each. */
+/** One message for each problem in `api`. */
 export function apiProblems(model: NodeModel, manifest: Spoken): readonly string[] {
   const overrides = overridesOf(manifest);
   const { proto, transport } = manifest;
@@ -115,22 +115,24 @@ export function apiProblems(model: NodeModel, manifest: Spoken): readonly string
     return [
       ...(['method', 'path'] as const)
         .filter((part) => operation[part] === undefined)
-        .map((part) => `${where} has no ${part}, and ${owner} has no such operation to take it from`),
+        .map((part) => `${where} needs a "${part}", because ${owner} has no default for this operation`),
       ...unknownFields([operation.path ?? '', operation.body ?? null], known).map(
         (name) => `${where} has an unknown placeholder {${name}}; ${nearestOf(name, known)}`,
       ),
       ...missingPlaceholders(kind, usual, operation).map(
         (name) =>
-          `${where} has {${name}} neither in its path nor in its body, so every ${name} would be the same`,
+          `${where} must use {${name}} in its path or body; otherwise the program never receives the ${name}`,
       ),
       ...(answering.has(kind) && operation.result === undefined
-        ? [`${where} does not say where its answer holds the result ("result": "value", or "" for all of it)`]
+        ? [
+            `${where} needs "result": the response field that holds the result, such as "value", or "" for the whole body`,
+          ]
         : []),
     ];
   });
 }
 
-/** Which operations a model has depends on them. Those with a mistake have been named, and count as not given. */
+/** The options decide which operations a model has. Invalid ones are reported elsewhere and ignored here. */
 function optionsOf(model: NodeModel, { options = {} }: Spoken): OptionValues {
   const sound = Object.entries(options).filter(([name, value]) => {
     const spec = model.options.find((option) => option.name === name);
@@ -139,14 +141,14 @@ function optionsOf(model: NodeModel, { options = {} }: Spoken): OptionValues {
   return { ...defaultOptions(model), ...Object.fromEntries(sound) };
 }
 
-/** Over gRPC the service is that of kv.proto: a program may lack a part of it, and cannot spell it otherwise. */
+/** Without `proto` the service is that of kv.proto, so operations can be removed but not changed. */
 function grpcProblems({ profile, operations = {}, contexts, leader }: ApiOverrides): readonly string[] {
   const parts = { profile, contexts, leader, ...prefixed('operations', operations) };
   return Object.entries(parts)
     .filter(([, part]) => part !== undefined && part !== null)
     .map(
       ([name]) =>
-        `api.${name} applies to http; over grpc an operation can only be removed (null), unless "proto" names a protocol of its own`,
+        `api.${name} applies only to HTTP. Over gRPC you can remove an operation (null), or set "proto" to use your own service`,
     );
 }
 
@@ -158,7 +160,7 @@ function isKind(kind: string): kind is ActionKind {
   return Object.hasOwn(membersOf, kind);
 }
 
-/** Part by part; what is null is left out. A place within the steps of a transaction is one at that route alone. */
+/** Merges field by field and drops nulls. A `txn.…` result path is inherited only if the route is unchanged. */
 function merged(
   usual: Partial<ApiOperation> | undefined,
   change: OperationOverride | null,
@@ -171,7 +173,7 @@ function merged(
   return Object.fromEntries(Object.entries(all).filter(([, part]) => part !== null));
 }
 
-/** What the operation is about, and its request does not say; where the model does not say it either, it need not. */
+/** The placeholders that the request needs but lacks. Those that the base profile omits are not needed. */
 function missingPlaceholders(
   kind: ActionKind,
   usual: ApiOperation | undefined,
@@ -197,5 +199,5 @@ function unknownFields(template: Json, known: readonly string[]): readonly strin
 
 function nearestOf(name: string, known: readonly string[]): string {
   const nearest = closest(name, known);
-  return nearest === null ? `there are ${known.join(', ')}` : `did you mean ${nearest}?`;
+  return nearest === null ? `expected one of ${known.join(', ')}` : `did you mean ${nearest}?`;
 }

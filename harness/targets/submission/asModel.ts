@@ -1,7 +1,7 @@
 /**
- * A submission as a model: the claims and options of the model that it names, the defaults that it states, and the
- * faults that can be done to a program of which nothing is known. So plans, verdicts and repro lines need no special
- * case for submissions. Pure.
+ * Presents a submission as a `NodeModel`: the claims and options of the model it names, its own defaults, and
+ * the faults that work on a black-box program. Plans, verdicts and repro commands then need no special case.
+ * Pure.
  */
 import type {
   Claim,
@@ -21,16 +21,16 @@ import type { Manifest } from '../../contract/submission.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 
-/** How many there are where nothing is said. */
+/** The default cluster size. */
 export const nodesDefault = 3;
 
-/** Faults of processes, and faults of links. The others need something that only reference nodes tell, or can be told. */
+/** Disk and membership faults need cooperation that only reference nodes provide. */
 const ofProcesses: readonly FaultKind[] = ['crashes', 'pauses', 'clocks'];
 const ofLinks: readonly FaultKind[] = ['partitions', 'poor-links'];
 
 /**
- * What the exercises ask for, where that is not what the reference models do: quorums that meet and no more, neither
- * repair by reads nor hints for nodes that were away; and replicas that exchange what they have every five seconds.
+ * Defaults of typical course exercises, where they differ from the reference models: plain quorums without
+ * read repair or hinted handoff, and replicas that sync every five seconds.
  */
 const exerciseDefaults: Readonly<Record<string, string | number>> = {
   syncInterval: 5000,
@@ -48,7 +48,10 @@ function possibleKinds(manifest: Manifest, network: NetworkKind): readonly Fault
   return isCuttable(manifest, network) ? [...ofLinks, ...ofProcesses] : ofProcesses;
 }
 
-/** Whether the nodes reach each other by links: they were told of them, or find them at the fixed ports of their peers. */
+/**
+ * Whether traffic between nodes goes through links: they are given the addresses, or fixed ports are
+ * redirected.
+ */
 export function isCuttable(manifest: Manifest, network: NetworkKind): boolean {
   const findsLinks = network === 'netns' && manifest.ports !== undefined;
   return findsLinks || namesPeers(Object.values(templatesOf(manifest)).flat());
@@ -81,12 +84,12 @@ export function modelOf(manifest: Manifest, base: NodeModel, network: NetworkKin
   };
 }
 
-/** The exercises let writes be ordered by the time of day; who says that they are not claims more. */
+/** Assume wall-clock timestamps, which clock faults break, unless the `timestamps` option is set. */
 function mayOrderByClock({ options = {} }: Manifest, base: NodeModel): boolean {
   return base.options.some(({ name }) => name === 'timestamps') && options['timestamps'] === undefined;
 }
 
-/** Clients that cannot say what they have seen replace nothing, so values stand side by side whoever has seen them. */
+/** Siblings are claimed only if writes carry a context; without one, a write cannot resolve them. */
 function claimOf(manifest: Manifest, base: NodeModel, options: OptionValues): Claim {
   const { siblings, ...claim } = manifest.proxy ? claimBehind(base, options) : base.claim(options);
   const { contexts = {}, operations } = profileOf(manifest, base, options);
@@ -96,7 +99,7 @@ function claimOf(manifest: Manifest, base: NodeModel, options: OptionValues): Cl
   return siblings === true && isSaid ? { ...claim, siblings } : claim;
 }
 
-/** These hold whichever node answers. */
+/** Guarantees that do not depend on which node serves a client. */
 const ofNoSession: ReadonlySet<Guarantee> = new Set([
   'convergence',
   'no-lost-writes',
@@ -106,8 +109,8 @@ const ofNoSession: ReadonlySet<Guarantee> = new Set([
 ]);
 
 /**
- * What clients can be promised who do not know which node a proxy takes them to: nothing that holds for those who stay with
- * one.
+ * The claim behind a proxy. Clients cannot stay on one node, so guarantees that need sticky sessions are
+ * dropped.
  */
 function claimBehind(base: NodeModel, options: OptionValues): Claim {
   const isKnown = base.options.some(({ name }) => name === 'proxy');
@@ -117,12 +120,12 @@ function claimBehind(base: NodeModel, options: OptionValues): Claim {
   return { ...claim, guarantees: claim.guarantees.filter((level) => ofNoSession.has(level)) };
 }
 
-/** How many processes stand in front of the nodes. */
+/** The number of proxy processes. */
 export function proxiesOf({ proxy }: Manifest): number {
   return proxy === undefined ? 0 : (proxy.count ?? 1);
 }
 
-/** What only nodes of the project have: proxies of their own, and changes of members by requests that are ours. */
+/** Features of reference nodes only: built-in proxies and membership changes. */
 const ownParts: readonly string[] = ['front', 'membership'] satisfies (keyof NodeModel)[];
 
 function withoutOwn(base: NodeModel): NodeModel {
@@ -130,19 +133,19 @@ function withoutOwn(base: NodeModel): NodeModel {
   return Object.fromEntries(parts) as unknown as NodeModel;
 }
 
-/** How clients speak to it. A counter that only grows is not asked to shrink: not every program refuses that. */
+/** The API profile. A g-counter gets no decrements, because not every program rejects them. */
 export function profileOf(manifest: Manifest, base: NodeModel, options: OptionValues): ApiProfile {
   const profile = spokenProfile(manifest, clientProfileOf(base, options));
   return options['type'] === 'g-counter' ? { ...profile, onlyGrows: true } : profile;
 }
 
-/** The operations that it says it has, and `cas`, beside what every program of its model does. */
+/** The operations listed in `api`, plus `cas`: those beyond what every program of this model has. */
 export function offeredBy({ api }: Manifest): readonly ActionKind[] {
   const operations = typeof api === 'object' ? (api.operations ?? {}) : {};
   return ['cas', ...(Object.keys(operations) as ActionKind[])];
 }
 
-/** What deserves to be known of every run of it, a sentence each. */
+/** Warnings about what this run could not test. */
 export function submissionWarnings(
   manifest: Manifest,
   faults: readonly string[],
@@ -154,11 +157,11 @@ export function submissionWarnings(
     ...(isCuttable(manifest, network)
       ? []
       : [
-          `the command of ${manifest.name} names no peers, so links between its nodes could be neither cut nor slowed; only faults of processes were injected`,
+          `no network faults were injected, because the command of ${manifest.name} names no peers. Pass {peerPorts}, {peerUrls} or {peers} in "run"`,
         ]),
     ...(proxiesOf(manifest) === 1 && claimed.includes('convergence')
       ? [
-          'one proxy answers for all nodes, so nobody can see whether they agree in the end; with a second one ("count": 2 in proxy) it can be judged',
+          'convergence cannot be checked through a single proxy, which hides the nodes behind it. Set "count": 2 in "proxy"',
         ]
       : []),
     ...(manifest.durable === false && killed.length > 0
@@ -180,6 +183,6 @@ function statedOptions(manifest: Manifest, base: NodeModel): OptionValues {
 
 function withDefault(spec: OptionSpec, value: string | number | undefined): OptionSpec {
   if (value === undefined) return spec;
-  // checkOptions has made a number of what stands for one.
+  // checkOptions has already converted numeric strings.
   return spec.type === 'choice' ? { ...spec, default: String(value) } : { ...spec, default: Number(value) };
 }

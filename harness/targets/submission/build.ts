@@ -1,4 +1,4 @@
-/** Builds a submission, in a copy, so that it stays as it is. What is built is then copied for every node. */
+/** Builds a submission in a copy of its folder, which leaves the original unchanged. */
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -18,15 +18,15 @@ export interface BuildOptions {
     readonly folder: string;
     readonly manifest: Pick<Submission['manifest'], 'name' | 'build'>;
   };
-  /** The folder of the run, in a folder of runs. */
+  /** The run folder. */
   readonly folder: string;
   readonly isSandboxed?: boolean;
   readonly runJob: RunJob;
-  /** Ends it early. */
+  /** Aborts the build. */
   readonly signal?: AbortSignal;
 }
 
-/** Whoever runs the same files many times names a folder by it, which the first run makes and the others take. */
+/** The environment variable that names a build cache folder. The first run creates it; later runs reuse it. */
 export const keptBuild = 'ORDEAL_KEPT_BUILD';
 
 const timeoutMs = 10 * 60_000;
@@ -34,7 +34,7 @@ const tailLines = 20;
 /** How long the last output may take to arrive in its file. */
 const lastOutputMs = 500;
 
-/** Answers with the folder to copy for the nodes. */
+/** Returns the folder to copy for the nodes. */
 export async function build(options: BuildOptions): Promise<string> {
   const { submission, folder, isSandboxed = false, runJob, signal } = options;
   const { build: command, name } = submission.manifest;
@@ -47,7 +47,7 @@ export async function build(options: BuildOptions): Promise<string> {
   makeRunnable(workingDirectory, command);
   const output = join(nodesFolder, 'build.log');
   const job = { name: 'build', command, workingDirectory, output, timeoutMs, signal };
-  // Compilers and their tools find what belongs to them by many variables.
+  // Toolchains depend on many variables, so an unsandboxed build inherits the environment.
   const end = await (isSandboxed
     ? runSandboxed(job, options)
     : runJob({ ...job, env: defined(process.env) }));
@@ -61,18 +61,18 @@ export async function build(options: BuildOptions): Promise<string> {
       `the build of ${name} ${describeEnd(end)}`,
       `  command: ${describeCommand(command)}`,
       `  in: ${workingDirectory}`,
-      `  last lines of what it printed (${output}):`,
+      `  last lines of output (${output}):`,
       ...(await lastLines(end, output)).map((line) => `    ${line}`),
     ].join('\n'),
   );
 }
 
-/** Where runs are kept may be inside of the submission. */
+/** The folders to exclude from copies, since the runs folder may be inside the submission. */
 export function runsOf(folder: string): readonly string[] {
   return [dirname(folder), folder];
 }
 
-/** In a sandbox, with a home of its own, which takes the caches of package managers. */
+/** Builds in a sandbox, with a temporary home for package manager caches. */
 async function runSandboxed(
   job: Omit<Job, 'env'>,
   { submission, folder, runJob }: BuildOptions,
@@ -93,21 +93,21 @@ async function runSandboxed(
   }
 }
 
-/** What a program writes to cannot be that of the user. */
+/** Variables for folders that tools write to. A sandboxed program must not get the user's. */
 const written = {
   node: [],
   'sandboxed node': ['GOCACHE'],
   'sandboxed build': ['GOCACHE', 'GOPATH', 'CARGO_HOME', 'DENO_DIR', 'NUGET_PACKAGES'],
 } as const;
 
-/** The variables that say where packages of the user are. */
+/** The variables that locate the user's packages. */
 export function packagesFor(program: keyof typeof written): Readonly<Record<string, string>> {
   const left: readonly string[] = written[program];
   const all = Object.entries(userPackages(process.env, homedir()));
   return Object.fromEntries(all.filter(([name]) => !left.includes(name)));
 }
 
-/** Of the caller's environment only what builds need to find compilers and packages, and nothing to log in with. */
+/** Keeps only the variables that locate compilers and packages, and drops URLs with credentials. */
 function harmless(env: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const needed =
     /^(PATH|LANG|LC_\w+|TZ|CC|CXX|\w*FLAGS|(https?|all|no)_proxy|GO(PROXY|ROOT|SUMDB|TOOLCHAIN)|CGO_ENABLED|JAVA_HOME|SSL_CERT_\w+|PIP_INDEX_URL|npm_config_registry)$/i;
@@ -124,10 +124,10 @@ function defined(env: NodeJS.ProcessEnv): Record<string, string> {
 
 function describeEnd(end: JobEnd): string {
   if (end.kind === 'exited') return describeExit(end.exit);
-  return end.kind === 'aborted' ? 'was interrupted' : `was not done after ${timeoutMs / 60_000} minutes`;
+  return end.kind === 'aborted' ? 'was interrupted' : `timed out after ${timeoutMs / 60_000} minutes`;
 }
 
-/** Of its stderr; of all that it printed where that is empty, which may be still on its way to the file. */
+/** The tail of stderr or, if that is empty, of the log, which may not have been flushed yet. */
 async function lastLines(end: JobEnd, file: string): Promise<readonly string[]> {
   const complaint = end.kind === 'exited' ? end.exit.stderrTail : '';
   if (complaint === '') await within(lastOutputMs, () => tailOf(file) !== '');

@@ -1,6 +1,6 @@
 /**
- * submission.json: what a folder says of the program in it. All that is wrong with it is said at once, each mistake with its
- * place and, after a typing mistake, the nearest word.
+ * Reads and validates submission.json. All problems are reported at once, each with its location and, for a
+ * typo, a suggestion.
  */
 import { dirname } from 'node:path';
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
@@ -24,7 +24,7 @@ export function readSubmission(given: string, models: readonly NodeModel[]): Sub
   const { value, mistakes } = readHandwritten(readManifest(file));
   if (isForMaelstrom(value))
     throw new UsageError(
-      `${file}: a program for Maelstrom has no rubric and no benchmark: npm run jepsen -- --submission ${folder}`,
+      `${file}: Maelstrom programs cannot be graded or benchmarked. To test it, run: npm run jepsen -- --submission ${folder}`,
     );
   const problems = [
     ...mistakes,
@@ -36,13 +36,13 @@ export function readSubmission(given: string, models: readonly NodeModel[]): Sub
   return { folder, manifest: value as unknown as Manifest };
 }
 
-/** The same program, of which somebody else says something, as JSON. Throws UsageError. */
+/** Overrides fields of the manifest with the JSON given to `--rules`. Throws UsageError. */
 export function underRules(submission: Submission, text: string, models: readonly NodeModel[]): Submission {
   const { value, mistakes } = readHandwritten(text);
   const rules = (isObject(value) ? value : {}) as Partial<Manifest>;
   const manifest = { ...submission.manifest, ...rules };
   const problems = [
-    ...(isObject(value) ? mistakes : ['an object is expected, such as {"durable": true}']),
+    ...(isObject(value) ? mistakes : ['expected an object, such as {"durable": true}']),
     ...schemaProblems('submission', manifest),
   ];
   if (problems.length === 0) problems.push(...manifestProblems(manifest, models));
@@ -50,7 +50,7 @@ export function underRules(submission: Submission, text: string, models: readonl
   return { ...submission, manifest, rules };
 }
 
-/** People write a command as they would in a shell, and put numbers in quotes. */
+/** Schema errors, with hints for two common mistakes: a command as one string, and quoted numbers or booleans. */
 export function formProblems(value: Json): readonly string[] {
   return schemaProblems('submission', value).map((problem) => {
     const [name = ''] = problem.split(' ', 1);
@@ -63,13 +63,13 @@ export function formProblems(value: Json): readonly string[] {
   });
 }
 
-/** What is asked for, and how it looks. */
+/** The expected type, and what a quoted value of that type looks like. */
 const quotable = [
   ['number', /^\d+$/],
   ['true or false', /^(?:true|false)$/],
 ] as const;
 
-/** What can be said of the members that have the right form, whatever is wrong with the others. */
+/** Checks the fields that match the schema, even if others do not. */
 function contentProblems(folder: string, value: JsonObject, models: readonly NodeModel[]): readonly string[] {
   const needed = { name: 'x', model: '', run: ['x'] };
   const sound = Object.entries(value).filter(
@@ -82,7 +82,7 @@ function contentProblems(folder: string, value: JsonObject, models: readonly Nod
   ];
 }
 
-/** What is wrong with a manifest that has the right form, a phrase each. */
+/** One message for each problem in a manifest that matches the schema. */
 export function manifestProblems(manifest: Manifest, models: readonly NodeModel[]): readonly string[] {
   const names = models.map(({ name }) => name);
   const nearest = names.includes(manifest.model) ? manifest.model : closest(manifest.model, names);
@@ -97,14 +97,14 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
     ...portProblems(manifest),
     ...[markVariable, nodeVariable]
       .filter((name) => Object.hasOwn(manifest.env ?? {}, name))
-      .map((name) => `env.${name} cannot be set: the harness recognises its processes by it`),
+      .map((name) => `env.${name} cannot be set: Ordeal uses it to find its processes`),
     ...(model === undefined ? [] : apiProblems(model, manifest)),
   ];
 }
 
 function unknownModel(name: string, nearest: string | null, names: readonly string[]): string {
   const hint = nearest === null ? '' : ` did you mean "${nearest}"?`;
-  return `model "${name}" is unknown;${hint} there are ${names.join(', ')}`;
+  return `model "${name}" is unknown;${hint} available models: ${names.join(', ')}`;
 }
 
 function optionProblems(model: NodeModel, options: OptionValues): readonly string[] {
@@ -121,5 +121,5 @@ function portProblems({ ports, nodes = nodesDefault, proxy }: Manifest): readonl
   const needed = nodes + (proxy === undefined ? 0 : (proxy.count ?? 1));
   if (ports === undefined || ports.length === needed) return [];
   const whose = proxy === undefined ? `${nodes} nodes` : `${nodes} nodes and ${needed - nodes} proxies`;
-  return [`ports has ${ports.length} ports, but there are ${whose}`];
+  return [`ports lists ${ports.length} ports, but the cluster has ${whose}`];
 }

@@ -1,4 +1,4 @@
-/** Finds submission.json, also where somebody spelled its name otherwise or packed the folder into another one. */
+/** Finds submission.json, even if its name has different capitalization or it is one folder down. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { closest } from '../../../nodes/kernel/options.ts';
@@ -12,16 +12,16 @@ const bytesMax = 1024 * 1024;
 const listedMax = 12;
 
 /** An example that can be copied. */
-export const example = `an example:
+export const example = `example:
   { "name": "team-7", "model": "eventual",
     "run": ["python3", "node.py", "--id", "{id}", "--port", "{port}", "--peers", "{peerPorts}"] }`;
 
-/** The file of a folder, absolute; the folder of the program is that of the file. Throws UsageError. */
+/** The absolute path of the manifest. The program's folder is the one that contains it. Throws UsageError. */
 export function findManifest(given: string): string {
   const root = resolve(given);
   if (isManifest(basename(root)) && isFile(root)) return root;
   if (!isFolder(root))
-    throw new UsageError(`there is no folder ${root}; --submission expects a folder with a ${manifestName}`);
+    throw new UsageError(`${root} is not a folder; --submission expects a folder with a ${manifestName}`);
   const names = readdirSync(root).sort();
   const here = manifestIn(root, names);
   if (here !== undefined) return here;
@@ -30,7 +30,7 @@ export function findManifest(given: string): string {
     try {
       return manifestIn(folder, readdirSync(folder)) ?? [];
     } catch {
-      // Somebody else's folder, perhaps.
+      // Skip unreadable folders.
       return [];
     }
   });
@@ -38,14 +38,15 @@ export function findManifest(given: string): string {
   if (only === undefined) throw missing(root, names);
   if (other === undefined) return only;
   throw new UsageError(
-    `${root} has no ${manifestName}, but several of its folders have one: choose one of them, such as --submission ${dirname(only)}`,
+    `${root} has no ${manifestName}, but several of its subfolders do. Choose one, such as --submission ${dirname(only)}`,
   );
 }
 
 /** The text of the file, whatever its encoding. Throws UsageError. */
 export function readManifest(file: string): string {
   const { size } = statSync(file);
-  if (size > bytesMax) throw new UsageError(`${file} has ${size} bytes; at most ${bytesMax} are read`);
+  if (size > bytesMax)
+    throw new UsageError(`${file} is too large: ${size} bytes, and the limit is ${bytesMax}`);
   try {
     return textOf(readFileSync(file));
   } catch (error) {
@@ -53,7 +54,7 @@ export function readManifest(file: string): string {
   }
 }
 
-/** Whether the program speaks Maelstrom's protocol: its file has members of its own (targets/maelstrom/submission.ts). */
+/** Maelstrom manifests have their own schema (targets/maelstrom/submission.ts). */
 export function isForMaelstrom(manifest: Json | undefined): boolean {
   const transport = isObject(manifest) ? manifest['transport'] : undefined;
   return typeof transport === 'string' && transport.toLowerCase() === 'maelstrom';
@@ -80,7 +81,7 @@ function missing(root: string, names: readonly string[]): UsageError {
   const rest = names.length > listedMax ? ` … and ${names.length - listedMax} more` : '';
   const found = names.length === 0 ? 'nothing' : names.slice(0, listedMax).join(', ') + rest;
   const nearest = closest(manifestName, names);
-  const hint = nearest === null ? '' : `\nis it ${nearest}? Then call it ${manifestName}`;
+  const hint = nearest === null ? '' : `\nif you meant ${nearest}, rename it to ${manifestName}`;
   return new UsageError(`${root} has no ${manifestName}; found: ${found}${hint}\n${example}`);
 }
 

@@ -1,7 +1,7 @@
 /**
- * What Node finds above a submission: packages, and in the nearest `package.json` whether a `.js` file is a module. Working copies
- * have other folders above them: those of the run, often inside of a project of modules, as this one is, in which no program
- * with `require` would start.
+ * Node resolves packages, and whether a `.js` file is a module, from a program's parent folders. Working
+ * copies have different parents, often with `"type": "module"`, under which a program that uses `require`
+ * would not start.
  */
 import { readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -9,7 +9,7 @@ import { packagesAbove } from '../../runtime/sandbox/toolFolders.ts';
 
 const fileName = 'package.json';
 
-/** Says in the folder above the copies what Node finds above the submission. Copies that have a `package.json` keep to that. */
+/** Recreates the submission's scope in the parent folder of the copies. A copy's own `package.json` still wins. */
 export function keepPackageScope(submission: string, above: string): void {
   const original = realpathSync(submission);
   writeFileSync(join(above, fileName), `${JSON.stringify(scopeOf(original))}\n`);
@@ -17,7 +17,7 @@ export function keepPackageScope(submission: string, above: string): void {
   if (packages !== undefined) symlinkSync(packages, join(above, 'node_modules'));
 }
 
-/** Of the nearest one; one that says nothing ends the search as well, and leaves it to Node. */
+/** As in Node, the nearest package.json ends the search even if it has no `type`. */
 function scopeOf(folder: string): { readonly type?: string } {
   const found = scopeIn(join(folder, fileName));
   if (found !== undefined) return found;

@@ -1,17 +1,16 @@
 /**
- * Placeholders in the commands, environment and input of a submission: what a node is told of its place in the cluster.
- * Ports and URLs of peers are those of the node's own directed links, so that a program which knows nothing of the
- * harness can be partitioned. Pure.
+ * Placeholders in a submission's commands, environment and input. Peer ports and URLs are those of the node's
+ * own link proxies, so a program can be partitioned without knowing about the harness. Pure.
  */
 import { closest } from '../../../nodes/kernel/options.ts';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 
-/** A place among so many nodes: the peers of a proxy are all of them. */
+/** A node's place plus the cluster size. A proxy's peers are all the nodes. */
 export type ClusterPlace = NodePlace & { readonly nodes: number };
 
-/** What they stand for, in the order in which people are told. */
+/** In the order in which error messages list them. */
 const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
   id: ({ number }) => String(number),
   index: ({ number }) => String(number - 1),
@@ -26,15 +25,15 @@ const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
   dataDir: ({ dataDirectory }) => dataDirectory,
 };
 
-/** The node that leads where leaders are not elected. */
+/** The leader in models that do not elect one. */
 export const leaderNumber = 1;
 
-/** These tell a node where the others are; a program that is told none of them dials ports that it has chosen itself. */
+/** Placeholders for peer addresses. A program that uses none of them bypasses the links. */
 const peerPlaceholders = new Set(['peerPorts', 'peerUrls', 'peers', 'leaderUrl']);
 
 const placeholder = /\{([A-Za-z][\w.]*)\}/g;
 
-/** The text with every placeholder replaced. Nothing that was filled in is looked at again. */
+/** Replaces every placeholder. Substituted text is not scanned again. */
 export function filled(text: string, place: ClusterPlace, options: OptionValues): string {
   return text.replace(placeholder, (whole, name: string) => {
     if (name.startsWith('option.')) return String(options[name.slice('option.'.length)] ?? whole);
@@ -42,12 +41,12 @@ export function filled(text: string, place: ClusterPlace, options: OptionValues)
   });
 }
 
-/** Whether a node is told where the others are. */
+/** Whether any of the texts passes peer addresses. */
 export function namesPeers(texts: readonly string[]): boolean {
   return texts.some((text) => namesIn(text).some((name) => peerPlaceholders.has(name)));
 }
 
-/** What is wrong with the placeholders of a text, a phrase each; of options nothing where nobody knows which there are. */
+/** One message for each unknown placeholder. Options are checked only if `optionNames` is given. */
 export function placeholderProblems(text: string, optionNames?: readonly string[]): readonly string[] {
   const known = [...Object.keys(meanings), ...(optionNames ?? []).map((name) => `option.${name}`)];
   const isUnknown = (name: string): boolean =>
@@ -58,13 +57,13 @@ export function placeholderProblems(text: string, optionNames?: readonly string[
       const nearest = closest(name, known);
       const hint =
         nearest === null
-          ? `there are ${known.map((each) => `{${each}}`).join(' ')}`
+          ? `expected one of ${known.map((each) => `{${each}}`).join(' ')}`
           : `did you mean {${nearest}}?`;
       return `has an unknown placeholder {${name}}; ${hint}`;
     });
 }
 
-/** Every text with placeholders, by where it stands. */
+/** Every text that may contain placeholders, by field name. */
 export function templatesOf({
   run,
   leader,
@@ -85,7 +84,7 @@ function namesIn(text: string): string[] {
   return [...text.matchAll(placeholder)].map(([, name = '']) => name);
 }
 
-/** Where the first node is: for itself its own address. */
+/** The link to the first node or, on that node, its own address. */
 function leaderUrl({ number, host, port, peers }: NodePlace): string {
   if (number === leaderNumber) return `http://${host}:${port}`;
   return peers.find((peer) => peer.number === leaderNumber)?.url ?? '';

@@ -1,6 +1,6 @@
 /**
- * Holds what submission.json says of a protocol of its own against the .proto: whether there are such methods and fields,
- * and whether they can carry what clients do. For that a message is made as in a run.
+ * Checks the `api` mapping against a submission's .proto file: the methods and fields must exist and be able
+ * to carry each action. It does so by encoding a sample request.
  */
 import protobuf, { type Field, type Method, type Type } from 'protobufjs';
 import { closest } from '../../../nodes/kernel/options.ts';
@@ -13,7 +13,7 @@ import { ProtoError, readProto, type ProtoMethods } from '../../runtime/process/
 import { encoded, fieldNamed, EncodingError } from '../../runtime/process/protoMessages.ts';
 import { spokenProfile } from './api.ts';
 
-/** What actions hold, by the names of their fields. */
+/** Sample values for the fields of actions. */
 const samples: Readonly<Record<string, Json>> = {
   key: 'k1',
   value: 1,
@@ -30,23 +30,25 @@ const samples: Readonly<Record<string, Json>> = {
 };
 const ofTransfer = { from: 'a1', to: 'a2' };
 
-/** What is wrong, a phrase each. The rest of the manifest may have problems, too. */
+/** One message for each problem. The rest of the manifest may be invalid too. */
 export function protoProblems(folder: string, manifest: Manifest): readonly string[] {
   const { proto, api, transport } = manifest;
   if (proto === undefined) return [];
-  if (transport === 'http') return ['proto is a protocol over grpc; leave out "transport": "http"'];
+  if (transport === 'http') return ['proto implies gRPC; remove "transport": "http"'];
   if (typeof api === 'string' || api?.profile !== undefined)
-    return [`api names a profile of http; with a .proto it maps operations to methods: ${example}`];
+    return [
+      `api cannot name an HTTP profile when proto is set; map operations to methods instead: ${example}`,
+    ];
   const methods = methodsIn(folder, proto);
   if (typeof methods === 'string') return [methods];
   const profile = spokenProfile(manifest, { name: proto, operations: {} });
   const operations = Object.entries(profile.operations) as [ActionKind, ApiOperation][];
   if (operations.length === 0)
     return [
-      `api maps no operation to a method of ${proto}, which has ${[...methods.keys()].join(', ')}: ${example}`,
+      `api must map operations to the methods of ${proto} (${[...methods.keys()].join(', ')}), for example: ${example}`,
     ];
   return [
-    ...(profile.leader === undefined ? [] : ['api.leader applies to http; leave it out']),
+    ...(profile.leader === undefined ? [] : ['api.leader applies only to HTTP; remove it']),
     ...operations.flatMap(([kind, operation]) => {
       const problems = operationProblems(profile, kind, operation, methods);
       return problems.map((problem) => `api.operations.${kind}${problem}`);
@@ -74,13 +76,13 @@ function operationProblems(
   methods: ProtoMethods,
 ): readonly string[] {
   const { path, result, siblings, statuses, answers = {} } = operation;
-  // Whoever left it out is told already.
+  // apiProblems reports a missing path.
   if (path === undefined) return [];
   const method = methods.get(path);
   if (method === undefined) return [`.path: ${missingMethod(path, [...methods.keys()])}`];
   const { resolvedRequestType: request, resolvedResponseType: response } = method;
   if (request === null || response === null) return [];
-  if (isStream(method)) return [`.path: ${path} is a stream; clients ask once and get one answer`];
+  if (isStream(method)) return [`.path: ${path} is a streaming method; only unary methods are supported`];
   return [
     ...messageProblems(profile, kind, request).map((problem) => `.body: ${problem}`),
     ...(result === undefined ? [] : resultProblems(response, kind, result)).map(
@@ -91,7 +93,7 @@ function operationProblems(
       .flatMap((found) => (typeof found === 'string' ? [`: ${found}`] : [])),
     ...(statuses === undefined
       ? []
-      : ['.statuses: these are of http; say in "answers" what an answer means']),
+      : ['.statuses applies only to HTTP; use "answers" to classify gRPC responses']),
   ];
 }
 
@@ -103,10 +105,10 @@ function missingMethod(path: string, paths: readonly string[]): string {
   const name = (of: string): string => of.slice(of.lastIndexOf('/'));
   const nearest = paths.find((other) => name(other) === name(path)) ?? closest(path, paths);
   const hint = nearest === null ? '' : ` (did you mean ${nearest}?)`;
-  return `there is no method ${path}${hint}; there are ${paths.join(', ')}`;
+  return `there is no method ${path}${hint}; available methods: ${paths.join(', ')}`;
 }
 
-/** What keeps a message from saying what such an action is about. */
+/** Why a sample action of this kind cannot be encoded. */
 function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): readonly string[] {
   const action = { ...samples, ...(kind === 'transfer' && ofTransfer), kind } as unknown as Action;
   try {
@@ -118,19 +120,19 @@ function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): 
   }
 }
 
-/** These give back what was written. */
+/** These return a value that was written earlier. */
 const returning: ReadonlySet<ActionKind> = new Set(['read', 'dequeue']);
 
 function resultProblems(response: Type, kind: ActionKind, result: string): readonly string[] {
   const field = result === '' ? null : fieldAt(response, result);
   if (typeof field === 'string') return [field];
   if (!returning.has(kind)) return [];
-  if (field === null) return [`it is one of the fields of ${response.name}, not all of them`];
+  if (field === null) return [`must name one field of ${response.name}, not the whole message`];
   const holds = field.type !== 'bool' && field.resolvedType === null;
-  return holds ? [] : [`${result} is ${field.type}, which cannot hold what was written`];
+  return holds ? [] : [`${result} has type ${field.type}, which cannot hold a written value`];
 }
 
-/** The field at a path of names and positions, or what is wrong. */
+/** The field at a dotted path, or an error message. */
 function fieldAt(type: Type, path: string): Field | string {
   const [name = '', ...rest] = path.split('.');
   const field = fieldNamed(type, name);
@@ -138,5 +140,5 @@ function fieldAt(type: Type, path: string): Field | string {
   const inner = field.repeated || field.map ? rest.slice(1) : rest;
   if (inner.length === 0) return field;
   if (field.resolvedType instanceof protobuf.Type) return fieldAt(field.resolvedType, inner.join('.'));
-  return `${name} is ${field.type} and has no ${inner.join('.')}`;
+  return `${name} has type ${field.type}, which has no field ${inner.join('.')}`;
 }

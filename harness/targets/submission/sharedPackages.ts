@@ -1,10 +1,10 @@
 /**
- * Large files of code in packages, which make up nearly all of a `node_modules`: programs run them and do not write to them. So
- * working copies share them by hard links, as package managers install them. All else is copied, so that nodes cannot meet in
- * files: a package may keep its data beside its code. Where the file system copies without taking room, nothing is shared.
+ * Shares large code files in packages between working copies, with hard links. They make up most of a
+ * `node_modules`, and programs do not write to them. Everything else is copied, because a package may keep
+ * data next to its code. File systems with copy-on-write need no sharing.
  *
- * A submission itself is never linked to: the folder of runs keeps a copy of what is shared. It is read-only; a file that a
- * program has written to all the same, as root may, is not shared again.
+ * Links point to a read-only copy in the runs folder, never to the submission. If a program modifies that
+ * copy anyway, as root can, it is no longer shared.
  */
 import {
   chmodSync,
@@ -23,10 +23,10 @@ import {
 import { join } from 'node:path';
 
 const inPackages = /(^|\/)(node_modules|site-packages|gems)\//;
-/** Tools write there what they generate, some of them whenever a program starts (`.cache`, `.prisma`). */
+/** Generated files (`.cache`, `.prisma`), some of them rewritten on every start. */
 const isGenerated = /(^|\/)node_modules\/\.(?!pnpm\/)/;
 const isCode = /\.([cm]?[jt]sx?|map|node|wasm|py[ci]?|rb|so(\.\d+)*)$/;
-/** A program that has no ending. */
+/** An executable without an extension. */
 const isCommand = /(^|\/)[^./]+$/;
 const sharedBytesMin = 16 * 1024;
 const unusedMsMax = 3_600_000;
@@ -36,12 +36,12 @@ export class SharedPackages {
   private readonly isOurs: boolean;
   private canClone: boolean | undefined;
 
-  /** `isOurs`: the files come from a folder of the run, not of the user, and need no copy. */
+  /** `isOurs`: the files are in the run folder, not the user's, and can be linked directly. */
   constructor(runs: string, isOurs: boolean, nowMs = Date.now()) {
     this.folder = join(runs, '.packages');
     this.isOurs = isOurs;
     if (!existsSync(this.folder)) return;
-    // What no run has had for a while.
+    // Evict files that no run has used recently.
     for (const name of readdirSync(this.folder)) {
       const kept = join(this.folder, name);
       const found = statSync(kept, { throwIfNoEntry: false });
@@ -49,7 +49,7 @@ export class SharedPackages {
     }
   }
 
-  /** Puts a file where it belongs in a working copy, at `path` in the submission; false where it has to be copied. */
+  /** Links the file at `path` in the submission into a working copy. Returns false if it must be copied. */
   share(file: string, found: Stats, path: string, to: string): boolean {
     const isProgram = isCode.test(path) || (isCommand.test(path) && (found.mode & 0o111) !== 0);
     if (found.size < sharedBytesMin || !isProgram || !inPackages.test(path) || isGenerated.test(path))
@@ -65,19 +65,19 @@ export class SharedPackages {
       if (kept !== null) linkSync(kept, to);
       return kept !== null;
     } catch {
-      // On another file system, with too many links, or taken away by a run that began just now.
+      // Different file system, too many links, or just evicted by another run.
       return false;
     }
   }
 
-  /** The copy that is shared; null once a program has written to it. Its time, in whole seconds, shows that. */
+  /** The shared copy; null if its size or modification time shows that it was changed. */
   private keep(file: string, { ino, mode, size, mtimeMs, ctimeMs }: Stats): string | null {
     const copy = join(this.folder, [ino, size, mtimeMs, ctimeMs].join('-'));
     const changed = Math.floor(mtimeMs / 1000);
     const kept = statSync(copy, { throwIfNoEntry: false });
     if (kept !== undefined) return kept.size === size && kept.mtimeMs === changed * 1000 ? copy : null;
     mkdirSync(this.folder, { recursive: true });
-    // Another run may be at it, too.
+    // Another run may be creating the same file.
     const fresh = `${copy}.${process.pid}`;
     copyFileSync(file, fresh);
     chmodSync(fresh, mode & 0o555);
@@ -87,7 +87,7 @@ export class SharedPackages {
   }
 }
 
-/** Whether the file system copies without taking room. */
+/** Whether the file system supports copy-on-write clones. */
 function clones(file: string, to: string): boolean {
   try {
     copyFileSync(file, to, constants.COPYFILE_FICLONE_FORCE);

@@ -1,4 +1,4 @@
-/** What can be read of a program beside its answers: its source, and what it prints. Only for hints, so whatever cannot be read is none. */
+/** Reads a program's source code and output. Both are used only for hints, so read errors are ignored. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
@@ -10,7 +10,7 @@ const filesMax = 100;
 const fileBytesMax = 256 * 1024;
 const depthMax = 3;
 
-/** The texts of a program's source files, those in its own folder first. */
+/** The contents of a program's source files, top-level files first. */
 export function sourcesIn(folder: string): readonly string[] {
   return sourceFiles(folder, depthMax)
     .slice(0, filesMax)
@@ -31,7 +31,7 @@ function sourceFiles(folder: string, depth: number): readonly string[] {
   ];
 }
 
-/** The last that a node of a run has printed, errors last. */
+/** The tail of a node's stdout, then of its stderr. */
 export function printedBy(nodesFolder: string, node: NodeId): string {
   return ['stdout.log', 'stderr.log'].map((name) => tailOf(join(nodesFolder, node, name))).join('\n');
 }

@@ -1,7 +1,4 @@
-/**
- * Starts the nodes of a submission: a copy is built, every node gets a working copy of that, and commands, environment
- * and input are filled in for its place in the cluster.
- */
+/** Starts a submission: builds it, gives every node a working copy, and fills in the placeholders. */
 import { mkdirSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
@@ -27,19 +24,19 @@ export interface StartOptions {
   readonly submission: Submission;
   readonly nodes: number;
   readonly options: OptionValues;
-  /** The folder of the run, in a folder of runs. */
+  /** The run folder. */
   readonly folder: string;
   readonly seed: number;
-  /** How long messages travel between nodes. */
+  /** Latency between nodes. */
   readonly latency?: NetworkLatency;
   readonly network?: NodeNetwork;
-  /** The build and the nodes see only what they need of this machine. */
+  /** Run the build and the nodes in sandboxes. */
   readonly isSandboxed?: boolean;
-  /** Where the network of the machine is, which a build needs for packages; beside the nodes when absent. */
+  /** Runs the build on the host's network, so that it can download packages. Default: next to the nodes. */
   readonly runJob?: RunJob;
-  /** The nodes are started such that their wall clocks can be moved. */
+  /** Preload libfaketime, for clock faults. */
   readonly movesClocks?: boolean;
-  /** Ends the build early, or the start of the nodes. */
+  /** Aborts the build or the start-up. */
   readonly signal?: AbortSignal;
 }
 
@@ -100,12 +97,12 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
   }
 }
 
-/** A node is told of the other nodes; a proxy, whose number is above theirs, of all of them. */
+/** Proxies are numbered after the nodes and are never listed as peers. */
 function seated(place: NodePlace, nodes: number): ClusterPlace {
   return { ...place, nodes, peers: place.peers.filter(({ number }) => number <= nodes) };
 }
 
-/** How the process at a place is started. */
+/** The command, environment and input of one node or proxy. */
 export function programOf(
   { leader, proxy, run, env = {}, stdin }: Manifest,
   place: ClusterPlace,

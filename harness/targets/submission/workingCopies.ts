@@ -1,6 +1,6 @@
 /**
- * Working copies: every node runs in a folder of its own, so that nodes cannot meet in files, and a submission is the
- * same after a run as before.
+ * Every node runs in its own copy of the submission, so nodes cannot communicate through files and the
+ * original stays unchanged.
  */
 import {
   chmodSync,
@@ -21,21 +21,21 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { HarnessError } from '../../contract/exit.ts';
 import type { SharedPackages } from './sharedPackages.ts';
 
-/** What no program needs to run. */
+/** Not copied. */
 const leftOut = new Set(['.git']);
 const filesMax = 100_000;
 const bytesMax = 2 * 1024 ** 3;
 
 interface Copying {
   readonly root: string;
-  /** Hold the copies, and may lie inside of what is copied. */
+  /** The folders that receive the copies; they may be inside the source. */
   readonly except: readonly string[];
   readonly packages: SharedPackages | undefined;
   files: number;
   bytes: number;
 }
 
-/** Copies a folder with modes, times and links, but for `except`. Sockets and their like are left out. */
+/** Copies a folder, except `except`, preserving modes, times and symlinks. Special files are skipped. */
 export function copyFolder(
   from: string,
   to: string,
@@ -44,7 +44,7 @@ export function copyFolder(
 ): void {
   try {
     mkdirSync(to, { recursive: true });
-    // By their real names: a folder may be known by several, and would be copied into its own copy for ever.
+    // Compare real paths, or a folder with two names would be copied into its own copy forever.
     const [root = '', ...rest] = [from, ...except].map((path) =>
       existsSync(path) ? realpathSync(path) : resolve(path),
     );
@@ -55,10 +55,10 @@ export function copyFolder(
   }
 }
 
-/** Archives of Windows know of no right to run a file: the program that is started has it. */
+/** Makes the command's program executable, since archives made on Windows lose that bit. */
 export function makeRunnable(copy: string, [program = '']: readonly string[]): void {
   const file = resolve(copy, program);
-  // A name alone is looked for on the path.
+  // A bare name is looked up on the PATH.
   const isOwn = program.includes('/') && relative(copy, file).split(sep, 1)[0] !== '..';
   const found = isOwn ? lstatSync(file, { throwIfNoEntry: false }) : undefined;
   if (found?.isFile() === true && (found.mode & 0o100) === 0) chmodSync(file, found.mode | 0o111);
@@ -76,13 +76,13 @@ function copyInto(from: string, to: string, copying: Copying): void {
   }
 }
 
-/** A link inside of the folder leads to the copy. What a link out of it leads to is copied if it is a file. */
+/** A symlink within the folder points into the copy. A symlink to a file outside it is replaced by that file. */
 function copyLink(link: string, to: string, copying: Copying): void {
   const found = statSync(link, { throwIfNoEntry: false });
   const target = found === undefined ? resolve(dirname(link), readlinkSync(link)) : realpathSync(link);
   const leadsOut = relative(copying.root, target).split(sep, 1)[0] === '..';
   if (leadsOut && found?.isFile() === true) copyOne(target, to, found, copying);
-  // One inside may have said the whole path, which is that of the original.
+  // Make it relative: an absolute target would point to the original.
   else symlinkSync(leadsOut ? target : relative(dirname(link), target) || '.', to);
 }
 
@@ -91,11 +91,11 @@ function copyOne(from: string, to: string, found: Stats, copying: Copying): void
   copying.bytes += found.size;
   if (copying.files > filesMax || copying.bytes > bytesMax)
     throw new HarnessError(
-      `${copying.root} is too large to be copied for every node: more than ${filesMax} files, or 2 GiB; ` +
-        'a submission is the folder of one program',
+      `${copying.root} is too large to copy for every node (over ${filesMax} files or 2 GiB); ` +
+        'put submission.json in a folder that contains only the program',
     );
   if (copying.packages?.share(from, found, relative(copying.root, from), to) === true) return;
   copyFileSync(from, to, constants.COPYFILE_FICLONE);
-  // What was made of a file, such as bytecode, is newer than it, or names its time.
+  // Caches such as Python bytecode depend on modification times.
   utimesSync(to, found.atimeMs / 1000, found.mtimeMs / 1000);
 }

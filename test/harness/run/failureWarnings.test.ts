@@ -49,7 +49,7 @@ describe('what clients were told where nothing succeeded', () => {
       node: node as NonNullable<Op['node']>,
       timeNs,
     });
-    const broken = 'connection broken: the connection ended before the answer';
+    const broken = 'connection broken: the connection closed before a complete response';
     const history = [
       ...[1, 2, 3].map((time) => at('n2', '403 not the leader', time)),
       at('n1', broken, 7),

@@ -136,14 +136,14 @@ describe('the first look at a program', () => {
       Answer | ((...asked: Parameters<Answer>) => WireOutcome | null),
       RegExp,
     ][] = [
-      ['write', (asked) => (writes(asked) ? missing : null), /no such route/],
-      ['read', (asked) => (reads(asked) ? missing : null), /no such route/],
-      ['write', (asked) => (writes(asked) ? says(405, '') : null), /does not take POST/],
+      ['write', (asked) => (writes(asked) ? missing : null), /route does not exist/],
+      ['read', (asked) => (reads(asked) ? missing : null), /route does not exist/],
+      ['write', (asked) => (writes(asked) ? says(405, '') : null), /does not accept POST/],
       ['write', (asked) => (writes(asked) ? says(422, '{"detail":[]}') : null), /body/],
-      ['write', (asked) => (writes(asked) ? says(202, '{}') : null), /202 is no success/],
+      ['write', (asked) => (writes(asked) ? says(202, '{}') : null), /202 does not count as success/],
       ['read', (asked) => (reads(asked) ? says(200, '{"valor":0}') : null), /result/],
       ['read', (asked) => (reads(asked) ? says(200, '<b>5</b>') : null), /JSON object/],
-      ['write', (asked) => (writes(asked) ? { kind: 'broken', why: 'not an HTTP answer' } : null), /HTTP/],
+      ['write', (asked) => (writes(asked) ? { kind: 'broken', why: 'not an HTTP response' } : null), /HTTP/],
     ];
     for (const [kind, odd, why] of cases) {
       const { endedMs, found } = look(store(odd));
@@ -162,7 +162,7 @@ describe('the first look at a program', () => {
     const generic = says(404, '{"detail":"Not Found"}');
     assert.match(
       look(store((asked) => (writes(asked) ? null : generic))).found['read'] ?? '',
-      /no such route/,
+      /route does not exist/,
     );
     const forgetful = store((asked) => (reads(asked) ? says(404, '{"error":"no such key"}') : null));
     assert.deepEqual(look(forgetful), { endedMs: null, found: {} });
@@ -175,7 +175,7 @@ describe('the first look at a program', () => {
       store(() => null),
       { profile: { ...keyValueProfile, operations } },
     );
-    assert.match(found['read'] ?? '', /no such route/);
+    assert.match(found['read'] ?? '', /route does not exist/);
   });
 
   it('waits for who is busy, elects a leader, or has a good reason', () => {
@@ -266,7 +266,10 @@ describe('the first look at a program', () => {
 
   it('names a status that may be a success', () => {
     const done = store((asked) => (writes(asked) ? says(200, '{"status":"HECHO"}') : null));
-    assert.match(look(done).found['write'] ?? '', /"HECHO" is no success, unless submission.json says so/);
+    assert.match(
+      look(done).found['write'] ?? '',
+      /"HECHO" does not count as success unless submission.json says so/,
+    );
   });
 
   it('tells nobody to take a refusal for a success', () => {
@@ -279,7 +282,7 @@ describe('the first look at a program', () => {
         { kind: 'answer', status: 200, body: { status } },
         () => '',
       );
-      return reading.kind === 'misfit' ? reading.mend : reading.kind;
+      return reading.kind === 'misfit' ? reading.fix : reading.kind;
     };
     assert.deepEqual(mendOf('stored'), { answers: { ok: { status: 'stored' } } });
     assert.deepEqual(mendOf('Guardado'), { answers: { ok: { status: 'Guardado' } } });

@@ -1,17 +1,18 @@
 /**
- * Brings messages to a node of a reference model, as its peer would: by `POST /peer` (nodes/host/hostApi.ts). What arrives in
- * the same moment shares a request; what comes later waits for no answer, but takes another connection.
+ * Delivers messages to a reference node with `POST /peer`, as its peer would (nodes/host/hostApi.ts).
+ * Messages that are due together share a request. Later ones use another connection instead of waiting for
+ * the response.
  */
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import { PeerConnection } from '../../../../nodes/host/peerConnection.ts';
 
 const limits = {
-  /** A node that stands still keeps so many busy; the rest waits. */
+  /** A paused node ties up this many; further messages wait. */
   connectionsMax: 64,
   batchMessagesMax: 1000,
-  /** As many as a host keeps for a peer; the oldest ones go first. */
+  /** The same limit as in the host. The oldest messages are dropped first. */
   waitingMax: 10_000,
-  /** After a broken request, all is lost for so long: a node that is down must not cost an attempt for each message. */
+  /** After a failed request, drop messages for this long instead of dialling a dead node for each. */
   restMs: 20,
 } as const;
 
@@ -19,7 +20,7 @@ export interface CourierParts {
   readonly from: NodeId;
   /** Where the node listens now. */
   readonly port: () => number;
-  /** Takes what the node says in its answers. */
+  /** Receives the messages that the node sends back in its responses. */
   readonly onMessages: (messages: readonly unknown[]) => void;
 }
 
@@ -60,7 +61,7 @@ export class Courier {
     }
   }
 
-  /** What does not get there is lost, as with any peer (host law 4). */
+  /** Undelivered messages are lost (host law 4). */
   private ask(connection: PeerConnection, messages: readonly unknown[]): void {
     connection.ask('/peer', JSON.stringify({ from: this.parts.from, messages }), (answer) => {
       if (answer === null) {
@@ -91,7 +92,7 @@ export class Courier {
   }
 }
 
-/** Those of a request or an answer of `/peer`; null for anything else. */
+/** The messages in a `/peer` request or response; null for any other body. */
 export function messagesIn(body: string): readonly unknown[] | null {
   try {
     const { messages } = JSON.parse(body) as { readonly messages?: unknown };

@@ -1,10 +1,10 @@
 /**
- * On a network with latencies every message between nodes of a reference model travels alone: the network is that of the
- * simulator, in real time. A host sends many messages in one request, and the next request once that is answered; carried as
- * they are, one slow message would hold up all behind it.
+ * With `--latency`, messages between reference nodes are delayed individually, by the simulator's network
+ * running in real time. A host batches messages and sends the next batch only after a response, so without
+ * this one slow message would delay all those behind it.
  *
- *   node i ──POST /peer──▶ taken apart, each message for as long as is drawn ──POST /peer──▶ node j
- *          ◀───receipt────            (so does what j says in its answer, back to i)
+ *   node i ──POST /peer──▶ split; each message gets its own delay ──POST /peer──▶ node j
+ *          ◀───receipt────   (messages in j's response return to i the same way)
  */
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../../nodes/kernel/prng.ts';
@@ -31,7 +31,7 @@ export interface DatagramParts {
 
 const requestStart = 'POST /peer ';
 const nothing = '{"messages":[]}';
-/** Tells the sender at once that it may go on, and promises nothing (host law 4). */
+/** An immediate empty response. It does not promise delivery (host law 4). */
 const receipt =
   `HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: ${nothing.length}` +
   `${headEnd}${nothing}`;
@@ -52,12 +52,12 @@ export class Datagrams {
     this.network = new SimNetwork(parts.time.scheduler, personality, parts.prng, deliver, parts.onFault);
   }
 
-  /** The node runs a reference model, whose messages can be told apart. */
+  /** Registers a reference node, whose batches can be split. */
   introduce(node: NodeId, stores: Stores): void {
     this.speakers.set(node, stores);
   }
 
-  /** Takes a request that brings messages from one node to another, and says how it is answered; null for any other. */
+  /** Consumes a `/peer` request and returns the response to send; null for any other request. */
   take(from: NodeId, to: NodeId, { bytes, opaque }: Frame): string | null {
     if (opaque || !this.speakers.has(from) || !this.speakers.has(to)) return null;
     if (bytes.toString('latin1', 0, requestStart.length) !== requestStart) return null;

@@ -1,19 +1,19 @@
 /**
- * Cuts one direction of an HTTP/1.1 connection into whole messages, so that a link can decide on each as a whole. What
- * cannot be framed by a Content-Length (chunked bodies, upgrades, huge or malformed messages) turns the parser opaque:
- * from there on it hands over chunks of bytes as they come.
+ * Splits one direction of an HTTP/1.1 connection into messages, so that a link can delay or drop each as a
+ * whole. Anything without a usable Content-Length (chunked bodies, upgrades, huge or malformed messages)
+ * makes the parser opaque: from then on it passes chunks through.
  */
 import { headEnd, isBodyless, parseHead, statusOf, type HttpHead } from './httpHead.ts';
 
-/** A whole message, or (opaque) a piece of a stream that nobody can cut into messages. */
+/** A whole message or, if opaque, a chunk of an unframed stream. */
 export interface Frame {
   readonly bytes: Buffer;
   readonly opaque: boolean;
-  /** The method of a request; empty for answers and opaque pieces. */
+  /** The method of a request; empty for responses and opaque chunks. */
   readonly method: string;
 }
 
-/** What a parser may hold back while it waits for the rest of a message; beyond this it turns opaque. */
+/** A larger message makes the parser opaque. */
 export const frameBytesMax = 16 * 1024 * 1024;
 const headBytesMax = 64 * 1024;
 /** Enough to tell a method or a protocol from anything else. */
@@ -24,8 +24,8 @@ type BodyRule = (head: HttpHead) => number | 'opaque';
 
 interface Grammar {
   /**
-   * Whether a message can begin so: what cannot must not wait for the end of a head. `start` is the whole first line with
-   * its end, or the first bytes of it.
+   * Whether a message can start with these bytes, so that other protocols are not kept waiting for a header.
+   * `start` is the first line with its terminator, or a prefix of it.
    */
   mayBegin(start: string): boolean;
   readonly bodyRule: BodyRule;
@@ -48,7 +48,7 @@ export class FrameParser {
     return this.isOpaque;
   }
 
-  /** Whether it holds back what may be the beginning of a head. */
+  /** Whether it is buffering what may be an incomplete header. */
   get waitsForHead(): boolean {
     return !this.isOpaque && this.pendingBytes > 0 && this.expectedBytes === null;
   }
@@ -66,7 +66,7 @@ export class FrameParser {
     return frames;
   }
 
-  /** Gives up framing; returns what was held back. Also right at the end of a stream. */
+  /** Stops framing and returns the buffered bytes. Also used at the end of a stream. */
   becomeOpaque(): Frame[] {
     this.isOpaque = true;
     const rest = this.take();
@@ -123,14 +123,14 @@ export class FrameParser {
   }
 }
 
-/** Many protocols of text lines begin with a word in capitals, so only the end of the line tells (RFC 9112 §3). */
+/** Many text protocols start with an upper-case word, so only the end of the line identifies HTTP (RFC 9112 §3). */
 const requestLine = /^[A-Z]+ \S+ HTTP\/1\.[01]\r\n$/;
 const statusLine = /^HTTP\/1\.[01] \d{3}(?: .*)?\r\n$/;
 const methods = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'PATCH', 'OPTIONS'];
 
 /**
- * Frames a stream of requests. A request without a length has no body (RFC 9112 §6.3). One that offers an upgrade is
- * framed like any other: only the answer 101 changes the protocol.
+ * Frames requests. One without a length has no body (RFC 9112 §6.3). An upgrade offer is framed normally,
+ * since only a 101 response switches protocols.
  */
 export function requestParser(): FrameParser {
   return new FrameParser({
@@ -146,8 +146,8 @@ export function requestParser(): FrameParser {
 }
 
 /**
- * Frames a stream of answers. `nextMethod` gives the method of the request that the next final answer belongs to. An
- * answer without a length goes on until the connection closes.
+ * Frames responses. `nextMethod` gives the method of the request that the next final response belongs to. A
+ * response without a length lasts until the connection closes.
  */
 export function answerParser(nextMethod: () => string | undefined): FrameParser {
   return new FrameParser({

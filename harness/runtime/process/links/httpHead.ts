@@ -1,11 +1,11 @@
 /**
- * The head of an HTTP/1.1 message, as far as its framing needs it (RFC 9112 §6): where the body ends, and whether the
- * connection lives on. Used by the links, which cut streams into messages, and by the client, which reads answers.
+ * Parses as much of an HTTP/1.1 header as framing needs (RFC 9112 §6): where the body ends and whether the
+ * connection stays open. Shared by the links and the client.
  */
 
 /**
- * How the end of a body is found. `opaque`: not by counting bytes (chunked, until close, or contradictory), or not yet,
- * since the body comes when the head has been answered with 100 Continue (RFC 9110 §10.1.1).
+ * How the body is delimited. `opaque`: the headers contradict each other or use an unknown encoding, or the
+ * body waits for 100 Continue (RFC 9110 §10.1.1).
  */
 export type BodyLength = number | 'chunked' | 'opaque' | null;
 
@@ -16,7 +16,7 @@ export interface HttpHead {
   readonly next: Next;
 }
 
-/** What becomes of the connection after this message, as its sender says. Some close it without a word. */
+/** What the sender says about the connection. Some servers close it without notice. */
 export type Next = 'keep' | 'close' | 'unsaid';
 
 /** Bytes between the head and the body. */
@@ -41,7 +41,10 @@ export function parseHead(head: string): HttpHead {
   };
 }
 
-/** Two different lengths, or a length beside an encoding, are how requests are smuggled: nobody may guess (§6.3). */
+/**
+ * Conflicting lengths, or a length with an encoding, must not be guessed at: that enables request smuggling
+ * (§6.3).
+ */
 function bodyLength(head: string): BodyLength {
   const encoding = transferEncodingHeader.exec(head)?.[1];
   const lengths = [...head.matchAll(contentLengthHeader)].map((found) => (found[1] ?? '').trim());
@@ -54,12 +57,12 @@ function bodyLength(head: string): BodyLength {
   return Number(length);
 }
 
-/** The status of an answer's start line; NaN when it is none. */
+/** The status code in a status line; NaN if it is not one. */
 export function statusOf(startLine: string): number {
   return Number(/^HTTP\/1\.[01] (\d{3})(?: |$)/.exec(startLine)?.[1] ?? Number.NaN);
 }
 
-/** Whether an answer has no body whatever its head says (§6.3): interim, 204, 304, and answers to HEAD. */
+/** Responses that never have a body (§6.3): 1xx, 204, 304 and responses to HEAD. */
 export function isBodyless(status: number, method: string): boolean {
   return status < 200 || status === 204 || status === 304 || method === 'HEAD';
 }

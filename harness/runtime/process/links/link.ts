@@ -1,9 +1,7 @@
 /**
- * A directed link: all that one node says to another. Its messages travel on two kinds of streams: the requests on the
- * connections that the first node opened, and the answers on the connections that the second one opened. One rule
- * holds for all of them.
+ * A directed link: everything that one node sends to another, under one rule.
  *
- *   link n1 → n2  =  requests n1 sends to n2  +  answers n1 gives to requests of n2
+ *   link n1 → n2  =  requests from n1 to n2  +  n1's responses to requests from n2
  */
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../../nodes/kernel/prng.ts';
@@ -20,7 +18,7 @@ export interface LinkTraffic {
   readonly passed: number;
   /** Had to wait for a `hold` to end. */
   readonly held: number;
-  /** Swallowed by `drop`, `reset`, `refuse` or a reset ratio. */
+  /** Lost to `drop`, `reset`, `refuse` or a reset ratio. */
   readonly dropped: number;
   /** Delivered late by a delay, a jitter or a bandwidth. */
   readonly delayed: number;
@@ -40,7 +38,7 @@ export interface LinkParts {
   readonly to: NodeId;
   readonly prng: Prng;
   readonly time: RealTime;
-  /** How long messages travel, whatever a rule adds to that; null for as fast as they can. */
+  /** The base latency, before any fault; null for none. */
   readonly legs: Legs | null;
 }
 
@@ -50,7 +48,7 @@ export class DirectedLink {
   readonly prng: Prng;
   readonly time: RealTime;
   private readonly legs: Legs | null;
-  /** A stream of its own: faults on the link do not change how long messages travel. */
+  /** A separate random stream, so that faults do not change the base latencies. */
   private readonly travelPrng: Prng;
   readonly traffic: { -readonly [Count in keyof LinkTraffic]: LinkTraffic[Count] };
   private current: LinkRule = openLink;
@@ -81,7 +79,7 @@ export class DirectedLink {
     return this.current;
   }
 
-  /** In force for every message that has not been delivered yet. */
+  /** The rule applies to every message that has not been delivered yet. */
   set(rule: LinkRule): void {
     this.current = rule;
     if (rule.bytesPerSecond === null) this.busyUntilMs = 0;
@@ -96,7 +94,7 @@ export class DirectedLink {
     this.watchers.delete(watcher);
   }
 
-  /** A message has arrived. `isLate`: it had to wait for its turn on a narrow line. */
+  /** Counts a delivery. `isLate`: it was queued by a bandwidth limit. */
   countDelivered(isLate = false): void {
     this.traffic.passed += 1;
     if (isLate || this.current.delayMs + this.current.jitterMs > 0) this.traffic.delayed += 1;
@@ -107,7 +105,7 @@ export class DirectedLink {
     return this.legs === null ? 0 : drawUs(this.legs[leg], this.travelPrng) / 1000;
   }
 
-  /** Takes the line for `bytes` and says when they have left. Only under a bandwidth limit. */
+  /** Reserves bandwidth for `bytes` and returns when they will have been sent. */
   transmit(bytes: number, bytesPerSecond: number, nowMs: number): number {
     this.busyUntilMs = Math.max(this.busyUntilMs, nowMs) + (bytes * 1000) / bytesPerSecond;
     return this.busyUntilMs;

@@ -1,9 +1,9 @@
 /**
- * One connection through a link proxy: the socket that a node opened to its link of a peer, and the socket to the peer
- * itself, with a stream of messages each way.
+ * One connection through a link proxy: the socket from the dialling node, the socket to its peer, and a
+ * message stream in each direction.
  *
  *   node i ──requests──▶ [stream under link i→j] ──▶ node j
- *   node i ◀────────── [stream under link j→i] ◀──answers── node j
+ *   node i ◀────────── [stream under link j→i] ◀──responses── node j
  */
 import { connect, type Socket } from 'node:net';
 import { answerParser, requestParser, type Frame, type FrameParser } from './frameParser.ts';
@@ -11,21 +11,21 @@ import type { DirectedLink } from './link.ts';
 import { MessageStream, type Item } from './messageStream.ts';
 
 /**
- * Whoever speaks HTTP sends a head in one go, soon after it has connected. What stays a mere beginning is a message of
- * another protocol, and who says nothing may be waiting for the peer to speak first.
+ * HTTP clients send the whole header soon after connecting. A header that stays incomplete is another
+ * protocol, and a silent client may be waiting for the server to speak first.
  */
 const headMsMax = 300;
 
 export interface ConnectionContext {
   /** Carries the requests. */
   readonly there: DirectedLink;
-  /** Carries the answers. */
+  /** Carries the responses. */
   readonly back: DirectedLink;
   /** Where the peer listens now. */
   readonly targetPort: () => number;
-  /** Delivers a request on a connection of its own, whose answer nobody reads. */
+  /** Delivers a request on a new connection and discards the response. */
   readonly sendApart: (request: Buffer) => void;
-  /** Takes a request whose messages travel alone, and says what it is answered with at once; null for all others. */
+  /** Consumes a batch of datagrams and returns the immediate response; null for other requests. */
   readonly takeApart: (request: Frame) => string | null;
   readonly onClosed: (connection: LinkConnection) => void;
 }
@@ -33,13 +33,13 @@ export interface ConnectionContext {
 export class LinkConnection {
   private readonly context: ConnectionContext;
   private readonly client: Socket;
-  /** Opened by the first message that is delivered: a cut link must not tell whether the peer is alive. */
+  /** Opened by the first delivery, so that a cut link does not reveal whether the peer is alive. */
   private upstream: Socket | undefined;
   private readonly requests: MessageStream;
   private readonly answers: MessageStream;
   private readonly requestFrames = requestParser();
   private readonly answerFrames: FrameParser;
-  /** Methods of the requests that were delivered and have no final answer yet. */
+  /** Methods of delivered requests that have no final response yet. */
   private readonly methods: string[] = [];
   private isClosed = false;
   private silence: NodeJS.Timeout | undefined;
@@ -81,7 +81,7 @@ export class LinkConnection {
     this.context.onClosed(this);
   }
 
-  /** Lets the peer speak first, unless the link is cut: then nobody may learn whether it lives. */
+  /** Connects so that the peer can speak first, but not while the link is cut. */
   private awaitFirstWord(): void {
     this.silence = setTimeout(() => {
       if (this.context.there.rule.mode === 'pass') this.upstream ??= this.openUpstream();
@@ -89,9 +89,7 @@ export class LinkConnection {
     }, headMsMax);
   }
 
-  /**
-   * Feeds what `socket` says into `incoming`, except for what is taken; `outgoing` is the stream that ends at this socket.
-   */
+  /** Feeds the socket's frames into `incoming` unless `isTaken` consumes them. `outgoing` writes to this socket. */
   private attach(
     socket: Socket,
     frames: FrameParser,
@@ -115,7 +113,7 @@ export class LinkConnection {
       incoming.push({ kind: 'end' });
     });
     socket.on('drain', () => outgoing.resume());
-    // A break is news like any other: it travels behind what was said before, at the pace of the link.
+    // A broken connection is queued behind earlier messages and delayed like them.
     socket.on('error', () => incoming.push({ kind: 'break' }));
     socket.on('close', () => {
       clearTimeout(doubt);
@@ -124,7 +122,7 @@ export class LinkConnection {
     });
   }
 
-  /** Framing is lost for both directions together: which answer belongs to which request can no longer be told. */
+  /** Both directions lose framing together, because responses can no longer be matched to requests. */
   private becomeOpaque(): void {
     for (const frame of this.requestFrames.opaque ? [] : this.requestFrames.becomeOpaque())
       this.requests.push({ kind: 'frame', frame });
@@ -154,7 +152,8 @@ export class LinkConnection {
     }
     const upstream = (this.upstream ??= this.openUpstream());
     if (upstream.readableEnded || upstream.destroyed) {
-      // The peer has closed the connection while the message was held. It arrives all the same, as promised.
+      // The peer closed the connection while the message was held. `hold` guarantees delivery, so use a new
+      // one.
       if (!frame.opaque) this.context.sendApart(frame.bytes);
       return true;
     }

@@ -1,14 +1,11 @@
-/**
- * The listener of one ordered pair: node i reaches node j at this port and at no other. It is a TCP proxy that cuts the
- * streams into messages and asks the links for their fate.
- */
+/** The TCP proxy for one ordered pair of nodes. Node i reaches node j only through this port. */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { listenOnFreePort, listenOnPort } from '../freePort.ts';
 import { closesConnections, type DirectedLink, type RuleWatcher } from './link.ts';
 import type { Frame } from './frameParser.ts';
 import { LinkConnection, type ConnectionContext } from './linkConnection.ts';
 
-/** How long a request that was sent on a connection of its own may take. */
+/** The timeout of a request that is sent on a separate connection. */
 const apartMs = 5_000;
 
 export type ProxyParts = Pick<ConnectionContext, 'there' | 'back' | 'targetPort' | 'takeApart'>;

@@ -1,4 +1,4 @@
-/** Nodes that reach each other by directed links, which the supervisor carries. */
+/** The wiring for nodes that reach each other through the supervisor's link proxies. */
 import { nodeNumber, type NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { NodePlace } from '../program.ts';
 import type { SupervisorClient } from '../supervisorClient.ts';

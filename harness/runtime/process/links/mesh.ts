@@ -29,7 +29,7 @@ export class Mesh {
   private readonly prng: Prng;
   private readonly latency: NetworkLatency | null;
   private readonly time: RealTime;
-  /** Null on a network without latencies, where requests are carried as they are. */
+  /** Null without `--latency`, when requests are forwarded unchanged. */
   private readonly datagrams: Datagrams | null;
   private readonly portOf = new Map<NodeId, number>();
   private readonly links = new Map<string, DirectedLink>();
@@ -47,7 +47,7 @@ export class Mesh {
     this.portOf.set(node, port);
   }
 
-  /** The node runs a reference model, and these of its messages store something. */
+  /** Registers a reference node. `stores` identifies its write messages. */
   introduce(node: NodeId, stores: Stores): void {
     this.datagrams?.introduce(node, stores);
   }
@@ -73,7 +73,7 @@ export class Mesh {
     );
   }
 
-  /** Puts rules in force; resolves when ports are open or closed accordingly. */
+  /** Applies rules; resolves when ports have been opened or closed accordingly. */
   async set(settings: readonly LinkSetting[]): Promise<void> {
     for (const { from, to, rule } of settings) {
       this.link(from, to).set(rule);

@@ -1,22 +1,22 @@
 /**
- * One direction of one connection under the rule of its link: a queue of messages that leave in order, whole and late,
- * or not at all. After a message was swallowed the connection is reset; a stream with a gap never goes on, because the
- * bytes behind the gap would be read as something that nobody said.
+ * One direction of one connection: a queue whose messages are delivered in order, delayed or dropped
+ * according to the link's rule. Dropping a message resets the connection, because the bytes after a gap could
+ * be parsed as a message that was never sent.
  */
 import { closesConnections, type DirectedLink, type RuleWatcher } from './link.ts';
 import type { Leg } from '../../../contract/latency.ts';
 import type { Frame } from './frameParser.ts';
 
-/** What a stream carries: messages, then the end of the stream, or news that the sender is gone. */
+/** Messages, followed by an orderly end or a broken connection. */
 export type Item = { readonly kind: 'frame'; readonly frame: Frame } | { readonly kind: 'end' | 'break' };
 
 /** Where a stream leads. */
 export interface Outlet {
-  /** Takes an item; answers false when it wants no more until `resume` is called. */
+  /** Takes an item. Returns false to pause the stream until `resume` is called. */
   deliver(item: Item): boolean;
-  /** The link has swallowed a message: the connection must end. */
+  /** A message was dropped, so the connection must be reset. */
   reset(): void;
-  /** The stream holds back much (true), or no longer (false). */
+  /** Whether the queue is over its limit. */
   backPressure(on: boolean): void;
 }
 
@@ -29,7 +29,7 @@ interface Queued {
   /** In [0, 1): the share of the jitter that this message takes. */
   readonly luck: number;
   held: boolean;
-  /** When it has left the line, under a bandwidth limit. */
+  /** When its transmission ends, under a bandwidth limit. */
   sentMs?: number;
 }
 
@@ -42,7 +42,7 @@ export class MessageStream implements RuleWatcher {
   private readonly outlet: Outlet;
   private readonly queue: Queued[] = [];
   private queuedBytes = 0;
-  /** When it looks again by itself; Infinity when nothing has to wait. */
+  /** The next scheduled wake-up; Infinity if there is none. */
   private wakesMs = Infinity;
   private isBlocked = false;
   private isClosed = false;
@@ -79,15 +79,15 @@ export class MessageStream implements RuleWatcher {
   }
 
   /**
-   * Requests carry the connection, so a link that closes connections ends them at once. Answers do not: there, one-way
-   * faults must let the requests of the other side through and lose what is said in return.
+   * A rule that closes connections does so at once only on the request side. On the response side it just
+   * drops responses, or a one-way fault would also block the other node's requests.
    */
   onRule(): void {
     if (this.kind === 'requests' && closesConnections(this.link.rule)) return this.swallow();
     this.pump();
   }
 
-  /** Nobody knows what requests of programs of others ask for; those that store something are no GET, at least. */
+  /** For black-box programs, any request other than GET or HEAD is assumed to be a write. */
   private legOf({ method }: Frame): Leg {
     return this.kind === 'answers' || method === '' || method === 'GET' || method === 'HEAD'
       ? 'other'
@@ -117,7 +117,7 @@ export class MessageStream implements RuleWatcher {
   }
 
   private hold(): void {
-    // What stands before a held message is held already.
+    // Everything ahead of a held message is already held.
     for (let at = this.queue.length - 1; at >= 0; at--) {
       const queued = this.queue[at];
       if (queued === undefined || queued.held) return;
@@ -133,7 +133,7 @@ export class MessageStream implements RuleWatcher {
     this.outlet.reset();
   }
 
-  /** The rule of this moment counts, not that of the arrival: what a slow link still has leaves at once when healed. */
+  /** Uses the current rule, not the one at arrival, so a slow link drains as soon as it heals. */
   private dueMs(head: Queued): number {
     const { delayMs, jitterMs, bytesPerSecond } = this.link.rule;
     const arrivesMs = head.arrivedMs + head.travelMs + delayMs + head.luck * jitterMs;

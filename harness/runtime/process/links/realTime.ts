@@ -1,11 +1,11 @@
 /**
- * The scheduler of the simulator in real time. Timers of Node count whole milliseconds and fire late. To be exact, the last
- * two milliseconds are slept through in naps of a tenth, between which the event loop goes on: that costs some percent of a
- * core, where turning without a rest would cost all of it.
+ * Runs the simulator's scheduler in real time. Node's timers count whole milliseconds and fire late, so in
+ * exact mode the last two milliseconds are slept in 0.1 ms steps, with the event loop running in between.
+ * That costs a few percent of a core, where spinning would cost all of it.
  */
 import { Scheduler } from '../../sim/scheduler.ts';
 
-/** How much later than asked for a timer fires when nothing else is wrong. */
+/** How late a timer typically fires. */
 const lateMs = 1.2;
 const napMs = 0.1;
 const timerMsMax = 60_000;
@@ -20,12 +20,12 @@ export class RealTime {
   private nap: NodeJS.Immediate | undefined;
   private isStopped = false;
 
-  /** Unless it is exact, all comes up to two milliseconds late, and the wait costs next to nothing. */
+  /** Without `isExact`, events are up to two milliseconds late and waiting is almost free. */
   constructor(isExact: boolean) {
     this.isExact = isExact;
   }
 
-  /** Does what is due, and then `plan`, for which the scheduler has the right time. */
+  /** Runs due events, then `plan` with the scheduler's clock up to date. */
   now(plan: () => void = () => undefined): void {
     if (this.isStopped) return;
     this.scheduler.runUntil(nowUs());
@@ -33,7 +33,7 @@ export class RealTime {
     this.awaitNext();
   }
 
-  /** Does this at a time of `performance.now()`. */
+  /** Schedules `run` at a `performance.now()` time. */
   at(dueMs: number, run: () => void): void {
     this.scheduler.at(Math.ceil(dueMs * 1000), run);
     this.awaitNext();
@@ -48,7 +48,7 @@ export class RealTime {
   private awaitNext(): void {
     const waitMs = this.waitMs();
     clearTimeout(this.timer);
-    // After a nap it looks again by itself.
+    // A pending nap reschedules by itself.
     if (waitMs === null || this.nap !== undefined || this.isStopped) return;
     const isNear = this.isExact && waitMs < lateMs + 1;
     if (isNear) this.nap = setImmediate(() => this.takeNap());
@@ -65,7 +65,7 @@ export class RealTime {
     this.now();
   }
 
-  /** Until the next thing to do. */
+  /** The time until the next event. */
   private waitMs(): number | null {
     const nextUs = this.scheduler.nextUs();
     return nextUs === null ? null : (nextUs - nowUs()) / 1000;

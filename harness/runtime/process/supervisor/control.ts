@@ -1,6 +1,6 @@
 /**
- * What the harness and its supervisor say to each other: JSON, one message a line, over the supervisor's stdin and
- * stdout. Both ends are built from this file, so the messages are trusted and not validated.
+ * The protocol between the harness and its supervisor: JSON lines over stdin and stdout. Both ends are built
+ * from this file, so messages are not validated.
  */
 import type { Writable } from 'node:stream';
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
@@ -17,7 +17,7 @@ export interface Launch {
   /** The whole environment of the process. */
   readonly env: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
-  /** Where it will listen: the links to it lead there. Null for a job, which nobody links to. */
+  /** The port that links forward to. Null for a job. */
   readonly port: number | null;
   /** The reference model that it runs; null for everything else. */
   readonly model: string | null;
@@ -26,9 +26,9 @@ export interface Launch {
   readonly stderr: string;
   /** Written to its standard input, which is closed then. */
   readonly stdin: string;
-  /** It is spoken to over its pipes, as Maelstrom does, a message a line; else its output is only kept. */
+  /** Its stdin and stdout carry Maelstrom messages. Otherwise output is only logged. */
   readonly speaksLines?: true;
-  /** What it may use, and where it may write; null where the command starts no sandbox. */
+  /** Resource limits and writable folders; null without a sandbox. */
   readonly sandbox: { readonly limits: Limits; readonly writable: readonly string[] } | null;
 }
 
@@ -44,21 +44,21 @@ export type Order =
   /** SIGSTOP to the group; done when it is stopped. */
   | { readonly kind: 'pause'; readonly node: NodeId }
   | { readonly kind: 'resume'; readonly node: NodeId }
-  /** Asks a node that is spoken to over its pipes. */
+  /** Sends a client request to a Maelstrom node. */
   | {
       readonly kind: 'ask';
       readonly node: NodeId;
       readonly body: JsonObject;
       readonly timeoutMs: number;
     }
-  /** Writes down what becomes of messages between such nodes, with times since `startedNs`. */
+  /** Starts logging Maelstrom messages, with times relative to `startedNs`. */
   | { readonly kind: 'keep-messages'; readonly file: string; readonly startedNs: string }
-  /** What was carried between such nodes. */
+  /** Returns statistics and protocol errors for Maelstrom messages. */
   | { readonly kind: 'messages' }
   /** Kill every node and end. */
   | { readonly kind: 'close' };
 
-/** What each order is answered with. */
+/** The result type of each order. */
 export interface OrderResult {
   'add-links': LinkAddress[];
   'set-links': null;
@@ -86,9 +86,9 @@ export interface Exit {
   readonly processId: number;
   readonly code: number | null;
   readonly signal: string | null;
-  /** The limit that it was ended for, as in "using more than …"; null where that was not the reason. */
+  /** The limit that it was killed for, as in "using more than …"; otherwise null. */
   readonly broken: string | null;
-  /** Nobody had ordered it. */
+  /** The harness did not kill or stop it. */
   readonly isUnexpected: boolean;
   /** The last lines of its standard error. */
   readonly stderrTail: string;
@@ -107,7 +107,7 @@ export function lineReader(
 ): (chunk: string) => void {
   let partial = '';
   return (chunk) => {
-    // To look for the end in all that has come would take forever where a line is long.
+    // Scan only the new chunk; rescanning a long line would take quadratic time.
     if (!chunk.includes('\n') && partial.length + chunk.length <= lengthMax) {
       partial += chunk;
       return;
@@ -118,7 +118,7 @@ export function lineReader(
   };
 }
 
-/** Writes lines, and what comes in one turn of the event loop at once: each write costs as much as many lines. */
+/** Batches the lines of one event-loop turn into a single write, since a write costs as much as many lines. */
 export function lineWriter(stream: Pick<Writable, 'write'>): (line: string) => void {
   let lines = '';
   const flush = (): void => {

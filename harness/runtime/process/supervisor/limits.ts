@@ -1,7 +1,7 @@
 /**
- * What a program in a sandbox may use. Its processes are looked at a few times a second: the kernel has no limit on the memory
- * that several processes really use, but for cgroups, which few users may make, and which outlive a harness that is killed. A
- * limit on addresses would end Node, Go and Java, which reserve far more than they use.
+ * Enforces a sandboxed program's resource limits by polling /proc. The kernel limits the memory of a process
+ * tree only through cgroups, which few users may create and which outlive a killed harness. An address-space
+ * limit would kill Node, Go and Java, which reserve far more than they use.
  */
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -12,11 +12,11 @@ export interface Limits {
   readonly processes: number;
   readonly cpuSeconds: number;
   readonly fileMiB: number;
-  /** More than there was at the start, in all folders that it may write to. */
+  /** Growth since the start, over all writable folders. */
   readonly diskMiB: number;
 }
 
-/** A program that is watched: its first process, and all that come from it. */
+/** A watched process and its descendants. */
 export interface Watched {
   readonly processId: number;
   readonly limits: Limits;
@@ -26,9 +26,9 @@ export interface Watched {
 }
 
 const lookMs = 200;
-/** Counting files takes time, so the next count waits at least so many times longer. */
+/** `du` is slow, so the pause after it is at least `times` its duration. */
 const diskPause = { leastMs: 1_000, times: 20 };
-/** Of the times in /proc, on all common processors. */
+/** The unit of CPU times in /proc on all common architectures. */
 const ticksPerSecond = 100;
 
 export class LimitWatch {
@@ -37,7 +37,7 @@ export class LimitWatch {
   private readonly diskAtStart = new Map<string, number>();
   private timer: NodeJS.Timeout | undefined;
 
-  /** Watches a program until the answered function is called. */
+  /** Watches a program until the returned function is called. */
   add(program: Watched): () => void {
     this.watched.add(program);
     this.timer ??= setInterval(() => this.look(), lookMs);
@@ -68,7 +68,7 @@ export class LimitWatch {
       const before = this.diskAtStart.get(key) ?? used;
       this.diskAtStart.set(key, before);
       if (used - before > program.limits.diskMiB)
-        return this.end(program, `writing more than ${program.limits.diskMiB} MiB to the disk`);
+        return this.end(program, `writing more than ${program.limits.diskMiB} MiB to disk`);
       const pauseMs = Math.max(diskPause.leastMs, diskPause.times * (performance.now() - startedMs));
       await new Promise((resolve) => setTimeout(resolve, pauseMs).unref());
     }
@@ -90,16 +90,16 @@ interface Process {
 function brokenLimit(limits: Limits, processes: readonly Process[]): string | null {
   if (processes.length > limits.processes) return `having more than ${limits.processes} processes`;
   const cpuSeconds = processes.reduce((sum, process) => sum + process.cpuSeconds, 0);
-  if (cpuSeconds > limits.cpuSeconds) return `using more than ${limits.cpuSeconds} s of processor time`;
+  if (cpuSeconds > limits.cpuSeconds) return `using more than ${limits.cpuSeconds} s of CPU time`;
   const mebibytes = (file: string, field: string): number =>
     processes.reduce((sum, { id }) => sum + kibibytes(id, file, field), 0) / 1024;
-  // What processes share counts for each of them at first; the second look is fair, and takes longer.
+  // RSS counts shared pages once per process. PSS is accurate but slower, so it only confirms.
   const isOver =
     mebibytes('status', 'VmRSS') > limits.memoryMiB && mebibytes('smaps_rollup', 'Pss') > limits.memoryMiB;
   return isOver ? `using more than ${limits.memoryMiB} MiB of memory` : null;
 }
 
-/** A process, and whatever came from it. In a sandbox orphans stay in the family, since its first process adopts them. */
+/** A process and its descendants. The sandbox's init adopts orphans, so they stay included. */
 function family(all: readonly Process[], first: number): readonly Process[] {
   const found = all.filter(({ id }) => id === first);
   for (const { id } of found) found.push(...all.filter(({ parent }) => parent === id));
@@ -135,7 +135,7 @@ function read(file: string): string {
 }
 
 async function diskMiB(folders: readonly string[]): Promise<number> {
-  // Files come and go while they are counted, which it complains about.
+  // `du` fails if files vanish while it runs, but still prints a total.
   const { stdout } = await promisify(execFile)('du', ['-smc', ...folders]).catch((error: unknown) => ({
     stdout: String((error as { stdout?: string }).stdout ?? ''),
   }));

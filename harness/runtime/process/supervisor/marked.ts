@@ -1,18 +1,18 @@
 /**
- * The processes of a cluster, or of one node in it, by the marks in their environment: also those that nobody told us of,
- * since they have left the group of their node. Only where there is a /proc.
+ * Finds the processes of a cluster or node by marker variables in their environment, including those that
+ * have left their process group. Needs /proc.
  */
 import { isGroupGone, killGroup, processIds, readProc, stateOf } from './processGroup.ts';
 
 /** The environment variable that every process of a cluster carries; its value is the cluster's mark. */
 export const markVariable = 'ORDEAL_CLUSTER';
 
-/** Says to the processes of a program of others of which node they are. */
+/** Marks the processes of a user's program with their node id. */
 export const nodeVariable = 'ORDEAL_NODE';
 
 export class Marked {
   private readonly wanted: readonly string[];
-  /** Killed, and not seen gone: a process that ends has no environment any more, and still holds its ports for a moment. */
+  /** Groups that were killed but still exist. A dying process has no environment but briefly keeps its ports. */
   private readonly ending = new Set<number>();
 
   constructor(mark: string, node?: string) {
@@ -20,8 +20,8 @@ export class Marked {
   }
 
   /**
-   * Kills all that there are; answers whether there were none, and the killed ones are gone. They may start others while
-   * we look, so it is called until then. O(processes of the machine), a few milliseconds.
+   * Kills every marked process. Returns true once none is found and all killed ones are gone. Call it until
+   * then, since they may spawn more. O(processes on the machine).
    */
   kill(): boolean {
     const found = new Set(processIds().flatMap((processId) => this.groupOf(processId)));

@@ -1,6 +1,6 @@
 /**
- * One incarnation of a node as a process: spawned as the leader of its own group and session, signalled as a group,
- * and swept as a group when its leader ends, so that nothing it has started stays behind.
+ * One incarnation of a node. It leads its own process group and session, is signalled as a group, and takes
+ * the group with it when it exits.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync } from 'node:fs';
@@ -37,17 +37,17 @@ export class NodeProcess {
   private readonly child: ChildProcess;
   private readonly stderr: OutputFile | undefined;
   /**
-   * What may have left the group for one of its own. It would go on serving for a node that is down, or hold its port when
-   * it starts again. Null where the node is not marked.
+   * Finds processes that left the group, which could keep serving or hold the port after a kill. Null for
+   * unmarked nodes.
    */
   private readonly strays: Marked | null;
   private isOrdered = false;
   private hasExited = false;
-  /** Emigrants that were killed. */
+  /** Escaped processes that were killed. */
   private ending: readonly number[] = [];
   private broken: string | null = null;
 
-  /** Its pipes, for who speaks with it. */
+  /** Its standard streams. */
   readonly pipes: Pick<ChildProcess, 'stdin' | 'stdout' | 'stderr'>;
 
   /** Throws when the program cannot be started at all. `onExit` is called once, after the last output was read. */
@@ -86,10 +86,7 @@ export class NodeProcess {
     });
   }
 
-  /**
-   * Whether its leader lives. Signals are sent only then: as soon as the leader is gone its group is killed, and from
-   * then on the number of the group may belong to others.
-   */
+  /** Whether the leader is alive. Signals are sent only then, because afterwards the group id may be reused. */
   get isRunning(): boolean {
     return this.group !== 0 && !this.hasExited;
   }
@@ -102,10 +99,10 @@ export class NodeProcess {
   async stop(graceMs: number): Promise<void> {
     this.isOrdered = true;
     if (!this.isRunning) return this.gone();
-    // The leader of a sandbox would not pass it on, but end the sandbox.
+    // The sandbox's leader would exit instead of forwarding the signal.
     if (this.launch.sandbox === null) signalGroup(this.group, 'SIGTERM');
     else signalFollowers(this.group, 'SIGTERM');
-    // A stopped process would sleep on the signal.
+    // A stopped process cannot handle the signal.
     this.resume();
     await within(graceMs, () => !this.isRunning);
     return this.kill();
@@ -128,7 +125,7 @@ export class NodeProcess {
     signalEach(this.escapees(), 'SIGCONT');
   }
 
-  /** For the end of everything: no waiting, no news. */
+  /** Kills everything without waiting. */
   sweep(): void {
     this.isOrdered = true;
     if (!this.isRunning) return;
@@ -138,8 +135,8 @@ export class NodeProcess {
   }
 
   /**
-   * Processes of the node that signals to its group do not reach. Those of PostgreSQL have groups of their own, and have
-   * written over their environment, so they carry no mark either.
+   * Descendants outside the process group. PostgreSQL's backends leave the group and also overwrite their
+   * environment, so they carry no mark.
    */
   private escapees(): readonly number[] {
     return this.strays === null ? [] : escapeesOf(this.group);
@@ -150,7 +147,7 @@ export class NodeProcess {
   }
 
   private async gone(): Promise<void> {
-    // In this order: once the group is gone, nobody but strays can start more of them.
+    // Group first: once it is gone, only strays can spawn more strays.
     if (await within(deathMs, () => this.isGone() && this.strays?.kill() !== false)) return;
     throw new Error(
       `${this.launch.node} (process group ${this.group}) is still there ${deathMs} ms after SIGKILL`,
@@ -173,7 +170,7 @@ export class NodeProcess {
     const isUnexpected = !this.isOrdered;
     killGroup(this.group);
     this.strays?.kill();
-    // Pipes of our own are none of the child.
+    // The child's 'close' event does not cover named pipes.
     const closing = this.pipes === this.child ? this.child : (this.pipes.stderr ?? this.child);
     const report = (): void => {
       clearTimeout(deadline);
@@ -190,7 +187,7 @@ export class NodeProcess {
   }
 }
 
-/** A sandbox says with its exit code, as shells do, which signal has ended the program in it. */
+/** Like a shell, the sandbox reports death by signal N as exit code 128 + N. */
 function endOf(
   code: number | null,
   signal: string | null,

@@ -1,6 +1,6 @@
 /**
- * Pipes as a shell makes them. Those of Node are sockets, and where one of these is the standard output, nobody can open
- * /dev/stdout: scripts that say `tee /dev/stderr` would end.
+ * Real pipes for a child's standard streams. Node uses sockets, on which /dev/stdout cannot be opened, so a
+ * script that runs `tee /dev/stderr` would fail.
  */
 import { spawnSync } from 'node:child_process';
 import { closeSync, constants, openSync, rmSync } from 'node:fs';
@@ -8,20 +8,20 @@ import { Socket } from 'node:net';
 import { join } from 'node:path';
 
 export interface OpenedPipes {
-  /** For the process that is started: standard input, output and error. */
+  /** The child's ends: stdin, stdout and stderr. */
   readonly ends: readonly [stdin: number, stdout: number, stderr: number];
   readonly stdin: Socket;
   readonly stdout: Socket;
   readonly stderr: Socket;
 }
 
-/** Undefined where there cannot be any. They have names in `folder` until they are open. */
+/** Creates FIFOs in `folder` and unlinks them once open. Undefined if `mkfifo` fails. */
 export function openPipes(folder: string): OpenedPipes | undefined {
   const names = ['stdin', 'stdout', 'stderr'].map((name) => join(folder, `${name}.pipe`));
   const [input = '', output = '', errors = ''] = names;
   try {
     if (spawnSync('mkfifo', names).status !== 0) return undefined;
-    // To open one end waits for the other, unless it is opened for both.
+    // Opening one end blocks until the other is open, unless it is opened read-write.
     const both = openSync(input, constants.O_RDWR);
     const read = openSync(input, constants.O_RDONLY);
     const stdin = new Socket({ fd: openSync(input, constants.O_WRONLY), readable: false, writable: true });

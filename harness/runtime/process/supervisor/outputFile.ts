@@ -1,7 +1,4 @@
-/**
- * Captures what a node prints: appended to a file up to a cap, so that a node that prints without end fills no disk.
- * The last lines are kept in memory, for the message that explains why a node died.
- */
+/** Appends a node's output to a file, up to a limit. The last lines are also kept in memory for error messages. */
 import { createWriteStream, statSync, type WriteStream } from 'node:fs';
 import type { Readable } from 'node:stream';
 
@@ -14,7 +11,7 @@ export class OutputFile {
   private bytesLeft: number;
   private last = '';
 
-  /** Appends to what earlier incarnations have printed; the cap is for all of them together. */
+  /** The limit applies to all incarnations of the node together. */
   constructor(source: Readable, path: string, bytesMax: number = outputBytesMax) {
     this.bytesLeft = Math.max(0, bytesMax - sizeOf(path));
     this.file = createWriteStream(path, { flags: 'a' });
@@ -35,7 +32,7 @@ export class OutputFile {
     if (this.bytesLeft <= 0) return;
     this.file.write(chunk.subarray(0, this.bytesLeft));
     this.bytesLeft -= chunk.length;
-    if (this.bytesLeft <= 0) this.file.write(`\n[what follows ${bytesMax} bytes is not kept]\n`);
+    if (this.bytesLeft <= 0) this.file.write(`\n[output truncated after ${bytesMax} bytes]\n`);
   }
 }
 

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const pollMs = 2;
 
-/** Sends a signal to every member; answers false when nobody is left. */
+/** Signals every member. Returns false if the group is empty. */
 export function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean {
   try {
     process.kill(-group, signal);
@@ -36,7 +36,7 @@ export function signalEach(processes: readonly number[], signal: NodeJS.Signals)
   }
 }
 
-/** What the leader of a group has started, and that in its turn, and that has left the group. */
+/** The leader's descendants that have left its group. */
 export function escapeesOf(group: number): readonly number[] {
   const all = processIds().flatMap((id) => {
     const found = stateOf(id);
@@ -51,7 +51,7 @@ export function escapeesOf(group: number): readonly number[] {
   return all.filter((one) => one.group !== group && family.has(one.id)).map(({ id }) => id);
 }
 
-/** Whether it can still act: a corpse that nobody has collected cannot. */
+/** False for zombies. */
 export function isAlive(process: number): boolean {
   return !'ZX'.includes(stateOf(process)?.state ?? 'X');
 }
@@ -65,22 +65,22 @@ export function killGroup(group: number): void {
   signalGroup(group, 'SIGKILL');
 }
 
-/** Whether the group has no member that can still act: what nobody has reaped yet is gone for our purpose. */
+/** Whether the group is empty, apart from zombies. */
 export function isGroupGone(group: number): boolean {
   return (
     !signalGroup(group, 0) || statesOfGroup(group)?.every((state) => state === 'Z' || state === 'X') === true
   );
 }
 
-/** Whether every member is stopped. True where the system does not say: the signal was sent all the same. */
+/** Whether every member is stopped. Assumed true without /proc. */
 export function isGroupStopped(group: number): boolean {
-  // The leader alone is cheap to look at, and mostly decides.
+  // Check the leader first: it is cheap and usually decides.
   const leader = stateOf(group);
   if (leader !== null && !isStoppedState(leader.state)) return false;
   return statesOfGroup(group)?.every(isStoppedState) ?? true;
 }
 
-/** Whether all living members have mapped a file whose path holds `name`. True where the system does not say. */
+/** Whether every live member has mapped a file whose path contains `name`. Assumed true without /proc. */
 export function hasMapped(group: number, name: string): boolean {
   return processIds()
     .filter((processId) => stateOf(processId)?.group === group)
@@ -88,7 +88,7 @@ export function hasMapped(group: number, name: string): boolean {
     .every((maps) => maps === '' || maps.includes(name));
 }
 
-/** The numbers of the sockets that members of the group have open; none where the system does not say. */
+/** The inodes of the group's open sockets; empty without /proc. */
 export function socketsOf(group: number): ReadonlySet<string> {
   const members = processIds().filter((processId) => stateOf(processId)?.group === group);
   return new Set(members.flatMap(openSockets));
@@ -114,7 +114,7 @@ function linkAt(path: string): string {
   }
 }
 
-/** Waits until `condition` holds; answers whether it did in time. */
+/** Polls until `condition` holds. Returns false on timeout. */
 export async function within(deadlineMs: number, condition: () => boolean): Promise<boolean> {
   const end = performance.now() + deadlineMs;
   while (!condition()) {
@@ -146,7 +146,7 @@ export function stateOf(processId: number): { state: string; parent: number; gro
     : { state: fields[0] ?? '', parent: Number(fields[1]), group: Number(fields[2]) };
 }
 
-/** All processes of the machine; none where the system does not say. */
+/** All process ids; empty without /proc. */
 export function processIds(): number[] {
   try {
     return readdirSync('/proc')

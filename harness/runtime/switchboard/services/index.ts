@@ -1,4 +1,4 @@
-/** The registry of services, by the names under which nodes ask them. */
+/** The registry of Maelstrom services, by node name. */
 import type { MakeService } from './service.ts';
 import { linKv } from './linKv.ts';
 import { linTso } from './linTso.ts';

@@ -1,4 +1,4 @@
-/** `lin-kv`: one store, which answers one request after the other. */
+/** `lin-kv`: a linearizable key-value store. */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { nameOf, step } from './requests.ts';
 import type { MakeService } from './service.ts';

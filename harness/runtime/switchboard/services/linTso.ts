@@ -1,10 +1,12 @@
-/** `lin-tso`: numbers that only grow. */
+/** `lin-tso`: a linearizable timestamp oracle. */
 import { errorBody, type MakeService } from './service.ts';
 
 export const linTso: MakeService = () => {
   let next = 0;
   return {
     answer: (_client, { type }) =>
-      type === 'ts' ? { type: 'ts_ok', ts: next++ } : errorBody('not-supported', 'lin-tso takes only ts'),
+      type === 'ts'
+        ? { type: 'ts_ok', ts: next++ }
+        : errorBody('not-supported', 'lin-tso supports only ts requests'),
   };
 };

@@ -1,7 +1,4 @@
-/**
- * `lww-kv`: replicas that tell each other now and then what they have; of two values the one with the later timestamp stays.
- * Each request is answered by any of them, which has heard of some writes and not of others.
- */
+/** `lww-kv`: a last-write-wins store. Each request goes to a random replica, which may have missed some writes. */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { nameOf, step } from './requests.ts';
 import type { MakeService } from './service.ts';
@@ -29,7 +26,7 @@ export const lwwKv: MakeService = (prng) => {
       const replica = replicas[by] as Replica;
       const { answer, written } = step(request, replica.held.get(key)?.value);
       if (written !== undefined) replica.held.set(key, { value: written, at: ++replica.clock, by });
-      // As many exchanges as requests: who stops writing and goes on reading sees the last value soon.
+      // One gossip round per request, so reads converge soon after writes stop.
       tell(replica, prng.pick(replicas));
       return answer;
     },

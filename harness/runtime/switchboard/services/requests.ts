@@ -1,13 +1,13 @@
 /**
- * What the stores have in common: `read`, `write` and `cas`, as steps from what a key holds to what it holds then. Keys and
- * values are any JSON, and compared deeply; the order of an object's members means nothing.
+ * The `read`, `write` and `cas` requests that all stores share. Keys and values are any JSON, compared
+ * structurally and ignoring field order.
  */
 import { isObject, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
 import { errorBody } from './service.ts';
 
 export interface Step {
   readonly answer: JsonObject;
-  /** Absent where the key keeps what it has. */
+  /** Absent if the value is unchanged. */
   readonly written?: Json;
 }
 
@@ -28,11 +28,11 @@ export function step(request: JsonObject, held: Json | undefined): Step {
       return { answer: { type: 'cas_ok' }, ...changed(held, to) };
     }
     default:
-      return { answer: errorBody('not-supported', `there is no request ${nameOf(type ?? null)}`) };
+      return { answer: errorBody('not-supported', `unsupported request type ${nameOf(type ?? null)}`) };
   }
 }
 
-/** The same for equal values. */
+/** A canonical string: equal values have equal names. */
 export function nameOf(value: Json): string {
   if (Array.isArray(value)) return `[${(value as readonly Json[]).map(nameOf).join()}]`;
   if (!isObject(value)) return JSON.stringify(value);
@@ -41,7 +41,7 @@ export function nameOf(value: Json): string {
 }
 
 function missing({ key = null }: JsonObject): JsonObject {
-  return errorBody('key-does-not-exist', `there is no key ${nameOf(key)}`);
+  return errorBody('key-does-not-exist', `key ${nameOf(key)} does not exist`);
 }
 
 function changed(held: Json | undefined, value: Json): Pick<Step, 'written'> {

@@ -1,12 +1,12 @@
 /**
- * `seq-kv`: a sequential store. A client may be answered from the past, but never from before what it has seen; what changes
- * something does so now.
+ * `seq-kv`: a sequentially consistent store. A client may read a past state, but never one older than it has
+ * seen. Updates apply to the latest state.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { nameOf, step } from './requests.ts';
 import type { MakeService } from './service.ts';
 
-/** So many changes ago is the oldest past that is answered from. */
+/** Reads lag by at most this many changes. */
 const pastMax = 32;
 
 interface Version {
@@ -26,7 +26,7 @@ export const seqKv: MakeService = (prng) => {
   const write = (key: string, value: Json): void => {
     latest += 1;
     const kept = versions.get(key) ?? [];
-    // The last of those that are too old to be the newest for anybody is still what the oldest past shows.
+    // Keep the newest version that is outside the window: the oldest readable state still shows it.
     const tooOld = kept.findLastIndex(({ at }) => at <= latest - pastMax);
     versions.set(key, [...kept.slice(Math.max(0, tooOld)), { at: latest, value }]);
   };

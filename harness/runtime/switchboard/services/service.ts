@@ -1,10 +1,10 @@
-/** A service that nodes may ask, as a state machine without I/O. */
+/** A Maelstrom service: a state machine without I/O. */
 import type { Prng } from '../../../../nodes/kernel/prng.ts';
 import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
 import { errorKind, type ErrorName } from '../../../../nodes/kernel/errors.ts';
 
 export interface Service {
-  /** The answer, without `in_reply_to`. */
+  /** Returns the response body, without `in_reply_to`. */
   answer(client: string, request: JsonObject): JsonObject;
 }
 

@@ -1,4 +1,4 @@
-/** A connection to one node, through its gateway from JSON to gRPC: one call, one attempt. */
+/** A connection to one node's JSON gateway. It never retries. */
 import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
 import { HttpClient } from '../../../runtime/process/httpClient.ts';
 import type { Endpoint } from '../../../runtime/process/nodeClient.ts';
@@ -10,7 +10,7 @@ export interface Connection {
   readonly endpoint: Endpoint;
 }
 
-/** Whoever asks has a shorter deadline. */
+/** An upper bound; the run's own timeout is shorter. */
 const answerMs = 5_000;
 
 export function connect({
@@ -24,7 +24,7 @@ export function close({ http }: Connection): void {
   http.close();
 }
 
-/** Only what was never sent is known not to happen: what etcd gave up waiting for may still come. */
+/** Only a request that was never sent is a definite failure: one that etcd timed out may still commit. */
 export async function ask(
   { http, endpoint }: Connection,
   path: string,
@@ -33,7 +33,7 @@ export async function ask(
 ): Promise<JsonObject> {
   const outcome = await http.send(endpoint, { method: 'POST', path: `/v3/${path}`, body }, timeoutMs);
   if (outcome.kind === 'refused') throw new NotApplied('connection refused');
-  if (outcome.kind !== 'answer') throw new Error(outcome.kind === 'broken' ? outcome.why : 'no answer');
+  if (outcome.kind !== 'answer') throw new Error(outcome.kind === 'broken' ? outcome.why : 'no response');
   const { status, body: answer } = outcome;
   if (status !== 200) throw new Error(`${status} ${JSON.stringify(fieldsOf(answer)['error'])}`);
   return fieldsOf(answer);

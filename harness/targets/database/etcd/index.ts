@@ -1,4 +1,4 @@
-/** etcd: a replicated log, and keys and values on it. */
+/** etcd: a key-value store on Raft. */
 import type { Database } from '../database.ts';
 import { close, connect, type Connection } from './connection.ts';
 import { operations } from './operations.ts';
@@ -7,7 +7,7 @@ import { status } from './status.ts';
 
 export const etcd: Database<Connection> = {
   name: 'etcd',
-  summary: 'keys and values on a replicated log (Raft), with transactions, and with leases as locks',
+  summary: 'etcd: a key-value store on Raft, with transactions and lease-based locks',
   programs: [{ name: 'etcd', package: 'etcd-server' }],
   port,
   nodesDefault: 3,
@@ -17,7 +17,7 @@ export const etcd: Database<Connection> = {
       type: 'choice',
       choices: ['linearizable', 'serializable'],
       default: 'linearizable',
-      meaning: 'serializable: a node answers reads from what it has itself, and may be behind',
+      meaning: 'read mode; serializable reads come from local state and may be stale',
     },
     {
       name: 'ttl',
@@ -25,7 +25,7 @@ export const etcd: Database<Connection> = {
       min: 1,
       max: 3600,
       default: 10,
-      meaning: 'seconds until the lease of a lock ends that its holder cannot renew',
+      meaning: 'lease duration of a lock, in seconds',
     },
   ],
   workloads: ['register', 'append', 'list-append', 'bank', 'lock'],
@@ -50,7 +50,7 @@ export const etcd: Database<Connection> = {
         };
   },
   judged: (workload) => (workload === 'lock' ? 'mutual-exclusion' : null),
-  immune: { clocks: 'it is a Go program, which asks the kernel for the time, and not the C library' },
+  immune: { clocks: 'Go programs read the clock without the C library, so libfaketime has no effect' },
   command,
   connect,
   close,

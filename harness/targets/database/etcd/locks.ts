@@ -1,6 +1,10 @@
 /**
- * A lock is a key that lives as long as the lease of its holder. A holder renews his lease until he releases the lock, and
- * does not ask whether it has ended meanwhile: then he believes that he holds what another one may have.
+ * A lock is a key attached to its holder's lease. The holder renews the lease until it releases the lock and
+ * never checks whether it has expired, so it can believe that it holds a lock that another client has
+ * acquired.
+ *
+ * etcd's lock service is not used: it reports success, with a key that does not exist, to a client whose
+ * lease expired while it waited.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
@@ -16,23 +20,23 @@ interface Lock {
 
 interface Lease {
   readonly id: string;
-  /** How long it lives if nobody renews it. */
+  /** Time to live without renewal. */
   readonly lifeMs: number;
   isReleased: boolean;
 }
 
-/** The leases of a cluster by lock and owner. All of its nodes share one list of addresses. */
+/** Each cluster's leases, by lock and owner. The nodes of a cluster share one `addresses` array. */
 const leases = new WeakMap<DatabaseNode['addresses'], Map<string, Lease>>();
 
 const grantMs = 500;
 
-/** Answers the revision at which it was acquired, which is its fencing token. */
+/** Returns the revision at which the lock was acquired, which is its fencing token. */
 export async function acquire(
   connection: Connection,
   { key, owner }: Lock,
   node: DatabaseNode,
 ): Promise<number> {
-  // Without a lease nothing happens to the lock.
+  // If the grant fails, the lock is certainly unchanged.
   const granted = await ask(connection, 'lease/grant', { TTL: node.options['ttl'] ?? 0 }, grantMs).catch(
     (error: Error) => {
       throw new NotApplied(error.message);
@@ -45,7 +49,7 @@ export async function acquire(
       connection,
       [put(key, owner, lease.id)],
       [holds(key, null)],
-      `${key} is taken`,
+      `${key} is already locked`,
     );
     leasesOf(node).set(nameOf(key, owner), lease);
     return token;
@@ -55,7 +59,7 @@ export async function acquire(
   }
 }
 
-/** With the lease goes the lock. Whoever could not ask for that holds it still; nobody minds if it had ended before. */
+/** Revokes the lease. If the request was never sent the lock is still held; an expired lease counts as success. */
 export async function release(
   connection: Connection,
   { key, owner }: Lock,
@@ -83,8 +87,8 @@ function leasesOf({ addresses }: DatabaseNode): Map<string, Lease> {
 }
 
 /**
- * Renews a lease at the node where the lock was acquired, and at the next one when that fails, until the lock is released or
- * the lease has ended.
+ * Renews a lease until it is released or expires. Renewal moves to the next node only after a failure, which
+ * takes seconds to detect on a partitioned node.
  */
 async function renew(lease: Lease, { address, addresses, port }: DatabaseNode): Promise<void> {
   const { id, lifeMs } = lease;

@@ -1,4 +1,4 @@
-/** Each action as one transaction, or as a read and a transaction that fails if somebody else was faster. */
+/** Each action is one transaction, or a read followed by a transaction that fails if a key changed in between. */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { Operations } from '../database.ts';
 import { Rejected } from '../definiteErrors.ts';
@@ -40,7 +40,7 @@ export const operations: Operations<Connection> = {
   transfer: (connection, { from, to, amount }, { options }) =>
     update(connection, options, [from, to], (values, changes) => {
       const [paying, paid] = [Number(values.get(from)), Number(values.get(to))];
-      if (paying < amount) throw new Rejected(`${from} has no ${amount}`);
+      if (paying < amount) throw new Rejected(`${from} has less than ${amount}`);
       changes.set(from, paying - amount).set(to, paid + amount);
     }),
   balances: async (connection, { accounts }, { options }) => {

@@ -1,10 +1,10 @@
-/** How the server of a node is started: the same command starts it again on what it has kept. */
+/** The command line of an etcd node. The same command restarts it on its existing data. */
 import type { DatabaseNode } from '../database.ts';
 
 export const port = 2379;
 const peerPort = 2380;
 
-/** Timeouts are half the usual ones, so that a short run has several elections. */
+/** Timeouts are half the defaults, so that a short run has several elections. */
 export function command(node: DatabaseNode): readonly string[] {
   const { number, address, addresses } = node;
   const clientUrl = `http://${address}:${port}`;

@@ -1,10 +1,10 @@
-/** What a node says of the cluster. */
+/** A node's view of the cluster. */
 import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
 import type { Status } from '../database.ts';
 import { ask, type Connection } from './connection.ts';
 import { look } from './store.ts';
 
-/** A node has its place when it knows a leader, and has all that was committed: then it answers a linearizable read. */
+/** A node is ready when it knows the leader and serves a linearizable read. */
 export async function status(connection: Connection): Promise<Status> {
   const [{ leader: id, raftTerm }, { members }] = await Promise.all([
     ask(connection, 'maintenance/status', {}),

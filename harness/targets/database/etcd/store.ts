@@ -1,6 +1,6 @@
 /**
- * Keys and values, read together at one moment, and changed together if nobody changed them since. Values are kept as JSON.
- * The gateway takes and gives them in base64, and numbers of 64 bits as text.
+ * Atomic reads and conditional updates of several keys. Values are stored as JSON. The gateway encodes keys
+ * and values in base64, and 64-bit numbers as strings.
  */
 import type { OptionValues } from '../../../../nodes/kernel/model.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
@@ -10,17 +10,17 @@ import { ask, type Connection } from './connection.ts';
 interface Found {
   /** Null when the key is not there. */
   readonly value: Json;
-  /** Of its last change; 0 when the key is not there. */
+  /** The revision of the last change; 0 if the key does not exist. */
   readonly revision: string;
 }
 
-/** Ends before whoever asks gives up: then it is known that nothing was changed after it. */
+/** Shorter than the run's timeout, so that an update whose read fails is a definite failure. */
 const readMs = 500;
 
 const encoded = (text: string): string => Buffer.from(text).toString('base64');
 const textOf = (value: Json): string => encoded(JSON.stringify(value));
 
-/** With `reads=serializable` a node answers from what it has itself. Where this fails, nothing happened. */
+/** With `reads=serializable` the node reads its local state. Any failure is definite. */
 export async function look(
   connection: Connection,
   keys: readonly string[],
@@ -56,8 +56,8 @@ export const isUnchanged = (key: string, revision: string): JsonObject => ({
 });
 
 /**
- * Does all of it at one moment if all conditions hold then, and refuses with `otherwise` if not. Answers the revision of the
- * store afterwards.
+ * Applies the changes atomically if all conditions hold, and returns the new revision. Otherwise throws
+ * Rejected(`otherwise`).
  */
 export async function commit(
   connection: Connection,
@@ -70,7 +70,7 @@ export async function commit(
   return Number(fieldsOf(header)['revision']);
 }
 
-/** Reads keys, and changes what `next` puts into `changes`, unless somebody else has changed one of them since. */
+/** Reads the keys and commits what `next` puts into `changes`, unless one of them has changed since. */
 export async function update<Result>(
   connection: Connection,
   options: OptionValues,
@@ -83,6 +83,6 @@ export async function update<Result>(
   if (changes.size === 0) return result;
   const puts = [...changes].map(([key, value]) => put(key, value));
   const conditions = [...seen].map(([key, { revision }]) => isUnchanged(key, revision));
-  await commit(connection, puts, conditions, 'somebody else was faster');
+  await commit(connection, puts, conditions, 'conflict with a concurrent update');
   return result;
 }

@@ -1,4 +1,4 @@
-/** A connection to one server, which knows when a transaction has certainly not happened. */
+/** A connection to MariaDB that separates definite failures from unknown outcomes. */
 import type { Connection as Client, RowDataPacket } from 'mysql2/promise';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode } from '../database.ts';
@@ -8,7 +8,7 @@ import { name, port } from './server.ts';
 
 const connectMs = 1_000;
 
-/** Others stood in the way: of a deadlock this one was the victim, a lock came too late, or a row has changed since it was read. */
+/** Definite aborts: deadlock, lock timeout, or a row that changed after it was read. */
 const conflicts: ReadonlySet<unknown> = new Set(['ER_LOCK_DEADLOCK', 'ER_LOCK_WAIT_TIMEOUT', 'ER_CHECKREAD']);
 
 interface Row extends RowDataPacket {
@@ -21,7 +21,7 @@ export class Connection implements SqlConnection {
 
   constructor(client: Client) {
     this.client = client;
-    // An error that nobody listens to ends the process; whoever called hears of it by his call.
+    // An unhandled error event would crash the process. The pending call rejects anyway.
     client.on('error', () => (this.isOpen = false));
   }
 
@@ -33,9 +33,9 @@ export class Connection implements SqlConnection {
       user: name,
       database: name,
       connectTimeout: connectMs,
-      // Else it depends on the server whether the client has taken them apart.
+      // Otherwise the server version decides whether the driver parses JSON.
       jsonStrings: true,
-      // To say where an error comes from takes seconds at the first one, and every deadlock is one.
+      // Capturing the first stack trace takes seconds, and deadlocks are routine here.
       trace: false,
     });
     return new Connection(client);

@@ -5,12 +5,12 @@ import { operations, reliedOn } from '../sql.ts';
 import { Connection } from './connection.ts';
 import { command, port, prepare } from './server.ts';
 
-/** Each level with the words of the documentation. */
+/** Each isolation level's guarantee, with a quotation from the documentation. */
 const levels = {
   'read-committed': ['read-committed', 'a read “sets and reads its own fresh snapshot”'],
   'repeatable-read': [
     'read-committed',
-    '“all consistent reads within the same transaction read the snapshot established by the first read”, which says nothing of writes',
+    '“all consistent reads within the same transaction read the snapshot established by the first read”, which promises nothing about writes',
   ],
   serializable: [
     'serializable',
@@ -33,14 +33,14 @@ export const mariadb: Database<Connection> = {
       type: 'choice',
       choices: Object.keys(levels),
       default: 'repeatable-read',
-      meaning: 'of all transactions',
+      meaning: 'isolation level of every transaction',
     },
     {
       name: 'snapshotIsolation',
       type: 'choice',
       choices: ['off', 'on'],
       default: 'off',
-      meaning: 'whether repeatable reads refuse to write what has changed since (innodb_snapshot_isolation)',
+      meaning: 'abort repeatable-read transactions on write-write conflicts (innodb_snapshot_isolation)',
     },
   ],
   workloads: ['rw-register', 'list-append', 'bank', 'register'],
@@ -48,12 +48,13 @@ export const mariadb: Database<Connection> = {
     if (detectsConflicts(options))
       return {
         guarantees: ['snapshot-isolation'],
-        because: 'innodb_snapshot_isolation is to “use snapshot isolation (write-write conflict detection)”',
+        because:
+          'innodb_snapshot_isolation is documented to “use snapshot isolation (write-write conflict detection)”',
       };
     const [level, because] = levels[options['isolation'] as keyof typeof levels];
     return { guarantees: [level], because };
   },
-  // Whoever reads that reads are repeatable relies on what he has read when he writes.
+  // Applications that choose repeatable read expect read-modify-write to be safe.
   judged: (workload, { isolation }) =>
     reliedOn[workload] ?? (isolation === 'repeatable-read' ? 'snapshot-isolation' : null),
   readySeconds: 60,
@@ -62,7 +63,7 @@ export const mariadb: Database<Connection> = {
   connect: (node) => Connection.to(node),
   close: (connection) => connection.close(),
   isOpen: ({ isOpen }) => isOpen,
-  // So faults are aimed as at any primary.
+  // Reporting a leader lets faults target it like any primary.
   status: (_connection, { address }) => Promise.resolve({ isReady: true, leader: address, term: 1 }),
   operations,
 };

@@ -1,11 +1,11 @@
-/** How a server is made, configured and run. */
+/** Initializes, configures and starts a MariaDB server. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dropRoot } from '../dropRoot.ts';
 import type { DatabaseNode } from '../database.ts';
 
 export const port = 3306;
-/** Of the user, and of the database. */
+/** The name of both the user and the database. */
 export const name = 'ordeal';
 
 /** Runs at every start, one statement a line. */
@@ -33,7 +33,7 @@ export function command(node: DatabaseNode): readonly string[] {
     port,
     'max-connections': 2 * clients + 20,
     'innodb-buffer-pool-size': '64M',
-    // Processes are killed here, and not the machine: what they have written is kept.
+    // Faults kill processes, not the machine, so unsynced writes survive.
     'innodb-flush-log-at-trx-commit': 2,
     'transaction-isolation': String(options['isolation']).toUpperCase(),
     'innodb-snapshot-isolation': options['snapshotIsolation'],
@@ -42,7 +42,10 @@ export function command(node: DatabaseNode): readonly string[] {
   return [...dropRoot(), node.program('mariadbd'), ...commonTo(node), '--skip-name-resolve', ...flags];
 }
 
-/** Temporary tables are named after process ids, and those are the same in runs side by side: they need a folder each. */
+/**
+ * Temporary tables are named after process ids, which repeat across namespaces, so each node needs its own
+ * tmpdir.
+ */
 function commonTo({ folder }: DatabaseNode): readonly string[] {
   return [
     ...['--no-defaults', `--datadir=${join(folder, 'database')}`, `--tmpdir=${folder}`],

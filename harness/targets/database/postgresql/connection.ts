@@ -1,4 +1,4 @@
-/** A connection to one server, which knows when a transaction has certainly not happened. */
+/** A connection to PostgreSQL that separates definite failures from unknown outcomes. */
 import type { Client, QueryResult } from 'pg';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Status } from '../database.ts';
@@ -10,18 +10,18 @@ const connectMs = 1_000;
 
 /** SQLSTATE: the transaction was rolled back, by a conflict or a deadlock. */
 const rolledBack = /^40(?!003)/;
-/** A standby takes neither writes nor serializable transactions. */
+/** SQLSTATEs with which a standby rejects writes and serializable transactions. */
 const ofStandby: ReadonlySet<string> = new Set(['25006', '0A000']);
 
 export class Connection implements SqlConnection {
   isOpen = true;
   private readonly client: Client;
-  /** What the server added to its last answer. */
+  /** The warning that came with the last response. */
   private warning: string | null = null;
 
   constructor(client: Client) {
     this.client = client;
-    // An error that nobody listens to ends the process; whoever called hears of it by his call.
+    // An unhandled error event would crash the process. The pending call rejects anyway.
     client.on('error', () => (this.isOpen = false));
     client.on('end', () => (this.isOpen = false));
     client.on('notice', ({ severity, message = '' }) => {
@@ -58,7 +58,7 @@ export class Connection implements SqlConnection {
       await this.query(`begin isolation level ${level} read write`);
     } catch (error) {
       if (!ofStandby.has(codeOf(error))) throw error;
-      throw new NotApplied('it is a standby', (await this.place()).leader ?? undefined);
+      throw new NotApplied('the node is a standby', (await this.place()).leader ?? undefined);
     }
   }
 
@@ -81,8 +81,8 @@ export class Connection implements SqlConnection {
   }
 
   /**
-   * After an error in a transaction a commit succeeds, and rolls back. A commit that waits for the standby can be cancelled:
-   * then it succeeds with a warning, and the standby may not have it.
+   * COMMIT of a failed transaction returns ROLLBACK without an error. A commit that is cancelled while it
+   * waits for the standby succeeds with a warning, and the standby may not have it.
    */
   async commit(): Promise<void> {
     this.warning = null;
@@ -101,7 +101,7 @@ export class Connection implements SqlConnection {
     return rolledBack.test(codeOf(error));
   }
 
-  /** Who leads, as this server knows it; of a primary also how many follow it. */
+  /** The primary according to this server and, on a primary, the number of standbys. */
   async place(): Promise<Place> {
     const { rows } = await this.query(placeQuery, [standbyName]);
     return rows[0] as Place;
@@ -120,7 +120,7 @@ interface Place {
   readonly standbys: number;
 }
 
-/** A new timeline begins with every promotion. */
+/** Every promotion starts a new timeline. */
 const placeQuery = `
 select pg_is_in_recovery() as "isStandby",
   case when pg_is_in_recovery() then sender_host else host(inet_server_addr()) end as leader,

@@ -1,6 +1,6 @@
 /**
- * What a manager of failovers does: a standby that has lost its primary is promoted, and the old primary becomes its standby
- * as soon as it can reach it.
+ * A minimal failover manager: it promotes a standby that has lost its primary, and turns the old primary into
+ * a standby as soon as it can reach the new one.
  */
 import type { DatabaseNode } from '../database.ts';
 import { Connection } from './connection.ts';
@@ -10,7 +10,7 @@ const lookMs = 200;
 /** How long a standby may be without its primary. */
 const patienceMs = 1_000;
 
-/** Looks after the cluster until it is told to stop. */
+/** Monitors the cluster until the returned function is called. */
 export function operate(nodes: readonly DatabaseNode[]): () => void {
   const watches = nodes.length > 1 ? nodes.map((node) => new Watch(node, nodes)) : [];
   const timers = watches.map((watch) => setInterval(() => void watch.look(), lookMs));
@@ -25,7 +25,7 @@ class Watch {
   private readonly others: readonly DatabaseNode[];
   private connection: Connection | undefined;
   private isLooking = false;
-  /** Since when it is a standby without a primary. */
+  /** When this standby lost its primary. */
   private lostAtMs: number | null = null;
 
   constructor(node: DatabaseNode, nodes: readonly DatabaseNode[]) {
@@ -40,7 +40,7 @@ class Watch {
       this.connection ??= await Connection.to(this.node);
       await this.lookThrough(this.connection);
     } catch {
-      // It is down, or on its way: what was seen of it is old.
+      // The node is down or starting, so earlier observations are stale.
       this.lostAtMs = null;
       this.close();
     }
@@ -55,7 +55,7 @@ class Watch {
     }
     this.lostAtMs ??= performance.now();
     if (performance.now() - this.lostAtMs < patienceMs) return;
-    // In this order: an old primary that starts again in between would be a second one.
+    // Demote first: an old primary that restarted in between would be a second primary.
     for (const other of this.others) follow(other, this.node.address);
     await connection.query('select pg_promote()');
   }

@@ -9,7 +9,7 @@ import { command, port, prepare } from './server.ts';
 const folder = '/usr/lib/postgresql/*/bin';
 const programs = ['postgres', 'initdb', 'pg_basebackup', 'pg_isready'];
 
-/** Each level with the words of the manual. */
+/** Each isolation level's guarantee, with a quotation from the manual. */
 const levels = {
   'read-committed': ['read-committed', 'a query “sees only data committed before the query began”'],
   'repeatable-read': [
@@ -27,7 +27,7 @@ const levelOf = ({ isolation }: OptionValues): readonly [Guarantee, string] =>
 
 export const postgresql: Database<Connection> = {
   name: 'postgresql',
-  summary: 'PostgreSQL: one server, or a primary with a standby that is promoted when the primary is gone',
+  summary: 'PostgreSQL: one server, or a primary with a standby and automatic failover',
   programs: programs.map((name) => ({ name, package: 'postgresql', folder })),
   port,
   nodesDefault: 1,
@@ -38,14 +38,14 @@ export const postgresql: Database<Connection> = {
       type: 'choice',
       choices: Object.keys(levels),
       default: 'serializable',
-      meaning: 'of all transactions; the server itself begins them as read-committed',
+      meaning: 'isolation level of every transaction (the default in PostgreSQL is read-committed)',
     },
     {
       name: 'standby',
       type: 'choice',
       choices: ['none', 'asynchronous', 'synchronous'],
       default: 'none',
-      meaning: 'whether a second server follows the first, and whether commits wait until it has them',
+      meaning: 'add a standby server; with synchronous, commits wait for it',
     },
   ],
   workloads: ['list-append', 'rw-register', 'bank', 'register'],

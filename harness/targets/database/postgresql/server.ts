@@ -1,4 +1,4 @@
-/** How a server is made, configured and run, alone or as the standby of another one. */
+/** Initializes, configures and starts a PostgreSQL server, as a primary or a standby. */
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dropRoot } from '../dropRoot.ts';
@@ -6,7 +6,7 @@ import type { DatabaseNode } from '../database.ts';
 
 export const port = 5432;
 export const user = 'postgres';
-/** What standbys call themselves at their primary. */
+/** The default application_name of a standby. */
 export const standbyName = 'walreceiver';
 
 const schema = 'create table store (key text primary key, value jsonb not null)';
@@ -25,20 +25,19 @@ export async function prepare(node: DatabaseNode): Promise<void> {
   appendFileSync(join(folder, 'database', 'pg_hba.conf'), 'host all,replication all all trust\n');
 }
 
-/** Orders a server to give up what it has, and to become the standby of the one at this address. */
+/** Tells a server to discard its data and become a standby of `leader`. */
 export function follow({ folder }: DatabaseNode, leader: string): void {
   writeFileSync(join(folder, 'follow'), leader);
 }
 
-/** Whether such an order is still to be carried out. */
+/** Whether a `follow` request is still pending. */
 export function isToldToFollow({ folder }: DatabaseNode): boolean {
   return existsSync(join(folder, 'follow'));
 }
 
 /**
- * What looks after the server on its machine. It carries out an order to follow another one as soon as that one can be
- * reached. A server that is started before serves what it has, and takes no writes. The copy is small, so nothing of the old
- * data is used for it.
+ * The script that runs the server. It executes a `follow` request as soon as the new primary is reachable; a
+ * server that starts before then is read-only. The data is small, so it is copied in full.
  */
 const agent = `
 basebackup=$1; ready=$2; shift 2
@@ -77,9 +76,9 @@ function settingsOf({ address, clients, options }: DatabaseNode): Readonly<Recor
     unix_socket_directories: '',
     max_connections: 2 * clients + 20,
     shared_buffers: '32MB',
-    // Processes are killed here, and not the machine: what they have written is kept.
+    // Faults kill processes, not the machine, so unsynced writes survive.
     fsync: 'off',
-    // Transactions that are refused are no news.
+    // Aborted transactions are routine; do not log them.
     log_min_messages: 'log',
     deadlock_timeout: '100ms',
     wal_sender_timeout: '1s',

@@ -1,17 +1,17 @@
-/** A connection to one node, whose client neither tries again nor follows anybody: one call, one attempt. */
+/** A connection to one Redis node. It never retries or follows redirects. */
 import type { Redis } from 'ioredis';
 import type { DatabaseNode, Status } from '../database.ts';
 import { groupName, port, sentinelPort } from './server.ts';
 
 export interface Connection {
   readonly server: Redis;
-  /** The Sentinel of the node; only asked about the cluster. */
+  /** The node's Sentinel, used only for status. */
   sentinel?: Redis;
 }
 
 const connectMs = 500;
 const lookMs = 500;
-/** Whoever asks has a shorter deadline. */
+/** An upper bound; the run's own timeout is shorter. */
 const answerMs = 5_000;
 
 export async function connect({ address }: Pick<DatabaseNode, 'address'>): Promise<Connection> {
@@ -27,7 +27,7 @@ export function isOpen({ server }: Connection): boolean {
   return server.status === 'ready';
 }
 
-/** By default the client would send again what was in flight, and keep what it cannot send. */
+/** By default ioredis resends commands in flight and queues those it cannot send. */
 async function dial(host: string, at: number): Promise<Redis> {
   const { Redis: Client } = await import('ioredis');
   const client = new Client({
@@ -43,15 +43,15 @@ async function dial(host: string, at: number): Promise<Redis> {
     enableReadyCheck: false,
     disableClientInfo: true,
   });
-  // An error that nobody listens to ends the process; whoever called hears of it by his call.
+  // An unhandled error event would crash the process. The pending call rejects anyway.
   client.on('error', () => undefined);
   await client.connect();
   return client;
 }
 
 /**
- * Sentinels look at their servers every ten seconds, and leave an old primary alone for eight: longer than a short run has.
- * Before Redis 7 that could not be changed.
+ * By default Sentinels poll every ten seconds and wait eight before demoting an old primary, which is too
+ * slow for a short run. This is configurable from Redis 7.
  */
 async function sentinelAt(address: string): Promise<Redis> {
   const sentinel = await dial(address, sentinelPort);
@@ -61,8 +61,8 @@ async function sentinelAt(address: string): Promise<Redis> {
 }
 
 /**
- * A node has its place when its replication works and its Sentinel sees all others. The epoch of the configuration grows with
- * every failover.
+ * A node is ready when it replicates and its Sentinel sees all others. The config epoch increases with every
+ * failover.
  */
 export async function status(connection: Connection, { address, addresses }: DatabaseNode): Promise<Status> {
   connection.sentinel ??= await sentinelAt(address);

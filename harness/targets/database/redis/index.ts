@@ -1,4 +1,4 @@
-/** Redis: a primary, its replicas, and a Sentinel beside each of them. */
+/** Redis: a primary and its replicas, each with a Sentinel. */
 import type { Database } from '../database.ts';
 import { close, connect, isOpen, status, type Connection } from './connection.ts';
 import { operations } from './operations.ts';
@@ -6,7 +6,7 @@ import { command, port, prepare } from './server.ts';
 
 export const redis: Database<Connection> = {
   name: 'redis',
-  summary: 'Redis: a primary with replicas, and Sentinels that promote one of them when it is gone',
+  summary: 'Redis: a primary with replicas and Sentinel failover',
   programs: [
     { name: 'redis-server', package: 'redis-server' },
     { name: 'redis-sentinel', package: 'redis-sentinel' },
@@ -19,7 +19,7 @@ export const redis: Database<Connection> = {
       type: 'choice',
       choices: ['primary', 'any'],
       default: 'primary',
-      meaning: 'who answers reads: replicas may be behind',
+      meaning: 'which nodes serve reads; replicas may be stale',
     },
     {
       name: 'wait',
@@ -27,7 +27,7 @@ export const redis: Database<Connection> = {
       min: 0,
       max: 24,
       default: 0,
-      meaning: 'how many replicas must have a write before it counts as done (WAIT)',
+      meaning: 'replicas that must acknowledge each write (WAIT)',
     },
     {
       name: 'minReplicas',
@@ -35,12 +35,14 @@ export const redis: Database<Connection> = {
       min: 0,
       max: 24,
       default: 0,
-      meaning: 'how many replicas must be connected, or the primary refuses writes (min-replicas-to-write)',
+      meaning: 'replicas that must be connected for the primary to accept writes (min-replicas-to-write)',
     },
   ],
   refuses: ({ wait, minReplicas }, nodes) => {
     const most = Math.max(Number(wait), Number(minReplicas));
-    return most < nodes ? null : `a primary cannot have ${most} replicas: give --nodes ${most + 1} or more`;
+    return most < nodes
+      ? null
+      : `these options need ${most} replicas besides the primary: use --nodes ${most + 1} or more`;
   },
   workloads: ['register', 'set', 'counter', 'queue', 'lock'],
   claim: () => ({

@@ -1,4 +1,4 @@
-/** Each action as one command, or as one script or transaction that nothing comes between. Values are kept as JSON. */
+/** Each action is one atomic command, script or transaction. Values are stored as JSON. */
 import type { ChainableCommander } from 'ioredis';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Operations } from '../database.ts';
@@ -55,7 +55,7 @@ export const operations: Operations<Connection> = {
   acquire: async (connection, { key, owner }, node) => {
     await write(connection, node, async () => {
       const isDone = await connection.server.set(key, text(owner), 'NX');
-      if (isDone !== 'OK') throw new Rejected(`${key} is taken`);
+      if (isDone !== 'OK') throw new Rejected(`${key} is already locked`);
     });
   },
   release: async (connection, { key, owner }, node) => {
@@ -66,7 +66,7 @@ export const operations: Operations<Connection> = {
   },
 };
 
-/** A replica answers as well, so in the same transaction it is asked whether it is one. */
+/** Replicas also serve reads, so the node's role is read in the same transaction. */
 async function read(
   { server }: Connection,
   { options }: DatabaseNode,
@@ -81,17 +81,17 @@ async function read(
 
 function requirePrimary(role: unknown): void {
   const [kind, primary] = role as readonly unknown[];
-  if (kind !== 'master') throw new NotApplied('it is a replica', String(primary));
+  if (kind !== 'master') throw new NotApplied('the node is a replica', String(primary));
 }
 
-/** No replica has to have what a call refuses: it has changed nothing. */
+/** A rejected call changed nothing, so it does not wait for replicas. */
 async function write<T>(
   { server }: Connection,
   { options }: DatabaseNode,
   call: () => Promise<T>,
 ): Promise<T> {
   const result = await call().catch(async (error: Error) => {
-    // Whatever Redis itself refuses it has not done.
+    // An error reply means that the command was not executed.
     if (error.name !== 'ReplyError') throw error;
     if (error.message.startsWith('READONLY')) requirePrimary(await server.role());
     throw new NotApplied(error.message);
@@ -99,7 +99,7 @@ async function write<T>(
   const wanted = Number(options['wait']);
   if (wanted > 0) {
     const reached = await server.wait(wanted, waitMs);
-    if (reached < wanted) throw new Error(`only ${reached} of ${wanted} replicas have it`);
+    if (reached < wanted) throw new Error(`only ${reached} of ${wanted} replicas acknowledged the write`);
   }
   return result;
 }

@@ -1,4 +1,4 @@
-/** How the server of a node is configured, and the Sentinel beside it. */
+/** Configures and starts a Redis server and its Sentinel. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatabaseNode } from '../database.ts';
@@ -8,7 +8,7 @@ export const sentinelPort = 26_379;
 /** What Sentinels call the primary and its replicas. */
 export const groupName = 'main';
 
-/** Both servers write into their files who leads now, so they are made once. */
+/** Both programs record the current primary in their configuration files, so these are written only once. */
 export function prepare(node: DatabaseNode): void {
   const { folder } = node;
   writeOnce(join(folder, 'redis.conf'), serverFile(node));
@@ -24,7 +24,7 @@ function writeOnce(file: string, lines: readonly string[]): void {
   if (!existsSync(file)) writeFileSync(file, `${lines.join('\n')}\n`);
 }
 
-/** The first node is the first primary. What is acknowledged survives a kill: the kernel has it by then. */
+/** The first node starts as primary. Acknowledged writes survive a kill because they are in the page cache. */
 function serverFile({ number, address, addresses, options }: DatabaseNode): readonly string[] {
   return [
     `port ${port}`,
@@ -37,13 +37,13 @@ function serverFile({ number, address, addresses, options }: DatabaseNode): read
     'repl-timeout 5',
     `min-replicas-to-write ${options['minReplicas']}`,
     'min-replicas-max-lag 1',
-    // Else the others take the address that it calls from, which is another one on the loopback interface.
+    // Otherwise peers use the connection's source address, which differs on the loopback interface.
     `replica-announce-ip ${address}`,
     ...(number === 1 ? [] : [`replicaof ${addresses[0]} ${port}`]),
   ];
 }
 
-/** Timeouts are a tenth of the usual ones, so that a short run has several failovers. */
+/** Timeouts are a tenth of the typical ones, so that a short run has several failovers. */
 function sentinelFile({ address, addresses }: DatabaseNode): readonly string[] {
   const majority = Math.floor(addresses.length / 2) + 1;
   return [

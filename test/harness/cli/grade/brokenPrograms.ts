@@ -46,7 +46,7 @@ export const brokenPrograms: Readonly<Record<string, Program>> = {
   },
   'answers-html': {
     answer: `response.writeHead(200, { 'Content-Type': 'text/html' }).end('<h1>It works!</h1>')`,
-    lostFor: /has to be a JSON object/,
+    lostFor: /must be a JSON object/,
   },
   'endless-body': {
     answer: `const more = () => response.write(${mebibyte}, more); more()`,
@@ -58,7 +58,7 @@ export const brokenPrograms: Readonly<Record<string, Program>> = {
   },
   'half-an-answer': {
     answer: `response.writeHead(200, { 'Content-Length': 100 }).write('{"value"', () => response.destroy())`,
-    lostFor: /the connection ended before the answer/,
+    lostFor: /the connection closed before a complete response/,
   },
   markup: {
     answer: `response.end(JSON.stringify({ value: ${JSON.stringify(markup)} }))`,

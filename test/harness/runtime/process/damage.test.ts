@@ -54,7 +54,7 @@ describe('damage to a journal', () => {
         const what = damageJournal(folder, damage, createPrng(seed));
         assert.match(
           what ?? '',
-          new RegExp(`^${damage}: of \\d+ bytes the last ${unsynced} were not synced$`),
+          new RegExp(`^${damage}: the last ${unsynced} of \\d+ bytes were not synced$`),
         );
         const left = await recovered();
         assert.deepEqual(left.map((record) => record[0]).join(''), 'abcde'.slice(0, left.length));

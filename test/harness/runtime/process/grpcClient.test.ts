@@ -206,7 +206,7 @@ describe('the gRPC client', () => {
         answering(Buffer.concat([framed(Buffer.alloc(0)), framed(Buffer.alloc(0))])),
         /more than one/,
       ],
-      ['half a message', answering(framed(Buffer.alloc(9)).subarray(0, 9)), /whose length is not/],
+      ['half a message', answering(framed(Buffer.alloc(9)).subarray(0, 9)), /wrong length prefix/],
       ['a compressed message', answering(compressed), /compressed/],
       ['bytes that are no message', answering(framed(Buffer.from([0xff, 0xff]))), /malformed message/],
       ['too much of it', answering(big), /more than \d+ bytes/],
@@ -264,7 +264,7 @@ describe('the gRPC client', () => {
     );
     assert.deepEqual(await client.send(http, write, timeoutMs), {
       kind: 'broken',
-      why: 'it answered, but not in HTTP/2, which gRPC requires',
+      why: 'the response was not HTTP/2, which gRPC requires',
     });
     const outcome = await client.send(tcp, write, timeoutMs);
     assert.equal(outcome.kind, 'broken', JSON.stringify(outcome));

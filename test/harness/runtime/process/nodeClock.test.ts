@@ -125,7 +125,7 @@ describe('the clock of a process', () => {
       const { port } = server.address() as AddressInfo;
       const clock = new NodeClock(folder);
       clock.want(60_000, { clock: 'told' });
-      await assert.rejects(clock.settle({ host: '127.0.0.1', port }), /its clock was not moved/);
+      await assert.rejects(clock.settle({ host: '127.0.0.1', port }), /the node did not change its clock/);
       clock.want(0, { clock: 'told' });
       await clock.settle({ host: '127.0.0.1', port });
       await clock.settle({ host: '127.0.0.1', port });
@@ -158,7 +158,7 @@ describe('the clock of a process', () => {
   it('cannot be moved where nobody says how, which is a problem and not the end', async () => {
     await start(undefined);
     const problems = await cluster?.perform([{ kind: 'clock', node: n1, offsetMs: 1000 }]);
-    assert.deepEqual(problems, ['clock: the wall clock of this program cannot be moved']);
+    assert.deepEqual(problems, ['clock: this program does not support clock faults']);
     await perform({ kind: 'clock', node: n1, offsetMs: 0 });
     await mustBeWrongBy(0);
   });
@@ -166,7 +166,10 @@ describe('the clock of a process', () => {
   it('is all that a loss of power leaves alone where nobody knows what was synced', async () => {
     await start(undefined);
     const [problem = ''] = (await cluster?.perform([{ kind: 'kill', node: n1, damage: 'cut' }])) ?? [];
-    assert.match(problem, /^kill: it is unknown what this program has synced/);
+    assert.match(
+      problem,
+      /^kill: the disk was left unchanged, because Ordeal cannot tell which data this program has synced/,
+    );
     assert.equal(cluster?.state(n1), 'down');
   });
 });

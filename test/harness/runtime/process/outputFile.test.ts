@@ -23,8 +23,8 @@ describe('captured output', () => {
     const output = new OutputFile(second, path, 10);
     second.write('abc');
     second.end('def\nthe end\n');
-    await eventually('the note', () => content(path).includes('is not kept'));
-    assert.equal(content(path), '1234567\nab\n[what follows 10 bytes is not kept]\n');
+    await eventually('the note', () => content(path).includes('output truncated'));
+    assert.equal(content(path), '1234567\nab\n[output truncated after 10 bytes]\n');
     assert.equal(output.tail(), 'abcdef\nthe end');
   });
 

@@ -27,7 +27,7 @@ describe('a node that cannot have its port', () => {
     const trouble = portTrouble(complaint, port);
     assert.equal(trouble, 'old-connections');
     const text = portHint(trouble, port) ?? '';
-    assert.match(text, /TIME_WAIT.*no other program has it/);
+    assert.match(text, /the node's own old connections \(TIME_WAIT/);
     assert.match(text, /SO_REUSEADDR/);
   });
 

@@ -170,7 +170,7 @@ describe('a run in the real world', () => {
   });
 
   it('gives up a run that waits for nothing', async () => {
-    await assert.rejects(drive(new ScriptedRun({ start: [] })), /waits for nothing/);
+    await assert.rejects(drive(new ScriptedRun({ start: [] })), /the run is stuck/);
     assert.equal(closed, 1);
   });
 

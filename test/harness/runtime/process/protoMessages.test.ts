@@ -67,7 +67,7 @@ describe('a .proto of its own', () => {
           'a is int32, and cannot hold k1',
           'b is bool, and cannot hold 1',
           'c is one of RED, BLUE, and cannot hold GREEN',
-          'd is the message Inner, so it needs an object',
+          'd has the message type Inner, so it needs an object',
           'e is repeated, so it needs a list',
           'f is uint64, and cannot hold -1',
           'M has no field g (did you mean a?); it has a, b, c, d, e, f',
@@ -99,14 +99,14 @@ describe('a .proto of its own', () => {
     for (const [text, problem] of [
       ['hello', /^node\.proto, line 1: illegal token 'hello'$/],
       [`${head}message A {\n  string a = 1\n}`, /^node\.proto, line 4: illegal token '\}'/],
-      [`${head}message A {\n  string a = 1;\n`, /^node\.proto ends in the middle of something/],
+      [`${head}message A {\n  string a = 1;\n`, /^node\.proto ends unexpectedly/],
       [`${head}message A {\n  string a = 1;\n  string b = 1;\n}`, /^node\.proto, line 4: duplicate id 1/],
       [`${head}${rpc('N')}`, /^node\.proto, line 3: there is no type N; did you mean M\?$/],
       [
         `${head}message A {\n  strin a = 1;\n}`,
         /^node\.proto, line 3: there is no type strin; did you mean string\?$/,
       ],
-      [`${head}import "else.proto";`, /^node\.proto, line 2: there is no else\.proto$/],
+      [`${head}import "else.proto";`, /^node\.proto, line 2: cannot find the import else\.proto$/],
     ] as const) {
       save(text);
       assert.throws(

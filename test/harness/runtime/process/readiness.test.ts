@@ -58,14 +58,17 @@ describe('a program on another port than its own', () => {
   };
 
   it('is not blamed where nothing told it', () => {
-    assert.match(describeNeverReady(failure), /nothing tells it its port: "run" needs \{port\}/);
+    assert.match(describeNeverReady(failure), /never given its port: add \{port\} to "run"/);
     const crashed = { ...failure, listensOn: [], portTrouble: 'another-port' } as const;
-    assert.match(describeNeverReady(crashed), /nothing tells it its port/);
+    assert.match(describeNeverReady(crashed), /never given its port/);
     for (const program of [
       { command: ['node', 'x.mjs', '--port=5001'] },
       { command: ['node', 'x.mjs'], env: { PORT: '5001' } },
       { command: ['node', 'x.mjs'], stdin: '5001\n' },
     ])
-      assert.match(describeNeverReady({ ...failure, program }), /listens on port 8080 instead/);
+      assert.match(
+        describeNeverReady({ ...failure, program }),
+        /must use the port that it is given .*, not 8080/,
+      );
   });
 });

@@ -80,9 +80,9 @@ describe('reading an answer', () => {
   it('names another protocol by what came in the place of an answer', () => {
     const settings = Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]);
     for (const [bytes, malformed] of [
-      [settings, 'an answer in HTTP/2'],
-      [Buffer.from('+OK\r\n'), 'not an HTTP answer'],
-      [Buffer.from('HTTP/1.1 200'), 'the connection ended before the answer'],
+      [settings, 'an HTTP/2 response'],
+      [Buffer.from('+OK\r\n'), 'not an HTTP response'],
+      [Buffer.from('HTTP/1.1 200'), 'the connection closed before a complete response'],
     ] as const) {
       const parser = new ResponseParser();
       assert.equal(feed(parser, bytes), null);

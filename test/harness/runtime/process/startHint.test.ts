@@ -42,21 +42,24 @@ describe('what to do about a program that does not start', () => {
   it('names a package that is not installed', () => {
     assert.match(crashed("Error: Cannot find module 'express'\nRequire stack:"), /'express'.*npm install/);
     assert.match(crashed("ModuleNotFoundError: No module named 'flask'"), /'flask'.*pip/);
-    assert.match(crashed("/usr/bin/env: 'python3\\r': No such file"), /as on Windows.*"python3"/);
+    assert.match(crashed("/usr/bin/env: 'python3\\r': No such file"), /Windows line endings.*"python3"/);
     assert.match(crashed("Error: Cannot find module './lib/store.js'"), /by hand/, 'that is no package');
   });
 
   it('names the file that "run" has wrong', () => {
     const python = "python3: can't open file '/runs/n1/copy/nodes.py': [Errno 2] No such file or directory";
     const node = "Error: Cannot find module '/runs/n1/copy/nodes.mjs'\n  code: 'MODULE_NOT_FOUND',\n";
-    assert.match(crashed(python), /there is no file nodes\.py .*"run"/);
-    assert.match(crashed(`${node}  requireStack: []\n}`), /there is no file nodes\.mjs .*"run"/);
+    assert.match(crashed(python), /nodes\.py does not exist .*"run"/);
+    assert.match(crashed(`${node}  requireStack: []\n}`), /nodes\.mjs does not exist .*"run"/);
     assert.match(crashed(`${node}  requireStack: ['/runs/n1/copy/x.js']\n}`), /by hand/);
   });
 
   it('names the port on which it listens instead', async () => {
-    assert.match(failed({ listensOn: [3000] }), /listens on port 3000 instead/);
-    assert.match(failed({ listensOn: [5001] }), /listens on port 5001, but not on 127\.0\.0\.1/);
+    assert.match(failed({ listensOn: [3000] }), /must use the port that it is given .*, not 3000/);
+    assert.match(
+      failed({ listensOn: [5001] }),
+      /listens on port 5001, but on another address: bind to 127\.0\.0\.1/,
+    );
     assert.match(failed({}), /nothing listens/);
     const program =
       'require("net").createServer().listen(0, "127.0.0.1", function () { console.log(this.address().port) })';

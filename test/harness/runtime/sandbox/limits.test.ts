@@ -63,12 +63,12 @@ describe('a node in a sandbox', () => {
         () => reasons.size === 5,
       );
       assert.deepEqual(Object.fromEntries([...reasons].sort()), {
-        n1: 'was ended for using more than 200 MiB of memory',
-        n2: 'was ended for having more than 12 processes',
-        n3: 'was ended for using more than 2 s of processor time',
+        n1: 'was killed for using more than 200 MiB of memory',
+        n2: 'was killed for having more than 12 processes',
+        n3: 'was killed for using more than 2 s of CPU time',
         // Node is told, and decides itself; other programs are ended by a signal.
         n4: 'exited with code 1: EFBIG',
-        n5: 'was ended for writing more than 8 MiB to the disk',
+        n5: 'was killed for writing more than 8 MiB to disk',
       });
       const node = nodeId(6);
       assert.deepEqual(await cluster.perform([{ kind: 'pause', node }]), []);

@@ -103,7 +103,7 @@ describe('the switchboard', () => {
     board.hear(n1, '{"dest":"c1","body":{"type":"read_ok"}}');
     board.hear(n1, `{"dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
     assert.deepEqual(await asked, { type: 'read_ok', in_reply_to: id });
-    assert.deepEqual(Object.keys(board.report().problems), ['it is for a client, and has no "in_reply_to"']);
+    assert.deepEqual(Object.keys(board.report().problems), ['a response to a client has no "in_reply_to"']);
   });
 
   it('knows a storm', async () => {

@@ -27,6 +27,6 @@ describe('a write of Redis that waits for replicas', () => {
     const system = systemOf(databaseOf('redis') as Database, 'netns');
     const sized = (wait: number): unknown => system.sized?.({ wait, minReplicas: 0 }, 3);
     assert.deepEqual(sized(2), { wait: 2, minReplicas: 0 });
-    assert.throws(() => sized(3), /cannot have 3 replicas: give --nodes 4 or more/);
+    assert.throws(() => sized(3), /need 3 replicas besides the primary: use --nodes 4 or more/);
   });
 });

@@ -142,7 +142,7 @@ describe('a submission as a model', () => {
     );
     assert.match(
       submissionWarnings(manifestOf('eventual', { run: ['./node'] }), [])[0] ?? '',
-      /faults of processes/,
+      /no network faults were injected/,
     );
   });
 
@@ -220,7 +220,7 @@ describe('the API of a submission', () => {
     assert.equal(operationsOf({ acquire: {} }).acquire?.result, 'txn.2.2');
     assert.match(
       apiProblems(named('raft'), { api: { operations: { dequeue } } }).join(),
-      /dequeue does not say where its answer holds the result/,
+      /dequeue needs "result"/,
     );
   });
 

@@ -44,8 +44,8 @@ describe('submission.json', () => {
     mkdirSync(join(folder(), 'src'));
     writeFileSync(join(folder(), 'main.py'), '');
     assert.match(refusal(folder()), /has no submission\.json; found: main\.py, src\n.*\n.*"team-7"/);
-    assert.match(refusal(join(folder(), 'nowhere')), /there is no folder .*nowhere/);
-    assert.match(refusal(join(folder(), 'main.py')), /there is no folder .*main\.py/);
+    assert.match(refusal(join(folder(), 'nowhere')), /nowhere is not a folder/);
+    assert.match(refusal(join(folder(), 'main.py')), /main\.py is not a folder/);
   });
 
   it('shows an example, and every problem at once', () => {
@@ -64,13 +64,13 @@ describe('submission.json', () => {
       'run has an unknown placeholder {prt}; did you mean {port}?',
       'env.PEERS has an unknown placeholder {peerPort}; did you mean {peerPorts}?',
       'stdin has an unknown placeholder {x}; there are {id} {index}',
-      'ports has 1 ports, but there are 3 nodes',
+      'ports lists 1 ports, but the cluster has 3 nodes',
       'env.ORDEAL_NODE cannot be set',
-      'env.ORDEAL_CLUSTER cannot be set: the harness recognises its processes by it',
+      'env.ORDEAL_CLUSTER cannot be set: Ordeal uses it to find its processes',
       'api.operations.reed is not a kind of operation; did you mean read?',
       'api.operations.cas has no method',
       'api.operations.cas has an unknown placeholder {ky}; did you mean key?',
-      'an example:',
+      'example:',
     ])
       assert.ok(message.includes(part), `${part} in\n${message}`);
     assert.doesNotMatch(message, /operations\.read /);
@@ -87,8 +87,8 @@ describe('submission.json', () => {
     });
     for (const part of [
       'api.operations.raed is not a kind of operation; did you mean read?',
-      'api.operations.read has {key} neither in its path nor in its body, so every key would be the same',
-      'api.operations.read does not say where its answer holds the result',
+      'api.operations.read must use {key} in its path or body; otherwise the program never receives the key',
+      'api.operations.read needs "result"',
       'api.operations.write has {value} neither',
       'api.operations.enqueue has {key} neither',
       'api.operations.enqueue has {value} neither',
@@ -187,12 +187,12 @@ describe('submission.json', () => {
       assert.deepEqual(readSubmission(path, models), { folder: inner, manifest: needed });
     mkdirSync(join(folder(), 'team-8'));
     writeFileSync(join(folder(), 'team-8', 'submission.json'), text);
-    assert.match(refusal(folder()), /several of its folders have one: .* --submission \S+team-7/);
+    assert.match(refusal(folder()), /several of its subfolders do\. .* --submission \S+team-7/);
     writeFileSync(join(folder(), 'submission.jsn'), text);
     const other = join(folder(), 'other');
     mkdirSync(other);
     writeFileSync(join(other, 'submision.json'), text);
-    assert.match(refusal(other), /is it submision\.json\? Then call it submission\.json/);
+    assert.match(refusal(other), /if you meant submision\.json, rename it to submission\.json/);
   });
 
   describe('with a protocol of its own', () => {
@@ -233,14 +233,14 @@ describe('submission.json', () => {
       });
       for (const part of [
         'no option "x"',
-        'read.path: there is no method /Proxy/Leer (did you mean /node.Proxy/Leer?); there are /node.Proxy/Leer, /node',
+        'read.path: there is no method /Proxy/Leer (did you mean /node.Proxy/Leer?); available methods: /node.Proxy/Leer, /node',
         'write.body: Escritura has no field clabe (did you mean clave?); it has clave, valor',
         'write: Respuesta has no field oc (did you mean ok?); it has ok, valor',
         'dequeue.body: numero is int32, and cannot hold k1',
-        'dequeue.result: ok is bool, which cannot hold what was written',
-        'dequeue.statuses: these are of http',
+        'dequeue.result: ok has type bool, which cannot hold a written value',
+        'dequeue.statuses applies only to HTTP',
         'enqueue.path: /node.Proxy/Seguir is a stream',
-        'api.leader applies to http',
+        'api.leader applies only to HTTP',
       ])
         assert.ok(message.includes(part), `${part} in ${message}`);
     });
@@ -252,12 +252,12 @@ describe('submission.json', () => {
         [{ ...spoken, transport: 'http' }, 'leave out "transport": "http"'],
         [
           { ...spoken, api: undefined },
-          'api maps no operation to a method of node.proto, which has /node.Proxy/Leer',
+          'api must map operations to the methods of node.proto (/node.Proxy/Leer',
         ],
-        [{ ...spoken, api: 'escribir' }, 'with a .proto it maps operations to methods'],
+        [{ ...spoken, api: 'escribir' }, 'when proto is set; map operations to methods'],
         [
           { ...needed, transport: 'grpc', api: { operations: { read } } },
-          '"proto" names a protocol of its own',
+          'set "proto" to use your own service',
         ],
       ] as const)
         assert.ok(refusalOf(wrong).includes(word), `${word} in ${refusalOf(wrong)}`);
