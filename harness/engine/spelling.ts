@@ -29,7 +29,7 @@ export function spellFor(
         )
       : text;
   return commands.replace(
-    /(?<![\w./-])(harness\/[\w/]+\.md|nodes\/host\/kv\.proto|test\/submissions)\b/g,
+    /(?<![\w./-])(harness\/[\w/-]+\.md|nodes\/host\/kv\.proto|test\/submissions)\b/g,
     (path) => relative(folder, join(root, path)),
   );
 }

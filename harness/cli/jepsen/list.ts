@@ -87,7 +87,7 @@ function asText(): string {
     ...named(specs),
     'guarantees (--guarantee)',
     ...guarantees.map((level) => `  ${level}: ${meaningOf(level)}`),
-    'real databases (--system; harness/targets/database/README.md)',
+    'real databases (--system; harness/docs/databases.md)',
     ...databases.flatMap(describeDatabase),
     'Maelstrom programs (--maelstrom)',
     `  --workload: ${namesOf(dialects).join(', ')}`,
@@ -97,7 +97,7 @@ function asText(): string {
     'networks (--latency)',
     `  ${networkForms}`,
     'your own programs',
-    '  --submission DIR: a folder with a submission.json (harness/targets/submission/README.md; examples in test/submissions)',
+    '  --submission DIR: a folder with a submission.json (harness/docs/your-program.md; examples in test/submissions)',
     '',
   ].join('\n');
 }

@@ -36,7 +36,7 @@ describe('the spelling of commands', () => {
     it(how, () => assert.equal(spellFor(program, text, { folder, isPackage }), expected));
 
   it('names files as they are reached from there', () => {
-    const named = ['harness/library.md', 'nodes/host/kv.proto', 'test/submissions'];
+    const named = ['harness/docs/your-program.md', 'nodes/host/kv.proto', 'test/submissions'];
     const program = '/home/me/node_modules/.bin/ordeal';
     const reached = named.map((file) => relative('/home/me', resolve(file)));
     assert.equal(spellFor(program, named.join(' '), { isPackage: true, folder }), reached.join(' '));

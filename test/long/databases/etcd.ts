@@ -1,6 +1,6 @@
 import type { Finding } from '../databases.ts';
 
-/** Findings of the table in harness/targets/database/etcd/README.md. */
+/** Findings of the table in harness/docs/databases.md. */
 export const etcdFindings: readonly Finding[] = [
   {
     name: 'a node that is cut off answers serializable reads from the past',

@@ -1,6 +1,6 @@
 import type { Finding } from '../databases.ts';
 
-/** Findings of the table in harness/targets/database/mariadb/README.md. */
+/** Findings of the table in harness/docs/databases.md. */
 export const mariadbFindings: readonly Finding[] = [
   { name: 'repeatable read loses updates', args: [], verdict: 'violated' },
   {

@@ -1,6 +1,6 @@
 import type { Finding } from '../databases.ts';
 
-/** Findings of the table in harness/targets/database/postgresql/README.md. */
+/** Findings of the table in harness/docs/databases.md. */
 export const postgresqlFindings: readonly Finding[] = [
   {
     name: 'a standby that was promoted lacks acknowledged writes',

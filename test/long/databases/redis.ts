@@ -1,6 +1,6 @@
 import type { Finding } from '../databases.ts';
 
-/** Findings of the table in harness/targets/database/redis/README.md. */
+/** Findings of the table in harness/docs/databases.md. */
 export const redisFindings: readonly Finding[] = [
   { name: 'a failover loses acknowledged writes', args: ['--faults', 'partition'], verdict: 'violated' },
   {
