@@ -76,6 +76,7 @@ const mayImport: Record<string, readonly string[]> = {
     'jsonc-parser',
     'mysql2',
     'pg',
+    'protobufjs',
   ],
   'harness/engine': [
     'nodes/',

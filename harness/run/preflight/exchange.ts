@@ -3,6 +3,7 @@ import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import { exactText } from '../../contract/exactJson.ts';
 import type { Exchange } from '../../contract/results.ts';
 import type { WireOutcome } from '../../contract/world.ts';
+import { shellQuote } from '../../contract/shellQuote.ts';
 import type { Mismatch } from './preflight.ts';
 
 const answerLengthMax = 200;
@@ -26,10 +27,10 @@ export function exchangeOf(
 
 /** Frameworks parse a body as JSON only if Content-Type says so. */
 function curlOf({ method, path, body }: WireRequest, url: string): string {
-  const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
-  if (method === 'GET') return `curl ${quoted(url + path)}`;
-  const data = body === undefined ? '' : ` -H 'Content-Type: application/json' -d ${quoted(exactText(body))}`;
-  return `curl -X ${method} ${quoted(url + path)}${data}`;
+  if (method === 'GET') return `curl ${shellQuote(url + path)}`;
+  const data =
+    body === undefined ? '' : ` -H 'Content-Type: application/json' -d ${shellQuote(exactText(body))}`;
+  return `curl -X ${method} ${shellQuote(url + path)}${data}`;
 }
 
 /** HTML error pages are reduced to their text. */

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import { describeCommand } from './program.ts';
+import { shellCommand } from '../../contract/shellQuote.ts';
 import { NotStarted } from './readiness.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
 import type { SupervisorClient } from './supervisorClient.ts';
@@ -53,7 +53,7 @@ export async function runJob(
     const launch = { node, command, env, workingDirectory, sandbox, ...nothing, ...files };
     await supervisor.order({ kind: 'launch', launch }).catch((error: unknown) => {
       if (error instanceof HarnessError) throw error;
-      throw new NotStarted(`${describeCommand(command)} could not be started: ${(error as Error).message}`);
+      throw new NotStarted(`${shellCommand(command)} could not be started: ${(error as Error).message}`);
     });
     if (signal?.aborted === true) onAbort();
     const how = await ended;

@@ -22,7 +22,7 @@ typedef int sleep_function(clockid_t, int, const struct timespec *, struct times
 typedef int timer_function(int, int, const struct itimerspec *, struct itimerspec *);
 typedef int now_function(clockid_t, struct timespec *);
 
-/* The function of the C library; the next one (libfaketime's) where the library has another name. */
+/* The C library's version of a function, or libfaketime's if the library is not called libc.so.6. */
 static void *of_library(const char *name) {
   void *library = dlopen("libc.so.6", RTLD_LAZY | RTLD_NOLOAD);
   void *found = library == NULL ? NULL : dlsym(library, name);
@@ -30,7 +30,7 @@ static void *of_library(const char *name) {
 }
 
 int clock_nanosleep(clockid_t clock, int flags, const struct timespec *until, struct timespec *left) {
-  /* Threads that look them up at the same time find the same. */
+  /* A race is harmless: every thread finds the same addresses. */
   static sleep_function *faked, *real;
   if (clock == CLOCK_REALTIME) {
     if (faked == NULL) faked = (sleep_function *)dlsym(RTLD_NEXT, "clock_nanosleep");
@@ -40,7 +40,7 @@ int clock_nanosleep(clockid_t clock, int flags, const struct timespec *until, st
   return real(clock, flags, until, left);
 }
 
-/* Whether a timer follows the time of day: the kernel tells which clock it was made with. */
+/* Whether a timerfd uses the wall clock, according to the kernel. */
 static int is_wall_timer(int timer) {
   char path[64];
   char line[128];
@@ -66,7 +66,7 @@ int timerfd_settime(int timer, int flags, const struct itimerspec *due, struct i
 
 enum { NS = 1000000000 };
 
-/* A moment of the moved clock, as the right one tells it; there may be none, and other clocks are not moved. */
+/* Converts a deadline on the faked wall clock to real time. NULL and other clocks pass through. */
 static const struct timespec *by_right_clock(clockid_t clock, const struct timespec *until, struct timespec *told) {
   static now_function *real;
   struct timespec moved, right;
@@ -81,7 +81,7 @@ static const struct timespec *by_right_clock(clockid_t clock, const struct times
   return told;
 }
 
-/* Defines a function that waits until a moment of the clock. */
+/* Defines a wrapper for a function that waits until a deadline. */
 #define WAITS(clock, result, name, parameters, arguments) \
   result name parameters { \
     static result(*real) parameters; \

@@ -9,12 +9,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Damage } from '../../contract/world.ts';
+import { shellCommand } from '../../contract/shellQuote.ts';
 import { damageJournal, unsyncedBytes } from './damage.ts';
 import { faketimeName } from './faketime.ts';
 import { freePort } from './freePort.ts';
 import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
-import { describeCommand, type NodePlace, type NodeProgram, type ProgramOf } from './program.ts';
+import type { NodePlace, NodeProgram, ProgramOf } from './program.ts';
 import { foundPortTaken, listeningPorts, portTrouble, WrongPort } from './portTrouble.ts';
 import { accepts, acceptsWithin, describeNeverReady, NotStarted } from './readiness.ts';
 import { spawnHint } from './spawnHint.ts';
@@ -307,7 +308,7 @@ export class NodeSlot {
     const [name = ''] = program.command;
     return new NotStarted(
       `node ${this.place.node} could not be started: ${error.message}\n` +
-        `  command: ${describeCommand(program.command)}\n` +
+        `  command: ${shellCommand(program.command)}\n` +
         `  hint: ${spawnHint(name, error.message)}`,
     );
   }

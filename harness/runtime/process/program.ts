@@ -35,10 +35,3 @@ export interface NodeProgram {
 }
 
 export type ProgramOf = (place: NodePlace) => NodeProgram;
-
-/** A command as it could be typed into a shell. */
-export function describeCommand(command: readonly string[]): string {
-  return command
-    .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`))
-    .join(' ');
-}

@@ -6,7 +6,8 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startHint, type Unready } from './startHint.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import { describeCommand, type NodePlace, type NodeProgram } from './program.ts';
+import { shellCommand } from '../../contract/shellQuote.ts';
+import type { NodePlace, NodeProgram } from './program.ts';
 import type { Exit } from './supervisor/control.ts';
 
 /** A process failed to build or start. The caller decides whether the harness or the user's program is at fault. */
@@ -69,7 +70,7 @@ export function describeNeverReady(failure: NeverReady): string {
     printed.text === '' ? ['    (nothing)'] : printed.text.split('\n').map((line) => `    ${line}`);
   return [
     `node ${place.node} ${describeFailure(failure)}`,
-    `  command: ${describeCommand(program.command)}`,
+    `  command: ${shellCommand(program.command)}`,
     ...(program.workingDirectory === undefined ? [] : [`  in: ${program.workingDirectory}`]),
     `  last lines of output (${printed.file}):`,
     ...lines,

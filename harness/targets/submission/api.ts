@@ -120,8 +120,7 @@ export function apiProblems(model: NodeModel, manifest: Spoken): readonly string
         (name) => `${where} has an unknown placeholder {${name}}; ${nearestOf(name, known)}`,
       ),
       ...missingPlaceholders(kind, usual, operation).map(
-        (name) =>
-          `${where} must use {${name}} in its path or body; otherwise the program never receives the ${name}`,
+        (name) => `${where} must use {${name}} in its path or body; otherwise the program never receives it`,
       ),
       ...(answering.has(kind) && operation.result === undefined
         ? [

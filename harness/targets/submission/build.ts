@@ -4,8 +4,8 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Interrupted } from '../../contract/exit.ts';
 import type { Submission } from '../../contract/submission.ts';
+import { shellCommand } from '../../contract/shellQuote.ts';
 import type { Job, JobEnd, RunJob } from '../../runtime/process/job.ts';
-import { describeCommand } from '../../runtime/process/program.ts';
 import { describeExit, NotStarted } from '../../runtime/process/readiness.ts';
 import { within } from '../../runtime/process/supervisor/processGroup.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
@@ -59,7 +59,7 @@ export async function build(options: BuildOptions): Promise<string> {
   throw new Failure(
     [
       `the build of ${name} ${describeEnd(end)}`,
-      `  command: ${describeCommand(command)}`,
+      `  command: ${shellCommand(command)}`,
       `  in: ${workingDirectory}`,
       `  last lines of output (${output}):`,
       ...(await lastLines(end, output)).map((line) => `    ${line}`),

@@ -238,7 +238,7 @@ describe('the first look at a program', () => {
     const failing = store((asked) => (writes(asked) ? says(500, 'Internal Server Error') : null));
     assert.equal(look(failing).endedMs, null);
     assert.equal(look(failing, { printed: "KeyError: 'key'" }).endedMs, null, 'the body has that one');
-    assert.match(look(failing, { printed: "KeyError: 'clave'" }).found['write'] ?? '', /has no 'clave'/);
+    assert.match(look(failing, { printed: "KeyError: 'clave'" }).found['write'] ?? '', /body lacks 'clave'/);
   });
 
   it('lets a program say that it did not do it: followers may not be there yet', () => {

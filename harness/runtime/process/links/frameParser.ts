@@ -19,7 +19,7 @@ const headBytesMax = 64 * 1024;
 /** Enough to tell a method or a protocol from anything else. */
 const startBytes = 24;
 
-/** Says how many bytes of body follow this head, or `opaque`. */
+/** The length of the body that follows a header, or `opaque`. */
 type BodyRule = (head: HttpHead) => number | 'opaque';
 
 interface Grammar {

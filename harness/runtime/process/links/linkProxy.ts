@@ -39,7 +39,7 @@ export class LinkProxy implements RuleWatcher {
     this.listenPort = await listenOnFreePort(this.server);
   }
 
-  /** `refuse` really closes the port, so that the kernel refuses; every other mode has it open. */
+  /** `refuse` closes the port, so that the kernel refuses connections. Every other mode keeps it open. */
   onRule(): void {
     const wanted = this.there.rule.mode !== 'refuse';
     if (wanted === this.server.listening) return;

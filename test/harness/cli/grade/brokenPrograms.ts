@@ -42,7 +42,7 @@ export const brokenPrograms: Readonly<Record<string, Program>> = {
   'eats-memory': {
     // No more than shows it, since other tests run beside this one.
     answer: `globalThis.kept ??= Buffer.alloc(1.2 * 2 ** 30, 1)`,
-    lostFor: /ended for using more than 1024 MiB of memory/,
+    lostFor: /killed for using more than 1024 MiB of memory/,
   },
   'answers-html': {
     answer: `response.writeHead(200, { 'Content-Type': 'text/html' }).end('<h1>It works!</h1>')`,

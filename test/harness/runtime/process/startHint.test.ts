@@ -43,7 +43,11 @@ describe('what to do about a program that does not start', () => {
     assert.match(crashed("Error: Cannot find module 'express'\nRequire stack:"), /'express'.*npm install/);
     assert.match(crashed("ModuleNotFoundError: No module named 'flask'"), /'flask'.*pip/);
     assert.match(crashed("/usr/bin/env: 'python3\\r': No such file"), /Windows line endings.*"python3"/);
-    assert.match(crashed("Error: Cannot find module './lib/store.js'"), /by hand/, 'that is no package');
+    assert.match(
+      crashed("Error: Cannot find module './lib/store.js'"),
+      /run the command above/,
+      'that is no package',
+    );
   });
 
   it('names the file that "run" has wrong', () => {
@@ -51,7 +55,7 @@ describe('what to do about a program that does not start', () => {
     const node = "Error: Cannot find module '/runs/n1/copy/nodes.mjs'\n  code: 'MODULE_NOT_FOUND',\n";
     assert.match(crashed(python), /nodes\.py does not exist .*"run"/);
     assert.match(crashed(`${node}  requireStack: []\n}`), /nodes\.mjs does not exist .*"run"/);
-    assert.match(crashed(`${node}  requireStack: ['/runs/n1/copy/x.js']\n}`), /by hand/);
+    assert.match(crashed(`${node}  requireStack: ['/runs/n1/copy/x.js']\n}`), /run the command above/);
   });
 
   it('names the port on which it listens instead', async () => {
@@ -60,7 +64,7 @@ describe('what to do about a program that does not start', () => {
       failed({ listensOn: [5001] }),
       /listens on port 5001, but on another address: bind to 127\.0\.0\.1/,
     );
-    assert.match(failed({}), /nothing listens/);
+    assert.match(failed({}), /running but not listening/);
     const program =
       'require("net").createServer().listen(0, "127.0.0.1", function () { console.log(this.address().port) })';
     const child = spawn('node', ['-e', program], { detached: true });

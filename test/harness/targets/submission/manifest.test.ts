@@ -63,12 +63,12 @@ describe('submission.json', () => {
       'option "resolve" must be one of lww, siblings, not "mine"',
       'run has an unknown placeholder {prt}; did you mean {port}?',
       'env.PEERS has an unknown placeholder {peerPort}; did you mean {peerPorts}?',
-      'stdin has an unknown placeholder {x}; there are {id} {index}',
+      'stdin has an unknown placeholder {x}; expected one of {id} {index}',
       'ports lists 1 ports, but the cluster has 3 nodes',
       'env.ORDEAL_NODE cannot be set',
       'env.ORDEAL_CLUSTER cannot be set: Ordeal uses it to find its processes',
       'api.operations.reed is not a kind of operation; did you mean read?',
-      'api.operations.cas has no method',
+      'api.operations.cas needs a "method"',
       'api.operations.cas has an unknown placeholder {ky}; did you mean key?',
       'example:',
     ])
@@ -87,14 +87,14 @@ describe('submission.json', () => {
     });
     for (const part of [
       'api.operations.raed is not a kind of operation; did you mean read?',
-      'api.operations.read must use {key} in its path or body; otherwise the program never receives the key',
+      'api.operations.read must use {key} in its path or body; otherwise the program never receives it',
       'api.operations.read needs "result"',
-      'api.operations.write has {value} neither',
-      'api.operations.enqueue has {key} neither',
-      'api.operations.enqueue has {value} neither',
+      'api.operations.write must use {value}',
+      'api.operations.enqueue must use {key}',
+      'api.operations.enqueue must use {value}',
     ])
       assert.ok(unsaid.includes(part), `${part} in\n${unsaid}`);
-    assert.doesNotMatch(unsaid, /write says \{key\}/);
+    assert.doesNotMatch(unsaid, /write must use \{key\}/);
     const good = [
       { model: 'eventual', operations: { write: { body: { '{key}': '{value}' } } } },
       { model: 'raft', operations: { transfer: { body: { txn: ['{from}', '{to}', '{-amount}'] } } } },
@@ -119,7 +119,7 @@ describe('submission.json', () => {
       /did you mean "quorum"\?[^]*quorum has no option "s"[^]*unknown placeholder \{option\.q\}/,
     );
     const strange = refusalOf({ ...needed, model: 'my own', run: ['{option.r}', '{prt}'] });
-    assert.match(strange, /there are raft, /);
+    assert.match(strange, /available models: raft, /);
     assert.match(strange, /\{prt\}/);
     assert.doesNotMatch(strange, /option\.r/);
   });
@@ -239,7 +239,7 @@ describe('submission.json', () => {
         'dequeue.body: numero is int32, and cannot hold k1',
         'dequeue.result: ok has type bool, which cannot hold a written value',
         'dequeue.statuses applies only to HTTP',
-        'enqueue.path: /node.Proxy/Seguir is a stream',
+        'enqueue.path: /node.Proxy/Seguir is a streaming method',
         'api.leader applies only to HTTP',
       ])
         assert.ok(message.includes(part), `${part} in ${message}`);
@@ -249,7 +249,7 @@ describe('submission.json', () => {
       for (const [wrong, word] of [
         [{ ...spoken, proto: 'nodo.proto' }, 'proto: there is no file nodo.proto'],
         [{ ...spoken, proto: 'node.txt' }, 'proto must match'],
-        [{ ...spoken, transport: 'http' }, 'leave out "transport": "http"'],
+        [{ ...spoken, transport: 'http' }, 'remove "transport": "http"'],
         [
           { ...spoken, api: undefined },
           'api must map operations to the methods of node.proto (/node.Proxy/Leer',

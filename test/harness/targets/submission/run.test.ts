@@ -317,8 +317,8 @@ describe('a run of a submission', () => {
         /partition cannot be injected into x: its command names no peers/,
       ],
       [{ run: ['x'], ports: [5001, 5002, 5003] }, ['--nodes', '4'], /fixes the ports of 3 nodes/],
-      [{ run: ['x', '{peers}'] }, ['--model', 'raft'], /give one of them/],
-      [{ run: ['x', '{peers}'] }, ['--bug', 'y'], /a submission has none/],
+      [{ run: ['x', '{peers}'] }, ['--model', 'raft'], /cannot be used together/],
+      [{ run: ['x', '{peers}'] }, ['--bug', 'y'], /--bug applies only to reference models/],
       [
         { run: ['x'], transport: 'grpc', api: { operations: { read: { path: '/r' } }, leader: null } },
         [],
