@@ -48,7 +48,7 @@ export interface Accesses {
 /** The accesses of a history; undefined when it has an operation that is none. O(operations). */
 export function accessesOf(history: History, spec: SequentialSpec): Accesses | undefined {
   const { length, f, outcome, start, end, process, key } = history.operations;
-  const column = (): Int32Array => new Int32Array(length);
+  const column = (): Int32Array => new Int32Array(history.operations.length);
   const columns = {
     row: column(),
     kind: new Uint8Array(length),
@@ -79,9 +79,20 @@ export function accessesOf(history: History, spec: SequentialSpec): Accesses | u
     columns.end[at] = isOk ? (end[row] ?? 0) : never;
     at++;
   }
-  const filled = Object.entries(columns).map(([name, values]) => [name, values.subarray(0, at)]);
-  const counts = { length: at, keyCount: spec.byKey ? keys.count : 1, sessionCount: sessions.count };
-  return { history, ...counts, ...(Object.fromEntries(filled) as typeof columns) };
+  return {
+    history,
+    length: at,
+    keyCount: spec.byKey ? keys.count : 1,
+    sessionCount: sessions.count,
+    row: columns.row.subarray(0, at),
+    kind: columns.kind.subarray(0, at),
+    key: columns.key.subarray(0, at),
+    session: columns.session.subarray(0, at),
+    seen: columns.seen.subarray(0, at),
+    left: columns.left.subarray(0, at),
+    start: columns.start.subarray(0, at),
+    end: columns.end.subarray(0, at),
+  };
 }
 
 /** The id of a value before the first operation, as accesses name it. */
