@@ -1,9 +1,9 @@
 /**
- * What the documentation says about Slurm, done: a controller and a node of its own, on this machine, grade in an array of jobs. They
- * live in a world where nobody else reaches them, and which ends with them.
+ * Follows the manual's Slurm section: a private controller and node grade submissions in a job array. Both run in namespaces
+ * of their own, so nothing else can reach them and they end with the test.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { availableParallelism, hostname, tmpdir } from 'node:os';
+import { availableParallelism, hostname, tmpdir, userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
 import { $ } from '../../harness/build/shell.ts';
 import type { Gradebook } from '../../harness/contract/grading.ts';
@@ -16,15 +16,18 @@ import { lackingProgram } from '../programs.ts';
 import type { Unit } from './unit.ts';
 
 const page = 'harness/docs/grading.md';
-const limitMs = 5 * 60_000;
+/** Only ends a hang: the unit takes a tenth of this. */
+const limitMs = 15 * 60_000;
+const { username, uid, gid } = userInfo();
 
-/** Without authentication, since only those in the same world can ask. */
+/** No authentication, since only this test can connect. */
 const settings = (folder: string): string => {
   const [name = ''] = hostname().split('.', 1);
   return `
 ClusterName=ordeal
 SlurmctldHost=${name}(127.0.0.1)
-SlurmUser=root
+SlurmUser=${username}
+SlurmdUser=${username}
 AuthType=auth/none
 CredType=cred/none
 StateSaveLocation=${folder}/controller
@@ -38,11 +41,19 @@ PartitionName=all Nodes=ALL Default=YES
 `;
 };
 
-/** Slurm resolves no names where there is no address but those of loopback. */
+/** Slurm resolves no names on a machine that has only loopback addresses. */
+const addAddress = 'ip address add 10.78.0.1/32 dev lo && exec "$@"';
+
+/** An ordinary user is mapped to root in the namespaces. Slurm would then call setgroups, which is denied, so map them back. */
+const asUser = uid === 0 ? [] : ['unshare', `--map-user=${uid}`, `--map-group=${gid}`];
+
 const startSlurm = `
-ip address add 10.78.0.1/32 dev lo
-slurmctld -D 2>controller.log & slurmd -D 2>node.log &
-until sinfo --noheader --format=%T 2>&1 | grep -q idle; do sleep 0.2; done`;
+slurmctld -D 2>controller.log & controller=$!
+slurmd -D 2>node.log & node=$!
+until sinfo --noheader --format=%T 2>&1 | grep -q idle; do
+  kill -0 $controller && kill -0 $node || { tail controller.log node.log >&2; exit 1; }
+  sleep 0.2
+done`;
 
 /** The first code block in this language in the page's Slurm section. */
 function blockOf(language: string): string {
@@ -54,7 +65,7 @@ function blockOf(language: string): string {
 
 async function scoresAfter(folder: string, script: string): Promise<string> {
   const env = { ...process.env, PATH: systemPath(), SLURM_CONF: join(folder, 'slurm.conf') };
-  const command = isolatedCommand(['sh', '-ec', script]);
+  const command = isolatedCommand(['sh', '-c', addAddress, 'sh', ...asUser, 'sh', '-ec', script]);
   await $({ cwd: folder, env, timeout: limitMs, timeoutSignal: 'SIGKILL' })`exec ${command}`;
   const { submissions } = JSON.parse(
     readFileSync(join(folder, 'grades/gradebook.json'), 'utf8'),
