@@ -1,4 +1,4 @@
-/** What a subject costs, and what speaks against it: the one that costs least is the cheapest (answers.ts). */
+/** Ranks subjects for the recommendations: by their weaknesses first, then by cost, which is mean latency. */
 import type { LoadResults, Measured, Staleness, SubjectResults, Times } from '../contract/bench.ts';
 import {
   failedShare,

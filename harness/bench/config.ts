@@ -70,7 +70,7 @@ export function resumedConfig(stored: BenchConfig, given: Partial<BenchConfig>, 
   });
   if (differences.length === 0) return stored;
   throw new UsageError(
-    `${folder} answers another question: ${differences.join('; ')}. It was\n  ${reproCommand(stored)}\n` +
-      `To go on with it give --resume alone; without --resume a new benchmark begins.`,
+    `${folder} was started with different options: ${differences.join('; ')}. Its command was\n  ${reproCommand(stored)}\n` +
+      `Use --resume alone to continue it, or omit --resume to start a new benchmark.`,
   );
 }

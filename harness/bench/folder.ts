@@ -55,7 +55,7 @@ export class BenchFolder {
     const [place] = places;
     if (place === undefined)
       throw new UsageError(
-        `there is nothing to resume in ${resolve(out)}: no ${journalName}, and no ${latestName} with one. Leave out --resume to begin a benchmark`,
+        `there is nothing to resume in ${resolve(out)}: neither ${journalName} nor ${latestName}/${journalName} exists. Omit --resume to start a new benchmark`,
       );
     const path = realpathSync(place);
     const { head, entries } = readJournal(join(path, journalName));
@@ -66,7 +66,7 @@ export class BenchFolder {
     return [...this.results.keys()];
   }
 
-  /** The result of a step that was measured earlier. */
+  /** The result of a step, if the journal has it. */
   stored<T>(step: string): T | undefined {
     return this.results.get(step) as T | undefined;
   }
@@ -89,9 +89,7 @@ export class BenchFolder {
     try {
       appendFileSync(file, `${JSON.stringify(value)}\n`);
     } catch (error) {
-      throw new HarnessError(
-        `${file} cannot be written: ${messageOf(error)}. What was measured until then is kept`,
-      );
+      throw new HarnessError(`cannot write ${file}: ${messageOf(error)}. Earlier measurements are saved`);
     }
   }
 }
@@ -108,10 +106,12 @@ function readJournal(file: string): { readonly head: Head; readonly entries: rea
       try {
         return JSON.parse(line) as unknown;
       } catch {
-        throw new UsageError(`${file}:${at + 1} is damaged, so the benchmark cannot go on; begin a new one`);
+        throw new UsageError(
+          `${file}:${at + 1} is corrupt, so the benchmark cannot be resumed. Start a new one`,
+        );
       }
     });
   if ((head as Partial<Head> | undefined)?.version !== 1)
-    throw new UsageError(`${file} is not the journal of a benchmark that this version can go on with`);
+    throw new UsageError(`${file} is not a benchmark journal that this version of Ordeal can resume`);
   return { head: head as Head, entries: entries as Entry[] };
 }

@@ -75,7 +75,7 @@ async function simulate(
   const all = [...measured.values()];
   if (all.length < subjects.length || all.some(({ loads }) => loads.length > 0))
     return { measured, error: null };
-  return { measured: new Map(), error: new HarnessError(all[0]?.verdict.why ?? 'nothing was answered') };
+  return { measured: new Map(), error: new HarnessError(all[0]?.verdict.why ?? 'no system responded') };
 }
 
 async function runShortlist(

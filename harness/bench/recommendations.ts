@@ -1,15 +1,13 @@
 /**
- * The two sentences on top of the report: the cheapest subject that is linearizable, and the cheapest whose reads are
- * 99.9 % fresh after 10 ms.
+ * The two recommendations of a benchmark: the best linearizable subject, and the best one with 99.9 % fresh reads after 10 ms.
  *
- * Cheapest is the least mean response time of the first load, reads and writes as they are mixed there: the time that
- * clients spend waiting, and by Little's law what they keep open meanwhile. Differences below 5 % count as none; then the
- * smaller cluster is the cheaper one, and among equals what is linearizable. Subjects whose reads or writes stop when one
- * node is down come after all others, however fast: who replicates wants to survive that. Last come those whose operations
- * fail without any reason, since the mean is that of what succeeded. Both are named beside the recommendation.
+ * The cost of a subject is its mean response time under the primary load: the time that clients spend waiting and, by Little's
+ * law, the number of requests in flight. Costs within 5 % tie; the smaller cluster then wins, and after that the linearizable
+ * subject. Subjects that are unavailable with one node down rank below all others, since surviving that is the point of
+ * replication. Subjects with errors in the absence of faults rank last, because the mean covers successful operations only.
  *
- * Nothing is recommended for what was not decided. Linearizable is what claims to be and was never seen otherwise, since
- * runs without a violation alone prove nothing. A share of fresh reads counts with its interval, or with a reason to expect it.
+ * Nothing is recommended without evidence. Runs without a violation prove nothing, so a subject counts as linearizable only if
+ * it also claims to be. A share of fresh reads needs its confidence interval, a prediction or a guarantee to support it.
  */
 import type { Recommendation, Comparison, Measured, Staleness, SubjectResults } from '../contract/bench.ts';
 import { primaryMode, isBroken, wasLinearizable } from '../contract/benchFindings.ts';
@@ -33,11 +31,11 @@ const freshAfterMs = 10;
 
 interface Requirement {
   readonly name: Recommendation['question'];
-  /** `r=1 w=2 is the cheapest …` */
+  /** Completes `r=1 w=2 is the best …`. */
   readonly is: string;
-  /** `None of these …`. What nobody claims may still be so, or not: no run can show it. */
+  /** Completes `No configuration …`. Runs cannot prove a guarantee that is not claimed, so it may hold or not. */
   readonly none: (candidates: readonly Candidate[]) => string;
-  /** What would decide it. */
+  /** What it takes to get a definite result. */
   readonly open?: string;
   decide(subject: SubjectResults): Validity;
 }
@@ -45,7 +43,7 @@ interface Requirement {
 const requirements: readonly Requirement[] = [
   {
     name: 'linearizable',
-    is: 'that is linearizable',
+    is: 'linearizable configuration',
     none: (candidates) =>
       candidates.every(({ results }) => isBroken(results) || wasLinearizable(results) === false)
         ? 'is linearizable'
@@ -54,9 +52,9 @@ const requirements: readonly Requirement[] = [
   },
   {
     name: 'fresh',
-    is: 'whose reads are 99.9 % fresh after 10 ms',
-    none: () => 'has 99.9 % of its reads fresh after 10 ms',
-    open: 'It takes some 4,000 reads without a stale one, or a reason to expect as much.',
+    is: 'configuration with 99.9 % fresh reads after 10 ms',
+    none: () => 'has 99.9 % fresh reads after 10 ms',
+    open: 'Confirming 99.9 % takes about 4,000 reads with none stale, or a prediction or guarantee that supports it.',
     decide: isFresh,
   },
 ];
@@ -76,7 +74,11 @@ export function recommend(
     candidates,
     comparisons: mode === 'real' ? comparisons : [],
     isUnfinished,
-    all: isUnfinished ? 'that was measured so far' : missing > 0 ? 'that answered' : 'of these',
+    all: isUnfinished
+      ? 'configuration measured so far'
+      : missing > 0
+        ? 'configuration that responded'
+        : 'configuration',
   };
   return requirements.map((requirement) => {
     const recommendation = recommendationFor(requirement, found);
@@ -85,7 +87,7 @@ export function recommend(
       ...recommendation,
       details: [
         ...recommendation.details,
-        `${missing} of ${subjects.length} were not measured, or answered nothing.`,
+        `${missing} of ${subjects.length} configurations were not measured or did not respond.`,
       ],
     };
   });
@@ -96,7 +98,7 @@ interface Found {
   readonly comparisons: readonly Comparison[];
   /** What has yet to be measured may be cheaper. */
   readonly isUnfinished: boolean;
-  /** What the candidates are, after `None`. */
+  /** Describes the candidates, after `No`. */
   readonly all: string;
 }
 
@@ -112,14 +114,14 @@ function recommendationFor(requirement: Requirement, found: Found): Recommendati
   return {
     question: requirement.name,
     subject: best.name,
-    sentence: `${best.name} is ${isUnfinished ? 'so far ' : ''}the cheapest ${requirement.is}: ${costOf(best)}.`,
+    sentence: `${best.name} is the best ${requirement.is}${isUnfinished ? ' so far' : ''}: ${costOf(best)}.`,
     details: [
       ...onFewerNodes(best, suitable),
       ...comparedWithFastest(best, candidates, requirement),
       ...failuresOf(best),
       ...claimOf(best),
       ...(candidates.some(wasDisturbed)
-        ? ['The machine was disturbed meanwhile, so another run may say otherwise.']
+        ? ['The machine was busy during the benchmark, so another run may give a different result.']
         : []),
       ...warningsOf(best, suitable),
       ...perhapsByChance(best, suitable, comparisons),
@@ -135,32 +137,32 @@ function withoutAny(
 ): Pick<Recommendation, 'sentence' | 'details'> {
   if (candidates.length === 0)
     return {
-      sentence: `Nothing was measured yet that could be the cheapest ${requirement.is}.`,
+      sentence: `There are no measurements yet to find the best ${requirement.is}.`,
       details: [],
     };
   if (open.length === 0)
     return {
-      sentence: `None ${all} ${requirement.none(candidates)}.`,
+      sentence: `No ${all} ${requirement.none(candidates)}.`,
       details: requirement.name === 'fresh' ? freshestOf(candidates) : [],
     };
   return {
-    sentence: `Which is the cheapest ${requirement.is} was not decided.`,
+    sentence: `The best ${requirement.is} is unknown.`,
     details: [...undecided(open), ...(requirement.open ? [requirement.open] : [])],
   };
 }
 
-/** How far from enough they are. */
+/** Shows how close the best candidate comes. */
 function freshestOf(candidates: readonly Candidate[]): string[] {
   const shares = candidates.flatMap(({ name, results }) => {
     const fresh = isBroken(results) ? null : leastFreshOf(results);
     return fresh === null ? [] : [{ name, fresh }];
   });
   const [first] = shares.sort((a, b) => b.fresh - a.fresh);
-  return first ? [`The freshest is ${first.name}: ${share(first.fresh)}.`] : [];
+  return first ? [`The closest is ${first.name}, with ${share(first.fresh)}.`] : [];
 }
 
 function undecided(open: readonly Candidate[]): string[] {
-  return open.length === 0 ? [] : [`Undecided: ${namesOf(open)}.`];
+  return open.length === 0 ? [] : [`Not enough evidence for: ${namesOf(open)}.`];
 }
 
 function wasDisturbed({ load }: Candidate): boolean {
@@ -182,7 +184,9 @@ function perhapsByChance(
 }
 
 function failuresOf({ failed }: Candidate): string[] {
-  return failed === 0 ? [] : [`${percent(failed, 1)} of its operations failed, which no latency tells.`];
+  return failed === 0
+    ? []
+    : [`${percent(failed, 1)} of its operations failed; the latencies do not include them.`];
 }
 
 /** Reads may be fresh until a node is lost, and what it had acknowledged with it. */
@@ -190,12 +194,12 @@ function claimOf({ results: { claim } }: Candidate): string[] {
   return claim.guarantees.length === 0 ? [`It guarantees nothing: ${claim.because}.`] : [];
 }
 
-/** Not everybody has more machines for a little less time. */
+/** A slightly lower latency may not be worth more machines. */
 function onFewerNodes(best: Candidate, suitable: readonly Candidate[]): string[] {
   const smaller = cheapestOf(
     suitable.filter((other) => nodesOf(other) < nodesOf(best) && flawsOf(other) <= flawsOf(best)),
   );
-  return smaller ? [`On ${nodesOf(smaller)} nodes it is ${smaller.name}: ${costOf(smaller)}.`] : [];
+  return smaller ? [`On ${nodesOf(smaller)} nodes, the best is ${smaller.name}: ${costOf(smaller)}.`] : [];
 }
 
 function comparedWithFastest(
@@ -205,7 +209,7 @@ function comparedWithFastest(
 ): string[] {
   const broken = candidates.filter(({ results, meanMs }) => isBroken(results) && meanMs < best.meanMs);
   const fastest = cheapestOf(candidates.filter(({ results }) => !isBroken(results)));
-  const ofWhich = broken.length > 0 ? 'that keeps what it claims' : 'of all';
+  const ofWhich = broken.length > 0 ? 'without a violation' : 'overall';
   const fresh = name === 'fresh' && fastest ? pointOf(fastest.staleness) : undefined;
   const butStale = fresh ? `, and ${share(fresh.fresh)} of its reads are fresh` : '';
   return [
@@ -213,10 +217,10 @@ function comparedWithFastest(
       ? [`The fastest ${ofWhich} is ${fastest.name}: ${costOf(fastest)}${butStale}.`]
       : []),
     ...(fastest === best && broken.length === 0
-      ? [`Nothing that was measured is faster${candidates[0] === best ? '' : ' by more than 5 %'}.`]
+      ? [`No other configuration is faster${candidates[0] === best ? '' : ' by more than 5 %'}.`]
       : []),
     ...(broken.length > 0
-      ? [`Faster, but seen to break what is claimed: ${namesOf(broken, nodesOf(best))}.`]
+      ? [`Faster, but violated the claimed guarantee: ${namesOf(broken, nodesOf(best))}.`]
       : []),
   ];
 }
@@ -229,7 +233,7 @@ function warningsOf(best: Candidate, suitable: readonly Candidate[]): string[] {
     : [];
   if (best.stops !== null)
     return [
-      `Its ${best.stops} fail while one node is down${others.every(({ stops }) => stops !== null) ? ', as with all that qualify' : ''}.`,
+      `Its ${best.stops} fail while one node is down${others.every(({ stops }) => stops !== null) ? ', as in every configuration that qualifies' : ''}.`,
       ...beside,
     ];
   const [fragile] = others.filter(
@@ -240,9 +244,9 @@ function warningsOf(best: Candidate, suitable: readonly Candidate[]): string[] {
   );
   return [
     ...beside,
-    ...(best.wasNodeDown ? [] : ['Whether it goes on while one node is down was not measured.']),
+    ...(best.wasNodeDown ? [] : ['Its availability with one node down was not measured.']),
     ...(fragile ? [`${fragile.name} is faster, but its ${fragile.stops} fail while one node is down.`] : []),
-    ...(alike.length > 0 ? [`About as cheap, within 5 %: ${namesOf(alike, nodesOf(best))}.`] : []),
+    ...(alike.length > 0 ? [`Within 5 % of its latency: ${namesOf(alike, nodesOf(best))}.`] : []),
   ];
 }
 
@@ -250,7 +254,7 @@ function pointOf(staleness: Staleness | null): Staleness['fresh'][number] | unde
   return staleness?.fresh.find(({ afterMs }) => afterMs === freshAfterMs);
 }
 
-/** In the mode where fewer reads were fresh; null where nobody looked. */
+/** In the mode where fewer reads were fresh; null if staleness was not measured. */
 function leastFreshOf(results: SubjectResults): number | null {
   const found = measurementsOf(results).flatMap(({ staleness }) => pointOf(staleness)?.fresh ?? []);
   return found.length === 0 ? null : Math.min(...found);

@@ -42,7 +42,7 @@ export function checkProbes(measured: Measured, claimed: readonly Guarantee[]): 
   const stale = measured.staleness?.fresh.find(({ fresh }) => fresh < 1);
   if (stale === undefined || !claimed.some((level) => implies(level, 'regular'))) return measured;
   const { afterMs, reads, fresh } = stale;
-  const why = `${Math.round(reads * (1 - fresh))} of ${reads} reads that began ${afterMs} ms after the acknowledgement of a write did not show it`;
+  const why = `${Math.round(reads * (1 - fresh))} of ${reads} reads were stale ${afterMs} ms after a write was acknowledged`;
   const { runs } = measured.verdict;
   return { ...measured, verdict: { valid: false, linearizable: false, runs, why } };
 }

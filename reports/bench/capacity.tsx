@@ -1,4 +1,4 @@
-/** How many operations a second are done when ever more clients ask: closed loops until more clients bring nothing more. */
+/** Throughput and latency in a closed loop, as the number of clients grows. */
 import { scaleLinear, scaleLog } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Capacity as CapacityResults } from '../../harness/contract/bench.ts';
@@ -26,19 +26,19 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
   const most = Math.max(...steps.map(({ perSecond }) => perSecond));
   const times = steps.flatMap(({ p50 }) => (p50 !== null && p50 > 0 ? [p50] : []));
   const x = scaleLog([clients[0] ?? 1, Math.max(2, clients.at(-1) ?? 2)], [0, linesWidth(subjects)]);
-  const xName = 'clients that ask without pause';
+  const xName = 'concurrent clients';
   const ticked = clients.filter((_, at) => clients.length <= ticksMax || at % 2 === 0);
   const xTicks = ticked.map((number) => ({ at: x(number), text: String(number) }));
   const yRate = scaleLinear([0, most * 1.05], [plotHeight, 0]);
   const yTime = scaleLog([Math.min(...times) / 1.2, Math.max(...times) * 1.2], [plotHeight, 0]);
   return (
     <section id="capacity">
-      <h2>How much they can do {modeNames[mode]}</h2>
+      <h2>Throughput {modeNames[mode]}</h2>
       <div class="columns">
         <Lines
           id="capacity-clients"
           title="Operations per second"
-          description="Throughput by number of clients that ask without pause, a line for each configuration."
+          description="Throughput by number of concurrent clients, one line per configuration."
           xName={xName}
           xTicks={xTicks}
           yTicks={yRate.ticks(5).map((rate) => ({ at: yRate(rate), text: count(rate) }))}
@@ -50,7 +50,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
           <Lines
             id="capacity-latency"
             title="Median latency"
-            description="Median latency by number of clients that ask without pause, a line for each configuration."
+            description="Median latency by number of concurrent clients, one line per configuration."
             xName={xName}
             xTicks={xTicks}
             yTicks={latencyTicks(yTime)}

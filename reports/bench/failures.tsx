@@ -1,4 +1,4 @@
-/** What is left while something is broken, and how soon all is well again. */
+/** Availability during each kind of failure, and the time to recover. */
 import type { JSX } from 'preact';
 import type { FailureResults } from '../../harness/contract/bench.ts';
 import { stoppedBy } from '../../harness/contract/benchFindings.ts';
@@ -10,8 +10,8 @@ import type { SubjectView } from './view.ts';
 
 const names: Readonly<Record<FailureResults['failure'], string>> = {
   'node-down': 'One node down',
-  'minority-cut': 'A minority cut off',
-  'leader-killed': 'The leader killed',
+  'minority-cut': 'Minority partitioned',
+  'leader-killed': 'Leader killed',
 };
 
 export function Failures({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element | null {
@@ -24,11 +24,11 @@ export function Failures({ subjects }: { readonly subjects: readonly SubjectView
   if (kinds.length === 0) return null;
   return (
     <section id="failures">
-      <h2>When something fails</h2>
+      <h2>Availability during failures</h2>
       <p class="note">
-        The share of reads and writes that were answered meanwhile, the throughput compared with before, and
-        how long it took until all was as before. Whoever leads is spared by the first two; its loss is a case
-        of its own.
+        Each table shows the share of reads and writes that succeeded during the failure, throughput relative
+        to before it, and the time until operations succeeded normally again. If there is a leader, its
+        failure is measured separately.
       </p>
       <div class="columns">
         {kinds.map((kind) => (
@@ -37,7 +37,7 @@ export function Failures({ subjects }: { readonly subjects: readonly SubjectView
               {names[kind]}
               {kind === 'node-down' && kinds.includes('leader-killed') && ', not the leader'}
             </h3>
-            <Table head={['', 'reads', 'writes', 'throughput', 'recovered']}>
+            <Table head={['', 'reads', 'writes', 'throughput', 'recovery time']}>
               {all
                 .filter(({ failure }) => failure.failure === kind)
                 .map(({ subject, failure }) => (
@@ -66,6 +66,6 @@ export function Failures({ subjects }: { readonly subjects: readonly SubjectView
 }
 
 function recoveryInWords(recoveredMs: number | null): string {
-  if (recoveredMs === null) return 'not meanwhile';
-  return recoveredMs === 0 ? 'at once' : milliseconds(recoveredMs);
+  if (recoveredMs === null) return 'did not recover';
+  return recoveredMs === 0 ? 'immediate' : milliseconds(recoveredMs);
 }

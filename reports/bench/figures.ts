@@ -30,7 +30,7 @@ function latency(id: string, name: string, of: (all: Times) => number | null): F
 function fresh(afterMs: number): Figure {
   return {
     id: `fresh-${afterMs}`,
-    name: afterMs === 0 ? 'fresh at once' : `fresh after ${afterMs} ms`,
+    name: afterMs === 0 ? 'fresh after 0 ms' : `fresh after ${afterMs} ms`,
     better: 'more',
     of: ({ measured }) =>
       measured?.staleness?.fresh.find((point) => point.afterMs === afterMs)?.fresh ?? null,
@@ -90,7 +90,7 @@ export function linearizableInWords({ results, measured }: SubjectView): string 
   const claims = results.claim.guarantees;
   if (!claims.includes('linearizable') && !claims.includes('strict-serializable'))
     return '– not claimed to be linearizable';
-  return linearizable === true ? '✓ linearizable' : '? linearizable: undecided';
+  return linearizable === true ? '✓ linearizable' : '? linearizability unknown';
 }
 
 export function whenNodeDown({ measured }: SubjectView): string {

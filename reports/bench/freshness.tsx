@@ -34,7 +34,7 @@ export function Freshness({ subjects }: { readonly subjects: readonly SubjectVie
     <div>
       <Lines
         id="freshness"
-        title="Reads that show a write, so long after it"
+        title="Fresh reads by time since the write"
         description={summary}
         xName="milliseconds since the write was acknowledged"
         xTicks={delays.map((afterMs) => ({ at: x(afterMs), text: String(afterMs) }))}
@@ -60,15 +60,17 @@ function summaryOf(points: readonly Point[]): string {
     predicted === null ? [] : [{ ...point, predicted, apart: Math.abs(point.fresh - predicted) }],
   );
   const [first, ...others] = compared;
-  const dots = 'Dots: measured, with 95 % intervals.';
-  if (!first) return `${dots} Lines join them.`;
+  const dots = 'Dots are measurements, with 95 % confidence intervals.';
+  if (!first) return `${dots} Lines connect them.`;
   const joined =
-    compared.length < points.length ? ' Where nothing can be predicted, lines join the dots.' : '';
+    compared.length < points.length ? ' Where there is no prediction, they connect the dots.' : '';
   const widest = others.reduce((a, b) => (b.apart > a.apart ? b : a), first);
-  const lines = `${dots} Lines: predicted from the latencies.${joined}`;
-  if (widest.apart < 0.0005) return `${lines} Both are the same.`;
+  const lines = `${dots} Lines are predictions from the network latencies.${joined}`;
+  if (widest.apart < 0.0005) return `${lines} Measurements and predictions agree.`;
   // Nothing else makes reads fresher than their latencies do.
   const repaired =
-    widest.fresh - widest.predicted > 0.02 ? ' Repairs, which no latency tells of, make reads fresher.' : '';
-  return `${lines} Both are at most ${(100 * widest.apart).toFixed(1)} percentage points apart (${widest.subject.name} after ${widest.afterMs} ms: ${share(widest.fresh)}, predicted ${share(widest.predicted)}).${repaired}`;
+    widest.fresh - widest.predicted > 0.02
+      ? ' The prediction ignores repair mechanisms, which make reads fresher.'
+      : '';
+  return `${lines} The largest gap is ${(100 * widest.apart).toFixed(1)} percentage points (${widest.subject.name} after ${widest.afterMs} ms: ${share(widest.fresh)}, predicted ${share(widest.predicted)}).${repaired}`;
 }

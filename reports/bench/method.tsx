@@ -1,4 +1,4 @@
-/** How it was measured: the method in a few sentences, the loads, the network, and the line that repeats it. */
+/** The method section: definitions, loads, network, environment, and the command that reproduces the benchmark. */
 import type { JSX } from 'preact';
 import type { LoadResults } from '../../harness/contract/bench.ts';
 import type { Distribution } from '../../harness/contract/latency.ts';
@@ -11,41 +11,41 @@ import { modeNames, type BenchView } from './view.ts';
 
 const sentences: readonly (readonly [what: string, how: string])[] = [
   [
-    'Cheapest',
-    'The least mean latency of the first load, among those whose operations succeed, also while one node is down, if there are any. Differences below 5 % count as none; then the smaller cluster is the cheaper one, and among equals the one that is linearizable.',
+    'Best',
+    'The lowest mean latency under the first load. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % are a tie, which goes to the smaller cluster and then to the linearizable configuration.',
   ],
   [
     'Latency',
-    'Operations begin at random moments (a Poisson process), whether earlier ones have ended or not. Time counts from the moment at which an operation was to begin, so a system that stalls cannot hide it. Operations that failed have none; where they are 1 % or more, that stands beside the name.',
+    'Operations arrive as a Poisson process, whether or not earlier ones have finished. Latency is measured from the scheduled start, so stalls are not hidden. Failed operations are excluded; an error rate of 1 % or more is shown next to the configuration’s name.',
   ],
   [
-    'Operations per second',
-    'What clients get done who ask again as soon as they are answered. On real processes there are ever more of them, until more bring nothing more. They ask the leader, if there is one, also what others could answer. Over gRPC other clients ask, which cost the machine more: do not compare it with HTTP by this. In virtual time there are 16: computing takes no time there, so more would always get more done.',
+    'Throughput',
+    'Each client sends its next request as soon as it gets a response. On real processes, the number of clients doubles until throughput stops growing. If there is a leader, it receives all requests, even reads that followers could serve. The gRPC client uses more CPU than the HTTP client, so the two are not comparable. Virtual time always uses 16 clients, because computation is free there and throughput would grow without limit.',
   ],
   [
     'Fresh',
-    'A value is written, and read again so long after the write was acknowledged. A read is fresh if it shows that write or a later one.',
+    'A probe writes a value and reads it back a fixed time after the acknowledgement. The read is fresh if it returns that write or a later one.',
   ],
   [
     'Linearizable',
-    'Every operation seems to happen at one moment between its begin and its end: no read is ever behind.',
+    'Every operation appears to take effect at a single instant between its request and its response, so no read is ever stale.',
   ],
   [
     'One node down',
-    'What succeeded while a node was down, for three seconds at most. Where one leads it is the leader, if that hurts more.',
+    'The share of operations that succeeded during an outage of up to three seconds. For systems with a leader, it is the worse of losing the leader and losing a follower.',
   ],
   [
     'p99',
-    '99 of 100 operations are at least that fast. A percentile that too few operations would carry is not shown.',
+    '99 % of operations are at least this fast. A percentile is shown only if at least 20 samples lie above it.',
   ],
-  ['–', 'Was not measured, or too seldom to say.'],
+  ['–', 'Not measured, or too few samples.'],
 ];
 
 export function Method({ view }: { readonly view: BenchView }): JSX.Element {
   const { repro, seed, network } = view.results;
   return (
     <section id="method">
-      <h2>How it was measured</h2>
+      <h2>Method</h2>
       <dl class="guide">
         {sentences.map(([what, how]) => (
           <div key={what}>
@@ -58,7 +58,11 @@ export function Method({ view }: { readonly view: BenchView }): JSX.Element {
       <div class="columns">
         <Facts
           name="Network"
-          facts={[['name', network.name], ['places', listed([...new Set(network.places)])], ...linksOf(view)]}
+          facts={[
+            ['name', network.name],
+            ['regions', listed([...new Set(network.places)])],
+            ...linksOf(view),
+          ]}
         />
         <Facts
           name="Environment"
@@ -69,7 +73,7 @@ export function Method({ view }: { readonly view: BenchView }): JSX.Element {
         />
       </div>
       <div class="repro">
-        <span>Repeat it</span>
+        <span>Reproduce</span>
         <code>{visible(repro, 2000)}</code>
       </div>
     </section>
@@ -89,15 +93,15 @@ function Loads({ view }: { readonly view: BenchView }): JSX.Element {
   return (
     <Table
       head={[
-        'loads',
+        'load',
         'reads',
         'keys',
-        'per second',
-        'runs of each',
+        'offered ops/s',
+        'runs each',
         'operations',
         'errors',
         'dropped',
-        'began late by',
+        'start lag (p99)',
       ]}
     >
       {rows.map(({ mode, load, of }, at) => (
@@ -107,7 +111,9 @@ function Loads({ view }: { readonly view: BenchView }): JSX.Element {
           <td>{load.keys}</td>
           <td>
             {count(load.perSecond)}
-            {load.ofCapacity !== null && <small> {percent(load.ofCapacity, 1)} of the lowest capacity</small>}
+            {load.ofCapacity !== null && (
+              <small> {percent(load.ofCapacity, 1)} of the lowest max throughput</small>
+            )}
           </td>
           <td class="text">
             {Math.max(...of.map(({ runs }) => runs.length)) || '–'}
@@ -129,8 +135,8 @@ function Repeated({ loads }: { readonly loads: readonly LoadResults[] }): JSX.El
   const disturbed = runs.filter(({ isDisturbed }) => isDisturbed).length;
   return (
     <>
-      {repeated > 0 && <small> {repeated} repeated, since the machine was disturbed</small>}
-      {disturbed > 0 && <small class="attention"> {disturbed} disturbed to the end</small>}
+      {repeated > 0 && <small> {repeated} repeated because the machine was busy</small>}
+      {disturbed > 0 && <small class="attention"> {disturbed} still affected</small>}
     </>
   );
 }
@@ -145,7 +151,7 @@ function linksOf({ results: { network } }: BenchView): (readonly [string, string
     Object.entries(others).map(([to, { write, other }]) => {
       const [storing, rest] = [inWords(write), inWords(other)];
       const name = from === to ? `within ${from}` : `${from} to ${to}`;
-      return [name, storing === rest ? rest : `${rest}; to store: ${storing}`] as const;
+      return [name, storing === rest ? rest : `${rest}; writes: ${storing}`] as const;
     }),
   );
 }
@@ -157,8 +163,8 @@ function inWords(time: Distribution): string {
     case 'uniform':
       return `${milliseconds(time.minMs)} to ${milliseconds(time.maxMs)}`;
     case 'exponential':
-      return `${milliseconds(time.minMs)} and an exponential part of ${milliseconds(time.meanMs)}`;
+      return `${milliseconds(time.minMs)} plus an exponential delay with mean ${milliseconds(time.meanMs)}`;
     case 'pareto-exponential':
-      return `${percent(time.share, 1)} Pareto (from ${milliseconds(time.scaleMs)}, shape ${time.shape}), else exponential (${time.perMs} per ms)`;
+      return `${percent(time.share, 1)} Pareto (from ${milliseconds(time.scaleMs)}, shape ${time.shape}), otherwise exponential (${time.perMs} per ms)`;
   }
 }

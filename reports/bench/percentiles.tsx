@@ -38,9 +38,9 @@ export function PercentileCurves({
         <Lines
           key={kind}
           id={`percentiles-${kind}`}
-          title={`How long ${kind}s take`}
-          description={`Response time of ${kind}s by percentile, a line for each configuration.`}
-          xName="this share of them is faster"
+          title={kind === 'read' ? 'Read latency' : 'Write latency'}
+          description={`Response time of ${kind}s by percentile, one line per configuration.`}
+          xName="percentile"
           xTicks={ticks
             .filter((percentile) => ninesOf(percentile) <= most + 0.01)
             .map((percentile) => ({ at: x(percentile), text: `${percentile} %` }))}

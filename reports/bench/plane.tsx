@@ -27,17 +27,17 @@ export function Planes({
   const shown = measuredFigures(view.subjects);
   return (
     <section id="plane">
-      <h2>Every choice, and what it costs</h2>
+      <h2>All configurations</h2>
       <div class="choosing">
         <Choice figures={shown} />
-        <p class="note choice-note">The stronger the colour, the better.</p>
+        <p class="note choice-note">Stronger colours are better.</p>
         {planes.map((plane) => (
           <PlaneTable key={plane.name} plane={plane} figures={shown} view={view} />
         ))}
       </div>
       <ul class="legend">
         <li>
-          <span class="frame strict" /> r + w &gt; n: every read hears from a node that has the latest write
+          <span class="frame strict" /> r + w &gt; n: every read reaches a replica with the latest write
         </li>
         <li>
           <span class="frame" /> r + w ≤ n: a read may miss it
@@ -45,12 +45,12 @@ export function Planes({
       </ul>
       {view.subjects.every(doesBothTwice) && (
         <p class="note">
-          A write first asks r nodes for the latest version, and a read answers only when w nodes hold what it
-          returns. So both need as many nodes as the larger of r and w.
+          A write first queries r replicas for the latest version, and a read returns only when w replicas
+          have stored its value. Both therefore need max(r, w) replicas to be up.
         </p>
       )}
       <details>
-        <summary>All figures as a table</summary>
+        <summary>All metrics as a table</summary>
         <FiguresTable view={view} />
       </details>
     </section>
@@ -125,7 +125,7 @@ function Cell({
   if (!subject?.load)
     return (
       <td class={`cell missing ${isStrict ? 'strict' : ''}`}>
-        {subject?.measured ? 'no answers' : 'not measured'}
+        {subject?.measured ? 'no response' : 'not measured'}
       </td>
     );
   const looks = ['cell', isStrict && 'strict', subject.isBroken && 'broken', ...subject.answers];

@@ -25,7 +25,7 @@ export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Eleme
           'p99',
           'writes: median',
           'p99',
-          'most per second',
+          'max ops/s',
           'in virtual time: reads',
           'writes',
         ]}
@@ -35,13 +35,13 @@ export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Eleme
         ))}
       </Table>
       <p class="note">
-        Small: the medians of the quickest and of the slowest run. Of six runs or more that is an interval of
-        over 95 %.
+        The small numbers are the medians of the fastest and the slowest run. With six or more runs, that
+        range is a confidence interval of more than 95 %.
       </p>
       {disturbed > 0 && (
         <p class="warning">
-          The machine was busy with something else during {disturbed} of {plural(runs.length, 'run')}, however
-          often they were repeated: these figures say more about the machine than about the systems.
+          The machine was busy during {disturbed} of {plural(runs.length, 'run')}, so these latencies are
+          unreliable.
         </p>
       )}
       {comparisons.length > 0 && <Comparisons view={view} />}
@@ -96,12 +96,12 @@ function Comparisons({ view }: { readonly view: BenchView }): JSX.Element {
   };
   return (
     <>
-      <h3>Is the difference real?</h3>
-      <Table head={['compared', 'of', 'difference, with its 95 % interval', '', 'so']}>
+      <h3>Are the differences significant?</h3>
+      <Table head={['comparison', 'metric', 'difference and 95 % confidence interval', '', 'result']}>
         {comparisons.map((comparison) => (
           <tr key={`${comparison.a} ${comparison.b} ${comparison.figure}`}>
             <th scope="row">
-              {nameOf(comparison.b)} <small>against</small> {nameOf(comparison.a)}
+              {nameOf(comparison.b)} <small>vs.</small> {nameOf(comparison.a)}
             </th>
             <td>{comparison.figure === 'p50' ? 'median' : comparison.figure}</td>
             <td>

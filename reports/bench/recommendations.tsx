@@ -1,4 +1,4 @@
-/** The top of the page, made for ten seconds: the question, and its two answers. */
+/** The top of the page: what was compared, and the two recommendations. */
 import type { JSX } from 'preact';
 import type { Recommendation, SubjectResults } from '../../harness/contract/bench.ts';
 import { listed, percent, plural } from '../data/format.ts';
@@ -6,15 +6,15 @@ import { visible } from '../data/text.ts';
 import { doesBothTwice, planesOf, replicasOf, sizeOf, someOf } from './planes.ts';
 import { modeNames, type BenchView, type SubjectView } from './view.ts';
 
-/** When each question is the one to ask. */
+/** When each recommendation applies. */
 const needs: Readonly<Record<Recommendation['question'], string>> = {
   linearizable: 'If every read must see the latest write',
-  fresh: 'If reads may be 10 ms behind',
+  fresh: 'If reads may be up to 10 ms stale',
 };
 
 export function headline(view: BenchView): string {
-  if (view.subjects.length === 1) return 'What does it cost?';
-  return planesOf(view.subjects) ? 'How large should quorums be?' : 'Which one should it be?';
+  if (view.subjects.length === 1) return 'How does it perform?';
+  return planesOf(view.subjects) ? 'How large should quorums be?' : 'Which configuration is best?';
 }
 
 export function Recommendations({ view }: { readonly view: BenchView }): JSX.Element {
@@ -25,11 +25,9 @@ export function Recommendations({ view }: { readonly view: BenchView }): JSX.Ele
       <p class="note">
         {comparedOf(view)}
         {isUnfair(view) &&
-          ' Clients are next to the node that they ask: all clients of a leader are in its region, and the way there from another one would come on top.'}
+          ' Each client runs next to the node it contacts, so all clients of a leader are in its region. Clients in other regions would see an extra round trip.'}
       </p>
-      {isPartial && (
-        <p class="warning">This benchmark was interrupted: it shows what had been measured until then.</p>
-      )}
+      {isPartial && <p class="warning">This benchmark was interrupted, so the results are partial.</p>}
       <div class="columns">
         {answers.map((answer) => (
           <RecommendationCard key={answer.question} answer={answer} view={view} />
@@ -73,7 +71,7 @@ function sizesInWords(subject: SubjectView | undefined): string | null {
   const n = replicasOf(subject);
   if (r === w || !doesBothTwice(subject))
     return `A read waits for ${someOf(r, n)} replicas, a write for ${someOf(w, n)}.`;
-  return `A read hears from ${someOf(r, n)} replicas, a write is held by ${someOf(w, n)}; both need ${someOf(Math.max(r, w), n)} to be up.`;
+  return `A read queries ${someOf(r, n)} replicas, a write is stored on ${someOf(w, n)}; both need ${someOf(Math.max(r, w), n)} to be up.`;
 }
 
 /** No line ends between a number and its unit. */
@@ -89,7 +87,7 @@ function isUnfair({ results, subjects }: BenchView): boolean {
   return hasLeader && new Set(results.network.places).size > 1;
 }
 
-/** `9 configurations of quorum on 3 nodes, over the network lan, compared in virtual time with 50 % reads.` */
+/** `9 configurations of quorum on 3 nodes, with the network profile lan, compared in virtual time with 50 % reads.` */
 function comparedOf({ results, mode, subjects: views }: BenchView): string {
   const { subjects, network } = results;
   const origin = origins[network.name];
@@ -100,7 +98,7 @@ function comparedOf({ results, mode, subjects: views }: BenchView): string {
   return [
     `${plural(subjects.length, 'configuration')} of ${listed(models)}`,
     fixed.length > 0 && ` with ${listed(fixed)}`,
-    ` on ${sizes.join() === '1' ? '1 node' : `${listed(sizes)} nodes`}, over the network ${visible(network.name, 60)}`,
+    ` on ${sizes.join() === '1' ? '1 node' : `${listed(sizes)} nodes`}, with the network profile ${visible(network.name, 60)}`,
     origin !== undefined && ` (${origin})`,
     load && `, compared ${modeNames[mode]} with ${percent(load.readShare, 1)} reads`,
     '.',
@@ -121,7 +119,7 @@ function fixedIn(subjects: readonly SubjectResults[]): readonly string[] {
 
 /** What latencies a network has, where its name does not tell. */
 const origins: Readonly<Record<string, string>> = {
-  'lnkd-ssd': 'as measured at LinkedIn, with solid state disks',
-  'lnkd-disk': 'as measured at LinkedIn, with slow disks',
-  ymmr: 'as measured at Yammer',
+  'lnkd-ssd': 'LinkedIn’s measured latencies with SSDs',
+  'lnkd-disk': 'LinkedIn’s measured latencies with hard disks',
+  ymmr: 'Yammer’s measured latencies',
 };

@@ -36,13 +36,13 @@ export function renderBench(results: BenchResults, environment: Environment): st
         <Planes view={view} planes={planes} />
       ) : (
         <section id="figures">
-          <h2>Every choice, and what it costs</h2>
+          <h2>All configurations</h2>
           <FiguresTable view={view} />
         </section>
       )}
       {view.subjects.some(({ measured }) => measured) && (
         <section id="charts">
-          <h2>Fast or fresh</h2>
+          <h2>Latency and freshness</h2>
           <div class="columns">
             <Tradeoff subjects={view.subjects} />
             <Freshness subjects={view.subjects} />
@@ -64,23 +64,23 @@ export function renderBench(results: BenchResults, environment: Environment): st
 }
 
 const places = {
-  answers: 'Answers',
-  plane: 'Every choice',
-  figures: 'Every choice',
-  charts: 'Fast or fresh',
+  answers: 'Recommendations',
+  plane: 'Configurations',
+  figures: 'Configurations',
+  charts: 'Latency and freshness',
   versions: 'Staleness',
-  scaling: 'More replicas',
+  scaling: 'Scaling',
   real: 'Real processes',
   failures: 'Failures',
-  capacity: 'Capacity',
-  verdicts: 'Claims',
+  capacity: 'Throughput',
+  verdicts: 'Guarantees',
   method: 'Method',
 } as const;
 
 /** Links to the parts that this page has. */
 function Places({ main }: { readonly main: string }): JSX.Element {
   return (
-    <nav aria-label="Parts">
+    <nav aria-label="Sections">
       {Object.entries(places)
         .filter(([id]) => main.includes(` id="${id}"`))
         .map(([id, name]) => (

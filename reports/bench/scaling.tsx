@@ -32,8 +32,8 @@ export function Scaling({ subjects }: { readonly subjects: readonly SubjectView[
   if (ns.length < 2 || rows.length === 0 || isAmbiguous) return null;
   return (
     <section id="scaling">
-      <h2>More replicas</h2>
-      <p class="note">Mean latency, and operations per second.</p>
+      <h2>Scaling with the number of replicas</h2>
+      <p class="note">Mean latency and throughput.</p>
       <Table head={['', ...ns.map((n) => `n=${n}`)]}>
         {rows.map(({ name, members }) => (
           <tr key={name}>

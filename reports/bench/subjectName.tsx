@@ -1,4 +1,4 @@
-/** The name of a subject, with what must be said wherever it appears: that it is an answer, breaks its claim, or often fails. */
+/** The name of a subject, with what must be said wherever it appears: that it is an answer, violates its guarantee, or often fails. */
 import type { JSX } from 'preact';
 import type { Recommendation } from '../../harness/contract/bench.ts';
 import { percent } from '../data/format.ts';
@@ -7,8 +7,8 @@ import { modeNames, type SubjectView } from './view.ts';
 const answerWords: Readonly<
   Record<Recommendation['question'], { readonly short: string; readonly long: string }>
 > = {
-  linearizable: { short: 'linearizable', long: 'cheapest linearizable' },
-  fresh: { short: 'fresh', long: 'cheapest 99.9\u00a0% fresh after 10\u00a0ms' },
+  linearizable: { short: 'linearizable', long: 'best linearizable' },
+  fresh: { short: 'fresh', long: 'best with 99.9\u00a0% fresh reads after 10\u00a0ms' },
 };
 
 export function SubjectName({ subject }: { readonly subject: SubjectView }): JSX.Element {
@@ -31,11 +31,11 @@ export function Marks({
     <>
       {subject.isBroken && (
         <span class="chip bad">
-          ✗<span> breaks its claim</span>
+          ✗<span> violates its guarantee</span>
         </span>
       )}
       {subject.failed !== null && (
-        <span class="chip bad" title="of its operations, which no latency tells">
+        <span class="chip bad" title="Latencies do not include failed operations">
           {percent(subject.failed.share, 1)} failed {modeNames[subject.failed.mode]}
         </span>
       )}

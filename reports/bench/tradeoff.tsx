@@ -70,8 +70,8 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
     <div>
       <Chart
         id="tradeoff"
-        title="Reads that are fresh right after a write"
-        description={`Mean latency and share of fresh reads of ${points.length} configurations. Not beaten: ${names}.`}
+        title="Fresh reads immediately after a write"
+        description={`Mean latency and share of fresh reads of ${points.length} configurations. Best trade-offs: ${names}.`}
         xName="mean latency"
         xTicks={x.ticks(5).map((ms) => ({ at: x(ms), text: milliseconds(ms) }))}
         yTicks={y.ticks(5).map((value) => ({ at: y(value), text: share(value) }))}
@@ -90,7 +90,10 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
         ))}
         <PointNames points={points} front={front} x={x} y={y} />
       </Chart>
-      <p class="note">Off the line, something else is faster and at least as fresh. On it: {names}.</p>
+      <p class="note">
+        The line marks the best trade-offs: {names}. For any other point, some configuration is faster and at
+        least as fresh.
+      </p>
     </div>
   );
 }

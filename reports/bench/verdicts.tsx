@@ -13,11 +13,12 @@ import { modeNames, type SubjectView } from './view.ts';
 export function Verdicts({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element {
   return (
     <section id="verdicts">
-      <h2>Do they keep what they claim?</h2>
+      <h2>Do the guarantees hold?</h2>
       <p class="note">
-        What clients saw was recorded and judged. That can show a violation, never prove that there is none.
+        Client histories were recorded and checked. A test can find a violation, but cannot prove that none
+        exists.
       </p>
-      <Table head={['', 'it claims', 'does it keep that?', 'is it linearizable?']}>
+      <Table head={['', 'claimed guarantee', 'result', 'linearizability']}>
         {subjects.map((subject) => (
           <Row key={subject.name} subject={subject} />
         ))}
@@ -32,10 +33,10 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
   const runs = (['sim', 'real'] as const).flatMap((mode) => {
     const measured = subject.results[mode];
     if (!measured) return [];
-    if (measured.loads.length === 0) return [`no answers ${modeNames[mode]}`];
+    if (measured.loads.length === 0) return [`no response ${modeNames[mode]}`];
     const { runs: number } = measured.verdict;
     return [
-      `${number === 0 ? 'the loads alone' : `${plural(number, 'run')} with faults`} ${modeNames[mode]}`,
+      `${number === 0 ? 'only runs without faults' : `${plural(number, 'run')} with faults`} ${modeNames[mode]}`,
     ];
   });
   return (
@@ -44,7 +45,7 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
         <SubjectName subject={subject} />
       </th>
       <td class="text">
-        <b>{listed(claim.guarantees.map((level) => visible(level, 60))) || 'nothing'}</b>
+        <b>{listed(claim.guarantees.map((level) => visible(level, 60))) || 'none'}</b>
         <small>{visible(claim.because, 300)}</small>
       </td>
       <td class="text">
@@ -76,7 +77,7 @@ function Found({ verdicts }: { readonly verdicts: readonly BenchVerdict[] }): JS
       <small>{visible(found.why.replace(/^linearizable: /, ''), 400)}</small>
       {found.repro !== undefined && (
         <details>
-          <summary>see it</summary>
+          <summary>reproduce</summary>
           <code class="again">{visible(found.repro, 600)}</code>
         </details>
       )}

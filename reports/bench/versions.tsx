@@ -17,20 +17,21 @@ export function Versions({ subjects }: { readonly subjects: readonly SubjectView
   const current = all.filter((one) => !isBehind(one)).map(({ subject }) => subject.name);
   return (
     <section id="versions">
-      <h2>How far behind are reads?</h2>
+      <h2>How stale are reads?</h2>
       <p class="note">
-        How many newer versions had been acknowledged when a read began: all reads of the load count.
-        {current.length > 0 && ` Never behind: ${listed(current)}.`}
+        For every read under load, the number of newer versions that had already been acknowledged when the
+        read started.
+        {current.length > 0 && ` Never stale: ${listed(current)}.`}
       </p>
       {all.some(isBehind) && (
         <Table
           head={[
             '',
-            'none behind',
-            'at most 1',
-            'at most 2',
-            'furthest behind',
-            '99.9 % fresh after a write',
+            'up to date',
+            '≤ 1 version behind',
+            '≤ 2 versions behind',
+            'most versions behind',
+            'time to 99.9 % fresh',
           ]}
         >
           {all.filter(isBehind).map(({ subject, staleness }) => (
@@ -66,7 +67,7 @@ function shareWithin({ versions }: Staleness, behind: number): number {
 
 /** Reads were probed at a few moments, so the true one lies between two of them. */
 function freshFrom({ fresh, freshAfterMs: { measured } }: Staleness): string {
-  if (measured !== null) return measured === 0 ? 'at once' : `at most ${milliseconds(measured)}`;
+  if (measured !== null) return measured === 0 ? 'immediate' : `at most ${milliseconds(measured)}`;
   const last = fresh.at(-1);
   return last && last.high < 0.999 ? `more than ${milliseconds(last.afterMs)}` : '–';
 }

@@ -35,8 +35,8 @@ describe('bench', () => {
 
   it('keeps what was measured when it is interrupted, and says that it is not all', () => {
     assert.equal(interrupted.code, exitCodes.interrupted, interrupted.stderr);
-    assert.match(interrupted.stdout, /^ended early/);
-    assert.match(interrupted.stdout, /^go on {3}npm run bench -- --resume --out \S+-bench-raft-3$/m);
+    assert.match(interrupted.stdout, /^stopped early/);
+    assert.match(interrupted.stdout, /^resume {2}npm run bench -- --resume --out \S+-bench-raft-3$/m);
     const { isPartial, subjects } = JSON.parse(partial) as BenchResults;
     assert.equal(isPartial, true);
     assert.deepEqual(
@@ -70,8 +70,8 @@ describe('bench', () => {
     const missed = await bench('--resume', ...thresholds, ...baseline);
     assert.equal(missed.code, exitCodes.threshold, missed.stderr);
     assert.match(missed.stdout, /p50>0.001ms: raft reads=lease, in virtual time: p50 is/);
-    assert.doesNotMatch(missed.stdout, /not measured/);
-    assert.match(missed.stdout, /nothing got worse/);
+    assert.doesNotMatch(missed.stdout, /no data/);
+    assert.match(missed.stdout, /no regressions/);
     assert.equal(file('bench.json'), text);
   });
 
@@ -91,6 +91,6 @@ describe('bench', () => {
   it('refuses what it cannot compare before anything is measured', async () => {
     const { code, stderr } = await bench('--sim', '--baseline', 'package.json');
     assert.equal(code, exitCodes.usage);
-    assert.match(stderr, /has no results of a benchmark: .*\. Give/);
+    assert.match(stderr, /is not a benchmark result: .*\. Give/);
   });
 });

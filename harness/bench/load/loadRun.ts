@@ -132,7 +132,7 @@ export class LoadRun implements Run {
       case 'damaged':
         return;
       case 'exited':
-        throw new HarnessError(`${report.node} ended by itself under load: ${report.why}`);
+        throw new HarnessError(`${report.node} exited under load: ${report.why}`);
       case 'interrupt':
         return this.end();
     }
@@ -160,7 +160,7 @@ export class LoadRun implements Run {
     const { keys } = this.options.plan;
     const left = this.unwritten.length + this.clients.open;
     throw new Unresponsive(
-      `the service acknowledged the first write of ${keys - left} of ${keys} keys within ${preloadTimeoutMs / 1000} s, so nothing can be measured`,
+      `only ${keys - left} of ${keys} initial writes were acknowledged within ${preloadTimeoutMs / 1000} s, so nothing can be measured`,
     );
   };
 

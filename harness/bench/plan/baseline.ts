@@ -1,4 +1,4 @@
-/** What got worse since an earlier `bench.json`, by more than a little and by more than chance. */
+/** Finds regressions against an earlier bench.json that are both large enough to matter and statistically significant. */
 import type {
   BenchResults,
   LoadResults,
@@ -20,11 +20,11 @@ import { wilson } from '../statistics/wilson.ts';
 export interface Regression {
   readonly subject: string;
   readonly mode: Mode;
-  /** `p99 of all operations: 21.0 ms, and 14.2 ms before`. */
+  /** `p99 latency rose from 14.2 ms to 21 ms` */
   readonly found: string;
 }
 
-/** A smaller part of a latency is no regression that anybody would look for. */
+/** The smallest relative increase in latency that counts as a regression. */
 const partMin = 0.05;
 
 type Planned = Pick<BenchResults, 'network'> & {
@@ -33,21 +33,21 @@ type Planned = Pick<BenchResults, 'network'> & {
   readonly modes: Readonly<Record<Mode, boolean>>;
 };
 
-const modeNames = { sim: 'virtual time', real: 'real processes' } as const;
+const modeNames = { sim: 'simulated runs', real: 'real processes' } as const;
 
-/** Throws UsageError where nothing of the earlier results can be compared with what is asked now. */
+/** Throws UsageError if the earlier results have nothing to compare with the planned benchmark. */
 export function checkComparable(earlier: BenchResults, now: Planned, file: string): void {
   const fail = (what: string, then: string, asked: string): never => {
     throw new UsageError(
-      `${file} answers another question: ${what} ${then}, and now ${asked}. It was made by\n  ${earlier.repro}`,
+      `${file} is not comparable: ${what} ${then}; this benchmark has ${asked}. Its command was\n  ${earlier.repro}`,
     );
   };
   if (earlier.network.name !== now.network.name)
-    fail('its network is', earlier.network.name, now.network.name);
+    fail('it used the network', earlier.network.name, now.network.name);
   const loads = new Set(earlier.subjects.flatMap(({ sim, real }) => [sim, real].flatMap(headlineOf)));
   const [asked] = now.loads.map(loadName);
   if (asked !== undefined && loads.size > 0 && !loads.has(asked))
-    fail('its load is', [...loads].join(', '), asked);
+    fail('its load was', [...loads].join(', '), asked);
   const inWords = (has: (mode: Mode) => boolean): string =>
     (['sim', 'real'] as const)
       .filter(has)
@@ -56,13 +56,13 @@ export function checkComparable(earlier: BenchResults, now: Planned, file: strin
   const wasIn = (mode: Mode): boolean => earlier.subjects.some((subject) => subject[mode]);
   const isIn = (mode: Mode): boolean => now.modes[mode];
   if (!(['sim', 'real'] as const).some((mode) => wasIn(mode) && isIn(mode)))
-    fail('it was measured in', inWords(wasIn) || 'no mode', inWords(isIn));
+    fail('it measured', inWords(wasIn) || 'nothing', inWords(isIn));
   const compared = earlier.subjects.map(({ subject }) => subject);
   if (!now.subjects.some((subject) => compared.some((other) => isSame(other, subject))))
-    fail('it compares', someOf(compared), someOf(now.subjects));
+    fail('it compared', someOf(compared), someOf(now.subjects));
 }
 
-/** Enough of their names to tell them apart from others. */
+/** A shortened list of names. */
 function someOf(subjects: readonly SubjectResults['subject'][]): string {
   const names = subjects.map(({ name }) => name);
   return names.length > 4 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
@@ -88,7 +88,7 @@ interface Pair {
   readonly now: Measured;
 }
 
-/** All that was measured now, with what was measured before where there is something. */
+/** Each current measurement, with its counterpart in the baseline if there is one. */
 function measuredSince(
   earlier: BenchResults,
   now: BenchResults,
@@ -102,7 +102,7 @@ function measuredSince(
   });
 }
 
-/** Of these nobody can say whether they got worse. */
+/** Measurements without a counterpart in the baseline. */
 export function newSince(earlier: BenchResults, now: BenchResults): readonly Omit<Regression, 'found'>[] {
   return measuredSince(earlier, now).filter(({ before }) => before === undefined);
 }
@@ -121,22 +121,23 @@ export function regressionsSince(earlier: BenchResults, now: BenchResults): read
   ];
 }
 
-/** A verdict is no matter of chance. */
+/** One violation is enough; it needs no statistical test. */
 function brokenSince({ before, now, ...where }: Pair): Regression[] {
   const kept = before.verdict.valid === true && now.verdict.valid === false;
   return kept
-    ? [{ ...where, found: `it breaks what it claims: ${now.verdict.why ?? 'see the report'}` }]
+    ? [{ ...where, found: `it now violates its guarantee: ${now.verdict.why ?? 'see the report'}` }]
     : [];
 }
 
-/** No latency tells of operations that failed. */
+/** Failed operations have no latency, so they are compared separately. */
 function failingSince({ before, now, ...where }: Pair): Regression[] {
-  if (before.loads.length > 0 && now.loads.length === 0) return [{ ...where, found: 'it answers nothing' }];
+  if (before.loads.length > 0 && now.loads.length === 0)
+    return [{ ...where, found: 'it no longer responds' }];
   const [was, is] = [before, now].map(({ loads: [load] }) => load && failedShare(load.all));
-  // Of thousands of operations twice as many is no chance.
+  // With thousands of operations, a doubling is not noise.
   if (is === undefined || is === null || is < failedShareMax || is <= 2 * (was ?? 0)) return [];
   const [share, earlier] = [is, was ?? 0].map((one) => (100 * one).toFixed(1));
-  return [{ ...where, found: `${share} % of its operations fail, and ${earlier} % before` }];
+  return [{ ...where, found: `the error rate rose from ${earlier} % to ${share} %` }];
 }
 
 function stoppedSince({ before, now, ...where }: Pair): Regression[] {
@@ -145,16 +146,16 @@ function stoppedSince({ before, now, ...where }: Pair): Regression[] {
   const stopped = stoppedBy(is).filter((kind) => !stoppedBy(was).includes(kind));
   return stopped.length === 0
     ? []
-    : [{ ...where, found: `${stopped.join(' and ')} fail while one node is down, and did not before` }];
+    : [{ ...where, found: `${stopped.join(' and ')} now fail while one node is down` }];
 }
 
-/** Where the intervals of both shares have nothing in common. */
+/** Counts only if the two confidence intervals do not overlap. */
 function stalerSince({ before, now, ...where }: Pair): Regression[] {
   return (now.staleness?.fresh ?? []).flatMap(({ afterMs, fresh, high }) => {
     const earlier = before.staleness?.fresh.find((one) => one.afterMs === afterMs);
     if (earlier === undefined || high >= earlier.low) return [];
     const [is, was] = [fresh, earlier.fresh].map((share) => (100 * share).toFixed(2));
-    return [{ ...where, found: `reads fresh after ${afterMs} ms: ${is} %, and ${was} % before` }];
+    return [{ ...where, found: `fresh reads after ${afterMs} ms fell from ${was} % to ${is} %` }];
   });
 }
 
@@ -165,11 +166,11 @@ const figureNames = Object.keys(figures) as Figure[];
 const isWorse = (before: number, now: number): boolean => now > before * (1 + partMin);
 
 function slower({ subject, mode }: Pair, figure: Figure, before: number, now: number): Regression {
-  const found = `${figure} of all operations: ${duration(now * nsPerMs)}, and ${duration(before * nsPerMs)} before`;
+  const found = `${figure} latency rose from ${duration(before * nsPerMs)} to ${duration(now * nsPerMs)}`;
   return { subject, mode, found };
 }
 
-/** In virtual time operations do not wait for each other, so each counts for itself: the intervals of both figures are apart. */
+/** In virtual time operations do not queue, so each is an independent sample. The confidence intervals must not overlap. */
 function slowerInSim(pair: Pair): Regression[] {
   const [before, now] = [pair.before, pair.now].map(({ loads: [load] }) => load?.all.response);
   return figureNames.flatMap((figure) => {
@@ -180,7 +181,7 @@ function slowerInSim(pair: Pair): Regression[] {
   });
 }
 
-/** Of a quantile, 95 %: how many operations lie below the true one is known, except for chance. */
+/** The 95 % confidence interval of a quantile. The number of samples below the true quantile is binomial. */
 function intervalOf(
   { histogram }: Percentiles,
   share: number,
@@ -190,7 +191,7 @@ function intervalOf(
   return { low: latencies.msAt(100 * below.low), high: latencies.msAt(100 * below.high) };
 }
 
-/** On real processes operations share the luck of their run, so runs count: those of then and now are two groups. */
+/** On real processes the operations of a run are correlated, so the samples are whole runs, compared by a rank-sum test. */
 function slowerOnProcesses(pairs: readonly Pair[]): Regression[] {
   const tested = pairs.flatMap((pair) =>
     figureNames.flatMap((figure) => {

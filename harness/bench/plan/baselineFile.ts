@@ -1,4 +1,4 @@
-/** The results of an earlier benchmark: read from its file, and put in the terms of what is asked now. */
+/** Reads the bench.json of `--baseline`, and matches its subjects with those of the current benchmark. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkComparable } from './baseline.ts';
@@ -8,7 +8,7 @@ import { messageOf, UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { systemOf, type BenchPlan } from './plan.ts';
 
-/** Throws UsageError where nothing in the file or folder can be compared with what is asked now. */
+/** Throws UsageError if the file has nothing to compare with the current benchmark. */
 export function baselineFor(plan: BenchPlan, path: string): BenchResults {
   const earlier = inTermsOf(plan, readBaseline(path));
   checkComparable(earlier, plan, path);
@@ -27,17 +27,17 @@ export function readBaseline(path: string): BenchResults {
   try {
     read = JSON.parse(readFileSync(file, 'utf8'));
   } catch (error) {
-    fail(error instanceof SyntaxError ? 'is no JSON' : `cannot be read: ${messageOf(error)}`);
+    fail(error instanceof SyntaxError ? 'is not valid JSON' : `cannot be read: ${messageOf(error)}`);
   }
   const [problem] = schemaProblems('bench', read);
-  if (problem !== undefined) fail(`has no results of a benchmark: ${problem}`);
+  if (problem !== undefined) fail(`is not a benchmark result: ${problem}`);
   const results = read as BenchResults;
   const damaged = damagedIn(results);
-  if (damaged !== undefined) fail(`is damaged: nobody can read the latencies of ${damaged}`);
+  if (damaged !== undefined) fail(`is corrupt: cannot decode the latency histogram of ${damaged}`);
   return results;
 }
 
-/** Whose histograms are no histograms: better told now than when everything was measured. */
+/** The first subject with a corrupt histogram. Checked now, so that the error does not come after minutes of measuring. */
 function damagedIn({ subjects }: BenchResults): string | undefined {
   const isDamaged = (histogram: string): boolean => {
     try {
@@ -52,7 +52,7 @@ function damagedIn({ subjects }: BenchResults): string | undefined {
   )?.subject.name;
 }
 
-/** `quorum n=3 r=1 w=1` of then is `quorum r=1 w=1` of now: what was not typed has its default. */
+/** Matches subjects by their effective options, so `quorum n=3 r=1 w=1` is the same as `quorum r=1 w=1`. */
 function inTermsOf(plan: BenchPlan, earlier: BenchResults): BenchResults {
   const meaningOf = (subject: Subject): string | null => {
     try {

@@ -21,7 +21,7 @@ const unchecked: BenchVerdict = {
   valid: 'unknown',
   linearizable: 'unknown',
   runs: 0,
-  why: 'interrupted before the run with faults that would decide it',
+  why: 'interrupted before the run with faults',
 };
 
 export function realResultsOf(parts: RealParts): Measured {

@@ -1,4 +1,4 @@
-/** Which subjects are worth the time on real processes, after all were measured in virtual time. */
+/** Chooses the subjects to run on real processes, after all have been measured in virtual time. */
 import type { Recommendation, Subject, SubjectResults } from '../../contract/bench.ts';
 
 /** All of so few are measured: six comparisons have room for each with each. */

@@ -1,4 +1,4 @@
-/** What is compared: every combination of the swept values, for each model. What cannot be is left out, with the reason. */
+/** The subjects of a benchmark: every combination of swept values for each model. Invalid ones are skipped, with a reason. */
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import { checkOptions, closest, OptionsError } from '../../../nodes/kernel/options.ts';
 import type { Subject } from '../../contract/bench.ts';
@@ -7,7 +7,7 @@ import { valuesOf, type Sweep } from './sweep.ts';
 
 export interface SubjectRequest {
   readonly models: readonly NodeModel[];
-  /** All that could be asked for: somebody may want an option of another one. */
+  /** All models, for the hint that an unknown option belongs to another one. */
   readonly others: readonly NodeModel[];
   /** Fixed options, as `name=value`. With several models each option must be one of some of them. */
   readonly set: readonly string[];
@@ -53,13 +53,11 @@ export function subjectsOf(asked: SubjectRequest): SubjectSelection {
   if (subjects.length === 0)
     throw new UsageError(
       first === undefined
-        ? 'the sweeps have no values: nothing is left to compare'
+        ? 'the sweeps have no values, so there is nothing to compare'
         : `${first.name}: ${first.why}`,
     );
   if (subjects.length > subjectsMax)
-    throw new UsageError(
-      `these are ${subjects.length} combinations, and at most ${subjectsMax} can be compared`,
-    );
+    throw new UsageError(`the sweeps produce ${subjects.length} configurations; the limit is ${subjectsMax}`);
   return { subjects, skipped };
 }
 
@@ -87,16 +85,16 @@ function checkOptionNames({ models, others, sweeps, nodes }: SubjectRequest, fix
     const owners = others.filter((model) => hasOption(model, name)).map((model) => model.name);
     const hint =
       owners.length > 0
-        ? `It is one of ${owners.join(', ')}: add --model ${owners[0]}`
+        ? `It is an option of ${owners.join(', ')}: add --model ${owners[0]}`
         : nearest === null
-          ? `There are: ${[...options, 'nodes'].join(', ')}`
+          ? `Options: ${[...options, 'nodes'].join(', ')}`
           : `Did you mean '${nearest}'?`;
     throw new UsageError(`${models.map((model) => model.name).join(', ')}: no option '${name}'. ${hint}`);
   }
   const both = swept.find((name) => fixed.includes(name) || (name === 'nodes' && nodes !== null));
   if (both !== undefined)
     throw new UsageError(
-      `${both} is swept and fixed at once: leave out one of --sweep ${both} and --${both === 'nodes' ? both : `set ${both}`}`,
+      `${both} is both swept and fixed: use either --sweep ${both} or --${both === 'nodes' ? both : `set ${both}`}`,
     );
 }
 
@@ -143,7 +141,7 @@ function typed(
     swept !== undefined &&
     !(Number.isInteger(Number(swept)) && Number(swept) >= 1 && Number(swept) <= nodesMax)
   )
-    throw new UsageError(`--sweep nodes: '${swept}' is no whole number from 1 to ${nodesMax}`);
+    throw new UsageError(`--sweep nodes: '${swept}' is not a whole number from 1 to ${nodesMax}`);
   // Replicas of a key beyond the cluster make it larger, unless its size was fixed.
   const size =
     swept === undefined ? (asked ?? Math.max(model.nodesDefault, Number(values['n'] ?? 0))) : Number(swept);
@@ -173,7 +171,7 @@ function subjectOf({ nodes, whyNot }: SubjectRequest, model: NodeModel, fixed: C
   const given = Object.keys({ ...fixed, ...choice }).filter((option) => option !== 'nodes');
   const options = Object.fromEntries(given.map((option) => [option, valueOf(option)]));
   try {
-    if (size > nodesMax) return { name, why: `a cluster has at most ${nodesMax} nodes` };
+    if (size > nodesMax) return { name, why: `a cluster can have at most ${nodesMax} nodes` };
     model.sized?.(values, size);
     const subject = { name, model: model.name, nodes: size, options, swept };
     const why = whyNot(subject);

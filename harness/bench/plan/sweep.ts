@@ -1,6 +1,6 @@
 /**
- * The values that an option shall have in turn, as somebody typed them: `r=1..n`, `reads=lease,leader`. A bound may name
- * what was chosen before it, so its values are known only when those of earlier sweeps are.
+ * Parses `--sweep r=1..n` and `--sweep reads=lease,leader`. A bound can name an option that is swept earlier, so ranges are
+ * expanded only when the earlier values are known.
  */
 import { closest } from '../../../nodes/kernel/options.ts';
 import { UsageError } from '../../contract/exit.ts';
@@ -11,7 +11,7 @@ export interface Sweep {
   readonly items: readonly (string | { readonly from: string; readonly to: string })[];
 }
 
-/** More values of one option are a mistake of typing. */
+/** A longer range is probably a typo. */
 const valuesMax = 100;
 
 /** Throws UsageError for what cannot be read, and for an option that is swept twice. */
@@ -20,7 +20,7 @@ export function parseSweeps(texts: readonly string[]): readonly Sweep[] {
   const twice = sweeps.find(({ option }, at) => sweeps.findIndex((other) => other.option === option) < at);
   if (twice)
     throw new UsageError(
-      `--sweep ${twice.option} is given twice; all its values go into one: --sweep ${twice.option}=1,3`,
+      `--sweep ${twice.option} is given twice. List all values in one flag, such as --sweep ${twice.option}=1,3`,
     );
   return sweeps;
 }
@@ -29,29 +29,29 @@ function parseSweep(text: string): Sweep {
   const [, option, values] = /^\s*([\w-]+)\s*=(.*)$/.exec(text) ?? [];
   if (option === undefined || values === undefined || values.trim() === '')
     throw new UsageError(
-      `--sweep '${text}' is not of the form option=values: r=1..3, w=1..n, or reads=lease,leader`,
+      `--sweep '${text}' is not of the form option=values. Examples: r=1..3, w=1..n, reads=lease,leader`,
     );
   const items = values.split(',').map((item) => item.trim());
-  if (items.includes('')) throw new UsageError(`--sweep '${text}' has a comma too many`);
+  if (items.includes('')) throw new UsageError(`--sweep '${text}' has an extra comma`);
   const other = items.find((item) => /^[\w-]+\s*=/.test(item));
   if (other !== undefined)
-    throw new UsageError(`--sweep '${text}' names two options: each has its own, so write --sweep ${other}`);
+    throw new UsageError(
+      `--sweep '${text}' names two options. Give the second one its own flag: --sweep ${other}`,
+    );
   return { option, items: items.map((item) => itemOf(item, option)) };
 }
 
 function itemOf(item: string, option: string): Sweep['items'][number] {
   const [, low, high] = /^(\d+)\s*(?:-|:|…|\.{3,})\s*(\w+)$/.exec(item) ?? [];
   if (low !== undefined && high !== undefined)
-    throw new UsageError(
-      `--sweep ${option}=${item}: a range is written with two dots, ${option}=${low}..${high}`,
-    );
+    throw new UsageError(`--sweep ${option}=${item}: write a range with two dots: ${option}=${low}..${high}`);
   const [, from, to] = /^(.*?)\.\.(.*)$/.exec(item)?.map((part) => part.trim()) ?? [];
   if (from === undefined || to === undefined) return item;
   if (from === '' || to === '')
-    throw new UsageError(`--sweep ${option}=${item} lacks an end: a range has both, ${option}=1..3`);
+    throw new UsageError(`--sweep ${option}=${item} is missing a bound. Example: ${option}=1..3`);
   if (Number(from) > Number(to))
     throw new UsageError(
-      `--sweep ${option}=${item} has no values: the smaller number comes first, ${option}=${to}..${from}`,
+      `--sweep ${option}=${item} is an empty range. Put the smaller number first: ${option}=${to}..${from}`,
     );
   return { from, to };
 }
@@ -70,14 +70,14 @@ export function valuesOf(
     const value = known[text];
     if (later.includes(text))
       throw new UsageError(
-        `--sweep ${option} needs ${text}, which is swept after it: put --sweep ${text} first`,
+        `--sweep ${option} refers to ${text}, which is swept later: put --sweep ${text} first`,
       );
     if (typeof value === 'number') return value;
     const names = Object.keys(known).filter((name) => typeof known[name] === 'number');
     const nearest = closest(text, names);
     throw new UsageError(
-      `--sweep ${option} ends at '${text}', which is no whole number and no option that has one` +
-        (nearest === null ? `. Expected is a range like 1..3 or 1..nodes` : `. Did you mean '${nearest}'?`),
+      `--sweep ${option} has the bound '${text}', which is neither a whole number nor a numeric option` +
+        (nearest === null ? `. Examples: 1..3, 1..nodes` : `. Did you mean '${nearest}'?`),
     );
   };
   const values = items.flatMap((item) => {
@@ -85,7 +85,7 @@ export function valuesOf(
     const [from, to] = [bound(item.from), bound(item.to)];
     if (to - from >= valuesMax)
       throw new UsageError(
-        `--sweep ${option}=${item.from}..${item.to} has ${to - from + 1} values; at most ${valuesMax}`,
+        `--sweep ${option}=${item.from}..${item.to} has ${to - from + 1} values; the limit is ${valuesMax}`,
       );
     return Array.from({ length: Math.max(0, to - from + 1) }, (_, at) => String(from + at));
   });

@@ -1,4 +1,4 @@
-/** What a benchmark must not do (`--fail-if 'p99>50ms'`): read, and held against results. */
+/** Parses thresholds (`--fail-if 'p99>50ms'`) and checks results against them. */
 import { closest } from '../../../nodes/kernel/options.ts';
 import { duration } from '../../../reports/data/format.ts';
 import type { BenchResults, Measured, Percentiles, SubjectResults } from '../../contract/bench.ts';
@@ -41,13 +41,13 @@ export interface Miss {
 
 export interface ThresholdResults {
   readonly missed: readonly Miss[];
-  /** Thresholds whose figure some subjects do not have, in any mode. A system that answers nothing has no latency either. */
+  /** Thresholds whose metric is missing for some subjects in every mode, as for a system that never responded. */
   readonly unmeasured: readonly { readonly threshold: string; readonly subjects: readonly string[] }[];
 }
 
 const examples = `'p99>50ms', 'read.p99>20ms', 'write.p50>5ms', 'throughput<1000', 'fresh@10ms<99.9%', 'errors>1%'`;
 const figureNames = ['p50', 'p90', 'p99', 'p99.9', 'mean', 'throughput', 'errors', 'fresh'];
-/** As the two answers of a benchmark have it. */
+/** The same delay as in the recommendations. */
 const freshDefault = 'fresh@10ms';
 
 /** One, or several with commas between them. Throws UsageError. */
@@ -59,28 +59,28 @@ export function parseThresholds(typed: string): readonly Threshold[] {
 export function parseThreshold(typed: string): Threshold {
   const text = typed.toLowerCase().replaceAll('μ', 'µ').replaceAll('≥', '>=').replaceAll('≤', '<=');
   const fail = (at: number, why: string): never => {
-    throw new UsageError(`--fail-if: ${why}\n  ${text}\n  ${' '.repeat(at)}^\nFor example ${examples}`);
+    throw new UsageError(`--fail-if: ${why}\n  ${text}\n  ${' '.repeat(at)}^\nExamples: ${examples}`);
   };
   const [whole, name = ''] = /^\s*(fresh\s*@\s*[\d.]+\s*m?s\b|(?:(?:read|write|all)s?\s+)?[\w.@]*)\s*/.exec(
     text,
   ) ?? [''];
   const figure = figureOf(name) ?? fail(text.length - text.trimStart().length, unknownFigure(name));
   if (figure.kind === 'fresh' && !probedAfterMs.includes(figure.afterMs))
-    fail(0, `reads are probed ${probedAfterMs.join(', ')} ms after a write, so not at ${name}`);
+    fail(0, `${name} is not measured: reads are probed ${probedAfterMs.join(', ')} ms after a write`);
   const [sign = ''] = /^[<>=!]+/.exec(text.slice(whole.length)) ?? [];
   const comparison =
     comparisons.find((one) => one === sign) ??
     fail(
       whole.length,
-      `here one of ${comparisons.join(' ')} is expected` +
-        (text === whole ? ', in quotes, since a shell keeps > and < for itself' : ''),
+      `expected one of ${comparisons.join(' ')}` +
+        (text === whole ? '. Quote the condition, or the shell takes > and < as redirections' : ''),
     );
   const rest = text.slice(whole.length + sign.length);
   const at = text.length - rest.trimStart().length;
   const [, amount = '', unit = ''] = /^(\d+(?:\.\d+)?|\.\d+)?\s*(.*)$/.exec(rest.trim()) ?? [];
-  if (amount === '') fail(at, 'here a number is expected');
-  if (/^,\d/.test(unit)) fail(text.indexOf(',', at), 'numbers have no commas: write 0.5, or 1000');
-  if (/[<>]/.test(unit)) fail(text.indexOf(unit, at), 'between several thresholds stands a comma');
+  if (amount === '') fail(at, 'expected a number');
+  if (/^,\d/.test(unit)) fail(text.indexOf(',', at), 'numbers cannot contain commas: write 0.5 or 1000');
+  if (/[<>]/.test(unit)) fail(text.indexOf(unit, at), 'separate conditions with a comma');
   const power =
     unitsOf(figure)[unit] ??
     fail(
@@ -92,7 +92,7 @@ export function parseThreshold(typed: string): Threshold {
   const isShare = figure.kind === 'fresh' || figure.kind === 'errors';
   // Nothing exceeds all: `errors>1` would let everything pass, and means one per cent.
   if (isShare && (bound > 1 || (bound === 1 && comparison === '>')))
-    fail(at, `${name} is a share: at most 1, or 100%. For ${amount} per cent write ${amount}%`);
+    fail(at, `${name} is a fraction and cannot exceed 1 (100%). For ${amount} percent, write ${amount}%`);
   return { text: typed.trim(), figure, comparison, bound };
 }
 
@@ -115,10 +115,10 @@ function percentileNamed(name: string): number | null {
 }
 
 function unknownFigure(name: string): string {
-  if (name === '') return `here a figure is expected: ${figureNames.join(', ')}`;
-  if (name.startsWith('fresh')) return `the time since the write is written as in ${freshDefault}`;
+  if (name === '') return `expected a metric: ${figureNames.join(', ')}`;
+  if (name.startsWith('fresh')) return `give the time since the write, as in ${freshDefault}`;
   const nearest = closest(name.replace(/^(read|write|all)s?[.\s]+/, ''), figureNames);
-  return `unknown figure '${name}'. ${nearest === null ? `There are: ${figureNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
+  return `unknown metric '${name}'. ${nearest === null ? `Metrics: ${figureNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
 }
 
 /** Powers of ten. */
@@ -127,7 +127,7 @@ function unitsOf({ kind }: Figure): Readonly<Record<string, number>> {
   return kind === 'throughput' ? { '': 0, '/s': 0, 'ops/s': 0 } : { '': 0, '%': -2 };
 }
 
-/** Holds every subject against the thresholds, in each mode in which it was measured. */
+/** Checks every subject in each mode in which it was measured. */
 export function checkThresholds(
   thresholds: readonly Threshold[],
   { subjects }: BenchResults,
@@ -214,7 +214,7 @@ function described(figure: Figure, value: number): string {
     case 'throughput':
       return `throughput is ${Math.round(value)}/s`;
     case 'errors':
-      return `errors are ${(100 * value).toFixed(2)} %`;
+      return `the error rate is ${(100 * value).toFixed(2)} %`;
     case 'fresh':
       return `${(100 * value).toFixed(2)} % of reads are fresh after ${figure.afterMs} ms`;
   }

@@ -1,4 +1,4 @@
-/** What a history says of a system: whether it keeps its claim, and whether it was linearizable, claimed or not. */
+/** Checks a history for the guarantee that the system claims, and for linearizability whether it is claimed or not. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Budget } from '../../checkers/checker.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';

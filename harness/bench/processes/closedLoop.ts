@@ -55,7 +55,7 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
       },
       (error: Error | null) => {
         signal.removeEventListener('abort', stop);
-        if (signal.aborted) reject(new Interrupted('interrupted while the capacity was measured'));
+        if (signal.aborted) reject(new Interrupted('interrupted while measuring throughput'));
         else if (error) reject(new HarnessError(`autocannon failed: ${error.message}`));
         else resolve();
       },

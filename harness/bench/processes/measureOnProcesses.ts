@@ -1,7 +1,7 @@
 /**
- * Measures subjects on real processes, one cluster at a time. First what each can do at most; then all of them under a load
- * that is a stated part of the lowest capacity, in turns, so that a disturbance of the machine meets all alike: in each
- * block every subject has its turn, in an order drawn from the seed, and the runs of a block are compared as pairs.
+ * Measures subjects on real processes, one cluster at a time: first each one's capacity, then latency at a fixed fraction of the
+ * lowest capacity. Latency runs form a randomized block design, so machine noise affects all subjects alike: each block runs every
+ * subject once, in a seeded order, and the runs of a block are compared as pairs.
  */
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { capacityOf } from './capacity.ts';
@@ -22,7 +22,7 @@ import { systemOf, type BenchPlan } from '../plan/plan.ts';
 import type { PhaseResults } from '../results.ts';
 import type { BenchSteps } from '../steps.ts';
 
-/** What was measured of a subject, as far as it went. */
+/** A subject's measurements so far. */
 interface Parts {
   readonly system: System;
   capacity: Capacity | null;
@@ -36,7 +36,7 @@ interface Parts {
   verdict: BenchVerdict | null;
 }
 
-/** If it ends early, those subjects are left out that were under no load. */
+/** If it ends early, subjects without a finished load run are omitted. */
 export async function measureOnProcesses(
   plan: BenchPlan,
   subjects: readonly Subject[],
@@ -53,7 +53,7 @@ export async function measureOnProcesses(
     // Once is enough: such subjects are the same program with different options.
     const untried = all.find(({ system }) => system.target.preflight !== undefined)?.system;
     if (untried !== undefined && steps.stored(`capacity ${untried.subject.name}`) === undefined) {
-      steps.start(`${untried.subject.name}: whether it answers`);
+      steps.start(`${untried.subject.name}: checking that it responds`);
       await preflight(untried, workspace);
     }
     await measureCapacities(plan, all, steps, workspace);
@@ -95,7 +95,7 @@ async function measureCapacities(
   for (const parts of all) {
     const { name } = parts.system.subject;
     try {
-      parts.capacity = await steps.run(`capacity ${name}`, `${name}: what it can do at most`, () =>
+      parts.capacity = await steps.run(`capacity ${name}`, `${name}: measuring maximum throughput`, () =>
         capacityOf(parts.system, { ...workspace, seed, readShare: load?.readShare ?? 0.5 }),
       );
     } catch (error) {
@@ -117,12 +117,12 @@ async function measureLoads(
     for (const [at, load] of loads.entries()) {
       for (const { system, runs } of prng.fork(`${block}/${at}`).shuffle(all)) {
         const { name } = system.subject;
-        const doing = `${name}: ${perSecond} operations/s, round ${block + 1} of ${pairs}`;
+        const doing = `${name}: measuring latency at ${perSecond} ops/s, round ${block + 1} of ${pairs}`;
         const run = await steps.run(`run ${name}, load ${at}, block ${block}`, doing, () =>
           loadOnce(system, {
             ...workspace,
             load: { ...load, perSecond },
-            // All subjects of a block are asked the same.
+            // All subjects of a block get the same requests.
             seed: seed + block,
             block,
             ...(steps.areLate && { repeatsMax: 0 }),
@@ -134,7 +134,7 @@ async function measureLoads(
   }
 }
 
-/** What is no matter of milliseconds, so that nobody has to take turns. */
+/** These measurements are insensitive to machine noise, so they need no interleaving. */
 async function measureRest(
   { config: { seed }, loads: [load] }: BenchPlan,
   parts: Parts,
@@ -145,13 +145,13 @@ async function measureRest(
   const { system } = parts;
   const { name } = system.subject;
   if (load === undefined) return;
-  parts.freshness = await steps.run(`freshness ${name}`, `${name}: how fresh its reads are`, () =>
+  parts.freshness = await steps.run(`freshness ${name}`, `${name}: measuring staleness`, () =>
     freshnessOf(system, { ...workspace, seed, perSecond }),
   );
-  parts.failures = await steps.run(`failures ${name}`, `${name}: while nodes fail`, () =>
+  parts.failures = await steps.run(`failures ${name}`, `${name}: measuring availability`, () =>
     failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
   );
-  parts.verdict = await steps.run(`verdict ${name}`, `${name}: whether it keeps its claim under faults`, () =>
+  parts.verdict = await steps.run(`verdict ${name}`, `${name}: checking its guarantee under faults`, () =>
     verdictOf(system, workspace),
   );
 }

@@ -1,7 +1,6 @@
 /**
- * How much of a cluster's throughput the harness can drive: it and autocannon in turn, with the same number of
- * connections and the same reads and writes, against the same 3-node Raft cluster. Ratios of neighbouring rounds mean
- * something on a noisy machine, absolute figures do not.
+ * Compares the throughput of the harness and of autocannon. They alternate on the same 3-node Raft cluster, with the same number
+ * of connections and the same operations. On a noisy machine only the ratio within a round is meaningful.
  */
 import autocannon from 'autocannon';
 import { join } from 'node:path';
@@ -101,7 +100,7 @@ async function runRounds(settings: RoundsSettings): Promise<readonly HarnessRoun
       const fired = await fire(cluster.url(leader), config);
       if (fired.refused > 0) {
         if (number < settings.rounds + disturbedMax) continue;
-        throw new HarnessError(`autocannon got ${fired.refused} answers other than 2xx from ${leader}`);
+        throw new HarnessError(`autocannon got ${fired.refused} non-2xx responses from ${leader}`);
       }
       const round = {
         harnessPerSecond: driven.perSecond,
@@ -136,7 +135,7 @@ async function findLeader(cluster: ProcessCluster, client: HttpClient): Promise<
 /** Completed fdatasyncs of a node since it started. */
 async function syncsOf(cluster: ProcessCluster, client: HttpClient, node: Leader): Promise<number> {
   const outcome = await client.send(cluster.endpoint(node), { method: 'GET', path: '/status' }, 5000);
-  if (outcome.kind !== 'answer') throw new HarnessError(`${node} did not show its status: ${outcome.kind}`);
+  if (outcome.kind !== 'answer') throw new HarnessError(`${node} did not return its status: ${outcome.kind}`);
   return (outcome.body as unknown as { host: { journal: { syncs: number } } }).host.journal.syncs;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What the harness does with the messages of Maelstrom's nodes: how many it carries in a second, and how exactly it delays them.
- * Nodes do as little as they can, but they share the machine with it; so its own processor time tells more than the clock.
+ * Measures how many Maelstrom messages the harness routes per second, and how accurately it delays them. The nodes do almost
+ * nothing, but they share the machine with the harness, so its CPU time is more reliable than wall time.
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -68,7 +68,7 @@ async function measureThroughput(settings: MaelstromBenchSettings): Promise<Thro
       while (!isOver) {
         const request = { method: 'POST', path: '/echo', body: { value: answered } } as const;
         const { kind } = await client.send({ host, port: 0 }, request, timeoutMs);
-        if (kind !== 'answer') throw new HarnessError(`${host} gave no answer (${kind})`);
+        if (kind !== 'answer') throw new HarnessError(`${host} did not respond (${kind})`);
         answered += 1;
       }
     };

@@ -1,4 +1,4 @@
-/** Runs a whole process to its end, and says how long that took. */
+/** Runs a process to completion, and measures its wall and CPU time. */
 import { execFile } from 'node:child_process';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 
@@ -31,8 +31,8 @@ export function timedProcess(command: readonly string[], signal: AbortSignal): P
       if (typeof code === 'number')
         resolve({ wallMs, cpuMs: cpuMsIn(stderr), code, stdout, stderr: stderr.replace(timesOutput, '') });
       else if (code === 'ENOENT')
-        reject(new UsageError('there is no bash on the PATH, which measures; install it'));
-      else reject(error ?? new HarnessError('bash ended without a code'));
+        reject(new UsageError('bash is needed to measure CPU time, but it is not on the PATH'));
+      else reject(error ?? new HarnessError('bash exited without an exit code'));
     });
   });
 }

@@ -72,6 +72,6 @@ export function simulateLoad(
     limitMs: plan.warmUp.atMostMs + plan.lastsMs + graceMs,
     isUnwatched: true,
   });
-  if (failure !== null) throw new Error(`${model.name} broke under load: ${failure.explanation}`);
+  if (failure !== null) throw new Error(`${model.name} failed under load: ${failure.explanation}`);
   return history;
 }

@@ -42,7 +42,7 @@ function judged({ subject, model, workload, config }: System, guarantee: Guarant
   }
   const undecided = open.find(({ unknown }) => unknown !== null);
   if (undecided === undefined && open.length < seeds) return { valid: true, runs: seeds };
-  const why = undecided?.unknown ?? 'in no run did operations of all kinds succeed';
+  const why = undecided?.unknown ?? 'no run had successful operations of every kind';
   return { valid: 'unknown', runs: seeds, why };
 }
 

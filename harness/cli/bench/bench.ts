@@ -1,7 +1,7 @@
 /** The `bench` command: its flags, and the printing of progress and results. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { Command, Option } from 'commander';
+import { Command } from 'commander';
 import { models } from '../../../nodes/index.ts';
 import { resumeCommand } from '../../bench/config.ts';
 import { defaultNetwork, keyChoices, mixes } from '../../bench/plan/plan.ts';
@@ -13,79 +13,71 @@ import {
   type BenchOutcome,
   type BenchProgress,
 } from '../../bench/runBench.ts';
+import { namesOf } from '../../contract/choice.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';
-import { networkForms } from '../../latency/networks.ts';
 import { wholeNumber } from '../flagValues.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { lasting, WorkProgress } from '../workProgress.ts';
 import { assessmentLines, benchSummary } from './summary.ts';
 
-const namesOf = (items: readonly { readonly name: string }[]): string =>
-  items.map(({ name }) => name).join(', ');
-const collect = (value: string, earlier: readonly string[]): readonly string[] => [...earlier, value];
-const repeatable = (flags: string, meaning: string): Option =>
-  new Option(flags, meaning).argParser(collect).default([], 'none');
+const collect = (value: string, earlier: readonly string[] = []): readonly string[] => [...earlier, value];
 
-const examples = `
+const epilogue = `
 Examples:
-  npm run bench                                                  the whole plane r × w of three replicas
+  npm run bench                  every r and w for three replicas
   npm run bench -- --sim --sweep n=3,5 --sweep r=1..n --sweep w=1..n
-  npm run bench -- --model raft --sweep reads=read-index,lease,leader --latency wan
+  npm run bench -- --model raft --sweep reads=read-index,lease --latency wan
   npm run bench -- --compare raft,leader-follower,quorum,eventual
+  npm run bench -- --submission my-program --model eventual
   npm run bench -- --sim --fail-if 'p99>50ms' --fail-if 'fresh@10ms<99.9%'
-  npm run bench -- --submission test/submissions/eventual-node --model eventual
-  npm run bench -- --resume                                      goes on with the newest one
 
-Exit codes: 0 measured, 1 one breaks what it claims, 2 a threshold was not measured, 3 the program of --submission cannot be
-measured, 99 a threshold was missed or something got worse, 130 interrupted, 254 usage, 255 the harness failed.
-Results go to runs/<time>-bench-<model>-<seed>/; runs/latest-bench is the newest.`;
+Exit codes:
+  0  passed                              99   a threshold failed, or a regression
+  1  a claimed guarantee was violated    130  interrupted
+  2  no data for a threshold             254  usage error
+  3  the submission cannot be measured   255  Ordeal failed
+
+Results: runs/latest-bench/bench.html
+Manual: harness/docs/benchmarks.md`;
 
 export function benchCommand(): Command {
   return new Command('bench')
-    .description(
-      'compares quorum sizes, options and models: latency, throughput, staleness, failures, verdict',
-    )
-    .option('--model <name>', `what to measure: ${namesOf(models)} (default: quorum)`)
-    .option('--compare <names>', 'several models beside each other, comma-separated')
+    .description('compare the latency, throughput, staleness and availability of configurations')
+    .optionsGroup('What to compare:')
+    .option('--model <name>', `${namesOf(models)} (default: quorum)`)
+    .option('--compare <names>', 'several models, comma-separated')
     .option(
       '--submission <dir>',
-      'measure the program of this folder, which has a submission.json; --model or --compare put others beside it',
+      'your program; add --model or --compare to compare it with reference models',
     )
-    .option('--nodes <n>', "size of the cluster (default: the model's)", wholeNumber(...benchLimits.nodes))
-    .addOption(
-      repeatable('--set <option=value>', 'an option of the model, repeatable (see: npm run jepsen -- list)'),
-    )
-    .addOption(
-      repeatable(
-        '--sweep <option=values>',
-        'all values of an option in turn: a,b or a..b; with others every combination',
-      ),
-    )
-    .option('--sim', 'in virtual time alone: a minute, and the same seed gives the same results')
-    .option('--real', 'on real processes alone')
-    .option('--latency <network>', `${networkForms} (default: ${defaultNetwork})`)
-    .option('--mix <name>', `reads and writes: ${namesOf(mixes)} (default: half)`)
-    .option('--keys <name>', `which keys are asked for: ${namesOf(keyChoices)} (default: uniform)`)
-    .option('--full', 'all mixes and keys, and twelve rounds on real processes instead of eight')
-    .addOption(
-      repeatable('--fail-if <expression>', "exit 99 if a subject does this, as 'p99>50ms'; repeatable"),
-    )
-    .option('--baseline <file>', 'exit 99 if something got worse since this bench.json')
-    .option('--resume', 'go on with the newest benchmark, or with that of --out')
+    .option('--nodes <n>', 'cluster size (default: depends on the model)', wholeNumber(...benchLimits.nodes))
+    .option('--set <option=value>', 'set a model option; repeatable (see npm run jepsen -- list)', collect)
     .option(
-      '--seed <n>',
-      'repeats an earlier one (default: random, printed)',
-      wholeNumber(...benchLimits.seed),
+      '--sweep <option=values>',
+      'try each value of an option, a,b or a..b; repeat to try all combinations',
+      collect,
     )
+    .optionsGroup('How to measure:')
+    .option('--sim', 'only in virtual time: fast and deterministic')
+    .option('--real', 'only on real processes')
     .option(
-      '--jobs <n>',
-      'processes for virtual time (default: one a core)',
-      wholeNumber(...benchLimits.jobs),
+      '--latency <network>',
+      `delay between nodes, such as 5ms, lan or wan (default: ${defaultNetwork})`,
     )
-    .option('--out <dir>', 'where folders of results are made (default: runs)')
-    .option('--json', 'print bench.json on stdout')
-    .addHelpText('after', examples)
+    .option('--mix <name>', `share of reads: ${namesOf(mixes)} (default: half)`)
+    .option('--keys <name>', `key distribution: ${namesOf(keyChoices)} (default: uniform)`)
+    .option('--full', 'all mixes and key distributions, and 12 rounds instead of 8')
+    .option('--seed <n>', 'random seed (default: random)', wholeNumber(...benchLimits.seed))
+    .option('--jobs <n>', 'simulator processes (default: one per core)', wholeNumber(...benchLimits.jobs))
+    .optionsGroup('Pass or fail:')
+    .option('--fail-if <condition>', "exit 99 if it holds, such as 'p99>50ms'; repeatable", collect)
+    .option('--baseline <file>', 'exit 99 on a regression against this bench.json')
+    .optionsGroup('Output:')
+    .option('--out <dir>', 'where result folders are created (default: runs)')
+    .option('--resume', 'resume the latest benchmark, or the one in --out')
+    .option('--json', 'print bench.json to stdout')
+    .addHelpText('after', epilogue)
     .action(bench);
 }
 
@@ -94,14 +86,16 @@ async function bench({
   ...options
 }: BenchOptions & { readonly json?: boolean }): Promise<void> {
   const stop = stopOnSignals(() =>
-    process.stderr.write('\nstopping: what was measured is kept; once more to kill\n'),
+    process.stderr.write(
+      '\nstopping and saving the results so far; press Ctrl-C again to exit immediately\n',
+    ),
   );
   let progress: WorkProgress | undefined;
   const onProgress = (event: BenchProgress): void => {
     if (event.type === 'step-started') return progress?.begin(event.description);
     if (event.type === 'step-finished') return progress?.end(event.estimatedSeconds);
-    const lines = [event.repro, ...event.skipped.map(({ name, why }) => `left out: ${name}: ${why}`)];
-    if (event.estimatedSeconds > 0) lines.push(`this takes about ${lasting(event.estimatedSeconds)}`);
+    const lines = [event.repro, ...event.skipped.map(({ name, why }) => `skipping ${name}: ${why}`)];
+    if (event.estimatedSeconds > 0) lines.push(`estimated time: ${lasting(event.estimatedSeconds)}`);
     process.stderr.write(`${lines.join('\n')}\n`);
     progress = new WorkProgress(event.estimatedSeconds);
   };
@@ -125,7 +119,7 @@ function printOutcome({ results, folder, assessment }: BenchOutcome, json: boole
   const lines = [
     ...(json ? [] : [benchSummary(results)]),
     ...assessmentLines(assessment, results.subjects.length),
-    ...(results.isPartial ? [`go on   ${spelled(resumeCommand(folder))}`] : []),
+    ...(results.isPartial ? [`resume  ${spelled(resumeCommand(folder))}`] : []),
     `repeat  ${results.repro}`,
     `report  ${pathToFileURL(join(folder, 'bench.html')).href}`,
   ];

@@ -1,4 +1,4 @@
-/** The results of a benchmark for a terminal: the two answers, and a compact table of what was compared. */
+/** Formats the results of a benchmark for the terminal: recommendations, a compact table, thresholds and regressions. */
 import { styleText } from 'node:util';
 import { at, planesOf } from '../../../reports/bench/planes.ts';
 import { modeNames, viewOf, type SubjectView } from '../../../reports/bench/view.ts';
@@ -6,10 +6,10 @@ import { listed, percent } from '../../../reports/data/format.ts';
 import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
 
-/** How fresh reads are is told for this long after a write. */
+/** The table shows the share of fresh reads this long after a write. */
 const freshAfterMs = 10;
 
-/** Several lines, without the last line end. */
+/** Several lines, without a trailing newline. */
 export function benchSummary(results: BenchResults): string {
   const { answers, subjects, isPartial } = results;
   const { subjects: views } = viewOf(results, {});
@@ -19,7 +19,7 @@ export function benchSummary(results: BenchResults): string {
         ? [
             styleText(
               'red',
-              `✗ ${subject.name} breaks what it claims: ${measured.verdict.why ?? 'see the report'}`,
+              `✗ ${subject.name} violates its guarantee: ${measured.verdict.why ?? 'see the report'}`,
             ),
           ]
         : [],
@@ -27,12 +27,12 @@ export function benchSummary(results: BenchResults): string {
   );
   const silent = subjects.flatMap(({ subject, sim, real }) => {
     const { verdict } = [sim, real].find((measured) => measured?.loads.length === 0) ?? {};
-    return verdict ? [styleText('yellow', `? ${subject.name}: ${verdict.why ?? 'answered nothing'}`)] : [];
+    return verdict ? [styleText('yellow', `? ${subject.name}: ${verdict.why ?? 'did not respond'}`)] : [];
   });
   if (isPartial && subjects.every(({ sim, real }) => !sim && !real))
-    return styleText('yellow', 'ended early, before there was anything to compare');
+    return styleText('yellow', 'stopped early, before anything was measured');
   return [
-    ...(isPartial ? [styleText('yellow', 'ended early: this is what was measured until then')] : []),
+    ...(isPartial ? [styleText('yellow', 'stopped early: these results are partial')] : []),
     ...answers.map(({ sentence }) => styleText('bold', sentence)),
     ...broken,
     ...silent,
@@ -50,32 +50,31 @@ export function assessmentLines(
   const { missed = [], unmeasured = [] } = thresholds ?? {};
   const { regressions = [], added = [] } = baseline ?? {};
   const names = (subjects: readonly string[]): string =>
-    subjects.length > 1 && subjects.length === subjectCount ? `all ${subjectCount}` : listed(subjects);
-  const failures = [
-    ...missed,
-    ...regressions.map((one) => ({ ...one, threshold: 'worse than the baseline' })),
-  ];
+    subjects.length > 1 && subjects.length === subjectCount
+      ? `all ${subjectCount} configurations`
+      : listed(subjects);
+  const failures = [...missed, ...regressions.map((one) => ({ ...one, threshold: 'regression' }))];
   const addedNames = listed(added.map(({ subject, mode }) => `${subject} ${modeNames[mode]}`));
   return [
     ...failures.map(({ threshold, subject, mode, found }) =>
       styleText('red', `✗ ${threshold}: ${subject}, ${modeNames[mode]}: ${found}`),
     ),
     ...unmeasured.map(({ threshold, subjects }) =>
-      styleText('yellow', `? ${threshold}: not measured, or too seldom to say, of ${names(subjects)}`),
+      styleText('yellow', `? ${threshold}: no data or too few samples for ${names(subjects)}`),
     ),
-    ...(thresholds && missed.length + unmeasured.length === 0 ? ['✓ no threshold was missed'] : []),
-    ...(baseline && regressions.length === 0 ? ['✓ nothing got worse since the baseline'] : []),
+    ...(thresholds && missed.length + unmeasured.length === 0 ? ['✓ all thresholds passed'] : []),
+    ...(baseline && regressions.length === 0 ? ['✓ no regressions against the baseline'] : []),
     ...(added.length > 0 ? [styleText('yellow', `? not in the baseline: ${addedNames}`)] : []),
   ];
 }
 
-/** Figures of a busy machine look like any others. */
+/** Nothing in the numbers themselves shows that the machine was busy. */
 function disturbance(subjects: readonly SubjectResults[]): readonly string[] {
   const runs = subjects.flatMap(({ real }) => (real?.loads ?? []).flatMap((load) => load.runs));
   const disturbed = runs.filter(({ isDisturbed }) => isDisturbed).length;
   if (disturbed === 0) return [];
-  const what = `the machine was busy with something else during ${disturbed} of ${runs.length} runs`;
-  return [styleText('yellow', `${what}: they say more about it than about the systems`)];
+  const what = `the machine was busy during ${disturbed} of ${runs.length} runs`;
+  return [styleText('yellow', `${what}, so their latencies are unreliable`)];
 }
 
 function tableLines(all: readonly SubjectView[], mode: 'sim' | 'real'): readonly string[] {
@@ -90,14 +89,14 @@ function tableLines(all: readonly SubjectView[], mode: 'sim' | 'real'): readonly
     ]) ?? subjects.map((subject) => [subject.results.subject.name, cellOf(subject)]);
   return [
     '',
-    `${modeNames[mode]}: p50/p99 of all operations, and reads that are fresh ${freshAfterMs} ms after a write; ✓ linearizable`,
+    `${modeNames[mode]}: p50/p99 latency, fresh reads ${freshAfterMs} ms after a write, ✓ if linearizable`,
     ...aligned(rows),
   ];
 }
 
-/** What one subject did, in some twenty characters. */
+/** One subject in about twenty characters. */
 function cell(measured: Measured | undefined): string {
-  if (measured?.loads.length === 0) return 'no answers';
+  if (measured?.loads.length === 0) return 'no response';
   const { p50, p99 } = measured?.loads[0]?.all.response.at ?? {};
   const { fresh } = measured?.staleness?.fresh.find(({ afterMs }) => afterMs === freshAfterMs) ?? {};
   const verdict = measured?.verdict;

@@ -44,7 +44,7 @@ describe('the folder of a benchmark', () => {
     const { path } = BenchFolder.create('quorum', config, out);
     const file = join(path, 'journal.jsonl');
     writeFileSync(file, `${readFileSync(file, 'utf8')}{"step"\n{}\n`);
-    assert.throws(() => BenchFolder.resume(out), /journal.jsonl:2 is damaged/);
+    assert.throws(() => BenchFolder.resume(out), /journal.jsonl:2 is corrupt/);
     assert.throws(() => BenchFolder.resume(join(out, 'nowhere')), /there is nothing to resume/);
   });
 });
@@ -66,7 +66,7 @@ describe('the config of a benchmark', () => {
     const differing: readonly (readonly [Partial<BenchConfig>, RegExp])[] = [
       [
         { seed: 8 },
-        /x answers another question: --seed 8 instead of --seed 7\. It was\n {2}npm run bench -- --sim/,
+        /x was started with different options: --seed 8 instead of --seed 7\. Its command was\n {2}npm run bench -- --sim/,
       ],
       [{ real: true }, /--real instead of no --real/],
       [

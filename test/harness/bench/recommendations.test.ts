@@ -94,8 +94,8 @@ describe('the answers of a benchmark', () => {
       question: 'linearizable',
       subject: 'cheap',
       sentence:
-        'cheap is the cheapest that is linearizable: reads take 2 ms (p99 4 ms), writes 4 ms (p99 8 ms).',
-      details: ['The fastest of all is fast: reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms).'],
+        'cheap is the best linearizable configuration: reads take 2 ms (p99 4 ms), writes 4 ms (p99 8 ms).',
+      details: ['The fastest overall is fast: reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms).'],
     }));
 
   it('tell how fresh the fastest is, where that is the question', () => {
@@ -104,7 +104,7 @@ describe('the answers of a benchmark', () => {
     const most = subject('most', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few });
     const cost = 'reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms)';
     assert.deepEqual(fresh(all, most)?.details, [
-      `The fastest of all is most: ${cost}, and 94 % of its reads are fresh.`,
+      `The fastest overall is most: ${cost}, and 94 % of its reads are fresh.`,
     ]);
     // A busy machine makes reads staler: what stands beside the latency is of the same mode.
     const busy = subject('most', { readMs: 9, writeMs: 9, fresh: { share: 0.8, low: 0.7, high: 0.9 } }).sim;
@@ -112,7 +112,7 @@ describe('the answers of a benchmark', () => {
       fresh(all, { ...most, ...(busy && { real: busy }) })?.details.join() ?? '',
       /and 94 % of its/,
     );
-    assert.deepEqual(linearizable(all, most)?.details, [`The fastest of all is most: ${cost}.`]);
+    assert.deepEqual(linearizable(all, most)?.details, [`The fastest overall is most: ${cost}.`]);
   });
 
   it('warn of what guarantees nothing, however fresh its reads were', () => {
@@ -150,15 +150,12 @@ describe('the answers of a benchmark', () => {
       /fragile is faster, but its writes fail while one node is down/,
     );
     const unknown = linearizable(subject('unknown', { readMs: 1, writeMs: 1, down: null }));
-    assert.match(
-      unknown?.details.join(' ') ?? '',
-      /Whether it goes on while one node is down was not measured/,
-    );
+    assert.match(unknown?.details.join(' ') ?? '', /Its availability with one node down was not measured/);
     const alone = linearizable(fragile);
     assert.equal(alone?.subject, 'fragile');
     assert.match(
       alone?.details.join(' ') ?? '',
-      /Its writes fail while one node is down, as with all that qualify/,
+      /Its writes fail while one node is down, as in every configuration that qualifies/,
     );
   });
 
@@ -171,7 +168,7 @@ describe('the answers of a benchmark', () => {
 
   it('warn where the machine was disturbed', () => {
     const quiet = linearizable(dear)?.details.join(' ') ?? '';
-    assert.doesNotMatch(quiet, /disturbed/);
+    assert.doesNotMatch(quiet, /busy/);
     const three = { p50: 1, p90: 1, p99: 1 };
     const run = {
       seed: 1,
@@ -188,7 +185,7 @@ describe('the answers of a benchmark', () => {
       runs: [{ ...run, isDisturbed: true as const }],
     }));
     const busy = { ...dear, ...(dear.sim ? { sim: { ...dear.sim, loads } } : {}) };
-    assert.match(linearizable(busy)?.details.join(' ') ?? '', /The machine was disturbed meanwhile/);
+    assert.match(linearizable(busy)?.details.join(' ') ?? '', /The machine was busy during the benchmark/);
   });
 
   function failing(results: SubjectResults, errors: number): SubjectResults {
@@ -232,10 +229,13 @@ describe('the answers of a benchmark', () => {
     assert.equal(linearizable(large, small)?.subject, 'small');
     assert.match(
       linearizable(large, small)?.details.join(' ') ?? '',
-      /About as cheap, within 5 %: large on 5 nodes/,
+      /Within 5 % of its latency: large on 5 nodes/,
     );
     const named = subject('quorum n=5', { readMs: 2.9, writeMs: 3, nodes: 5 });
-    assert.match(linearizable(named, small)?.details.join(' ') ?? '', /within 5 %: quorum n=5\./);
+    assert.match(
+      linearizable(named, small)?.details.join(' ') ?? '',
+      /Within 5 % of its latency: quorum n=5\./,
+    );
     assert.equal(
       linearizable(subject('large', { readMs: 2, writeMs: 3, nodes: 5 }), small)?.subject,
       'large',
@@ -248,8 +248,8 @@ describe('the answers of a benchmark', () => {
     const strong = subject('strong', { readMs: 3, writeMs: 3, fresh: all });
     assert.equal(fresh(weak, strong)?.subject, 'strong');
     assert.deepEqual(fresh(weak, strong)?.details, [
-      'Nothing that was measured is faster by more than 5 %.',
-      'About as cheap, within 5 %: weak.',
+      'No other configuration is faster by more than 5 %.',
+      'Within 5 % of its latency: weak.',
     ]);
     assert.equal(fresh(weak, subject('dear', { readMs: 3, writeMs: 4, fresh: all }))?.subject, 'weak');
   });
@@ -262,8 +262,8 @@ describe('the answers of a benchmark', () => {
     const small = subject('n=3 r=2', { readMs: 3, writeMs: 3 });
     assert(one && other);
     assert.deepEqual(linearizable(one, other, large, small)?.details, [
-      'On 3 nodes it is n=3 r=2: reads take 3 ms (p99 6 ms), writes 3 ms (p99 6 ms).',
-      'The fastest of all is n=3 r=1: reads take 1 ms (p99 2 ms), writes 1.01 ms (p99 2.02 ms).',
+      'On 3 nodes, the best is n=3 r=2: reads take 3 ms (p99 6 ms), writes 3 ms (p99 6 ms).',
+      'The fastest overall is n=3 r=1: reads take 1 ms (p99 2 ms), writes 1.01 ms (p99 2.02 ms).',
     ]);
   });
 
@@ -273,40 +273,55 @@ describe('the answers of a benchmark', () => {
     assert.equal(linearizable(broken, lucky, dear)?.subject, 'dear');
     assert.equal(fresh(broken, dear)?.subject, 'dear');
     assert.deepEqual(linearizable(broken, dear)?.details, [
-      'Faster, but seen to break what is claimed: broken.',
+      'Faster, but violated the claimed guarantee: broken.',
     ]);
   });
 
   it('say what was not decided, and when nothing qualifies', () => {
     const open = subject('open', { readMs: 1, writeMs: 1, linearizable: 'unknown', valid: 'unknown' });
-    assert.match(linearizable(open, dear)?.details.join(' ') ?? '', /Undecided: open/);
+    assert.match(linearizable(open, dear)?.details.join(' ') ?? '', /Not enough evidence for: open/);
     assert.deepEqual(linearizable(open), {
       question: 'linearizable',
       subject: null,
-      sentence: 'Which is the cheapest that is linearizable was not decided.',
-      details: ['Undecided: open.'],
+      sentence: 'The best linearizable configuration is unknown.',
+      details: ['Not enough evidence for: open.'],
     });
-    assert.equal(linearizable(fast)?.sentence, 'None of these is linearizable.');
+    assert.equal(linearizable(fast)?.sentence, 'No configuration is linearizable.');
     const silent = { ...dear, ...(dear.sim && { sim: { ...dear.sim, loads: [] } }) };
-    assert.equal(linearizable(silent, fast)?.sentence, 'None that answered is linearizable.');
-    assert.match(linearizable(silent, cheap)?.sentence ?? '', /^cheap is the cheapest that is/);
+    assert.equal(linearizable(silent, fast)?.sentence, 'No configuration that responded is linearizable.');
+    assert.match(
+      linearizable(silent, cheap)?.sentence ?? '',
+      /^cheap is the best linearizable configuration:/,
+    );
     const unclaimed = subject('unclaimed', {
       readMs: 1,
       writeMs: 1,
       claim: 'regular',
       linearizable: 'unknown',
     });
-    assert.equal(linearizable(unclaimed, fast)?.sentence, 'None of these is known to be linearizable.');
+    assert.equal(linearizable(unclaimed, fast)?.sentence, 'No configuration is known to be linearizable.');
     const few = { share: 1, low: 0.99, high: 1 };
     assert.deepEqual(
       fresh(subject('few', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few }))?.details,
-      ['Undecided: few.', 'It takes some 4,000 reads without a stale one, or a reason to expect as much.'],
+      [
+        'Not enough evidence for: few.',
+        'Confirming 99.9 % takes about 4,000 reads with none stale, or a prediction or guarantee that supports it.',
+      ],
     );
     const unmeasured = { subject: dear.subject, claim: dear.claim };
     assert.equal(linearizable(unmeasured)?.subject, null);
-    assert.match(linearizable(unmeasured, cheap)?.details.join(' ') ?? '', /1 of 2 were not measured/);
-    assert.match(linearizable(unmeasured, cheap)?.sentence ?? '', /^cheap is so far the cheapest that is/);
-    assert.equal(linearizable(unmeasured, fast)?.sentence, 'None that was measured so far is linearizable.');
+    assert.match(
+      linearizable(unmeasured, cheap)?.details.join(' ') ?? '',
+      /1 of 2 configurations were not measured/,
+    );
+    assert.match(
+      linearizable(unmeasured, cheap)?.sentence ?? '',
+      /^cheap is the best linearizable configuration so far/,
+    );
+    assert.equal(
+      linearizable(unmeasured, fast)?.sentence,
+      'No configuration measured so far is linearizable.',
+    );
   });
 
   it('take a share of fresh reads for true only with its interval, or a reason to expect it', () => {
@@ -318,14 +333,18 @@ describe('the answers of a benchmark', () => {
       )?.subject;
     const stale = (name: string, share: number) =>
       subject(name, { ...weak, fresh: { share, low: share - 0.001, high: share + 0.001 } });
-    assert.deepEqual(fresh(stale('a', 0.5), stale('b', 0.9957))?.details, ['The freshest is b: 99.57 %.']);
+    assert.deepEqual(fresh(stale('a', 0.5), stale('b', 0.9957))?.details, [
+      'The closest is b, with 99.57 %.',
+    ]);
     assert.equal(found(1, 0.9995, 1), 'weak');
     assert.equal(found(1, 0.996, 1), 'dear');
     assert.equal(found(1, 0.996, 1, 0.9999), 'weak');
     assert.equal(found(0.99, 0.98, 0.995, 0.9999), 'dear');
     const undecided = (predicted: number): boolean => {
       const point = { share: 0.9985, low: 0.9967, high: 0.9993, predicted };
-      return /Undecided/.test(fresh(subject('a', { ...weak, fresh: point }), dear)?.details.join(' ') ?? '');
+      return /Not enough evidence/.test(
+        fresh(subject('a', { ...weak, fresh: point }), dear)?.details.join(' ') ?? '',
+      );
     };
     assert.deepEqual([0.9963, 0.9995].map(undecided), [false, true]);
   });

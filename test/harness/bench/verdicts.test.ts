@@ -26,7 +26,7 @@ describe('the verdict on a system', () => {
       valid: false,
       linearizable: false,
       runs: 1,
-      why: '1 of 4000 reads that began 1 ms after the acknowledgement of a write did not show it',
+      why: '1 of 4000 reads were stale 1 ms after a write was acknowledged',
     });
   });
 

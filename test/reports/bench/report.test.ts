@@ -49,7 +49,7 @@ describe('the report of a benchmark', () => {
       subject: { ...subject, options: plain },
       ...rest,
     }));
-    const note = /both need as many nodes as the larger of r and w/;
+    const note = /Both therefore need max\(r, w\) replicas/;
     assert.match(textOf(page), note);
     assert.doesNotMatch(textOf(renderBench(off, environment)), note);
   });
@@ -57,7 +57,7 @@ describe('the report of a benchmark', () => {
   it('says how many replicas an answer needs, where reads and writes differ', () => {
     const subjects = quorum.subjects.filter(({ subject }) => subject.name === 'quorum r=1 w=3');
     const text = textOf(renderBench({ ...quorum, subjects, answers: recommend(subjects) }, environment));
-    assert.match(text, /hears from 1.of.3 replicas, a write is held by all.3; both need all.3 to be up/);
+    assert.match(text, /queries 1.of.3 replicas, a write is stored on all.3; both need all.3 to be up/);
     assert.match(textOf(page), /A read waits for 2.of.3 replicas, a write for 2.of.3\./);
   });
 
@@ -72,7 +72,7 @@ describe('the report of a benchmark', () => {
     assert.match(renderBench(partialBench(1), environment), /This benchmark was interrupted/);
     const subjects = raftBench(1).subjects.map(({ subject, claim }) => ({ subject, claim }));
     const nothing = renderBench({ ...raftBench(1), subjects, answers: [], isPartial: true }, environment);
-    assert.doesNotMatch(textOf(nothing), /compared in virtual time|Fast or fresh/);
+    assert.doesNotMatch(textOf(nothing), /compared in virtual time|Latency and freshness/);
   });
 
   it('says by how much measured and predicted freshness differ, if they do, and why', () => {
@@ -87,24 +87,24 @@ describe('the report of a benchmark', () => {
       });
       return textOf(renderBench({ ...quorum, subjects }, environment));
     };
-    assert.match(textOf(page), /Both are at most \d+\.\d percentage points apart/);
+    assert.match(textOf(page), /The largest gap is \d+\.\d percentage points/);
     assert.match(
       withPredictions((fresh) => fresh),
-      /Both are the same\./,
+      /Measurements and predictions agree\./,
     );
     assert.match(
       withPredictions((fresh) => fresh - 0.05),
-      /5\.0 percentage points apart .* Repairs/,
+      /5\.0 percentage points .* ignores repair/,
     );
     assert.doesNotMatch(
       withPredictions((fresh) => Math.min(1, fresh + 0.05)),
-      /Repairs/,
+      /ignores repair/,
     );
   });
 
   it('tells how many versions reads were behind, of those that were', () => {
     const [, section = ''] = /<section id="versions">(.*?)<\/section>/s.exec(page) ?? [];
-    assert.match(section, /Never behind: r=1 w=3, r=2 w=2, .* and r=3 w=3\./);
+    assert.match(section, /Never stale: r=1 w=3, r=2 w=2, .* and r=3 w=3\./);
     assert.deepEqual(
       [...section.matchAll(/<span class="subject">([^<]*)/g)].map(([, name]) => name),
       ['r=1 w=1', 'r=1 w=2', 'r=2 w=1'],
@@ -174,7 +174,7 @@ describe('the report of a benchmark', () => {
     assert.ok(Number(right) - Number(x) >= 7 * 'quorum of somebody'.length, `${x} ${right}`);
   });
 
-  it('marks a subject that breaks its claim wherever it appears', () => {
+  it('marks a subject that violates its guarantee wherever it appears', () => {
     const broken = changed(quorum, 'quorum r=1 w=3', (subject) => ({
       ...subject,
       ...(subject.sim
@@ -190,7 +190,7 @@ describe('the report of a benchmark', () => {
     assert.match(html, /<td class="cell strict broken">/);
     assert.match(html, /✗ r=1 w=3<\/text>/);
     assert.match(html, /It lost a write\./);
-    assert.ok((html.match(/✗<span> breaks its claim/g)?.length ?? 0) >= 4);
+    assert.ok((html.match(/✗<span> violates its guarantee/g)?.length ?? 0) >= 4);
   });
 });
 

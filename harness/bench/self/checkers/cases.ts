@@ -19,7 +19,7 @@ const casRegister = (operations: number, clients: number): History =>
 
 const recorded: BenchCase = {
   name: 'etcd-logs',
-  meaning: 'all recorded logs of etcd',
+  meaning: 'recorded Jepsen logs of etcd',
   aimMs: 25,
   needsHistories: true,
   prepare: recordedLogs,
@@ -28,7 +28,7 @@ const recorded: BenchCase = {
 const casRegisters: readonly BenchCase[] = [
   {
     name: 'cas-10k',
-    meaning: 'cas register, 10,000 operations of 10 clients',
+    meaning: 'CAS register, 10,000 operations, 10 clients',
     aimMs: 100,
     prepare: () => judged('linearizable', 'cas-register', casRegister(10_000, 10), 'valid'),
   },
@@ -43,25 +43,25 @@ const casRegisters: readonly BenchCase[] = [
   },
   {
     name: 'cas-100k',
-    meaning: 'cas register, 100,000 operations of 10 clients',
+    meaning: 'CAS register, 100,000 operations, 10 clients',
     aimMs: 500,
     prepare: () => judged('linearizable', 'cas-register', casRegister(100_000, 10), 'valid'),
   },
   ...[30, 50, 100].map((clients) => ({
     name: `cas-${clients}-clients`,
-    meaning: `cas register, 1000 operations of ${clients} clients`,
+    meaning: `CAS register, 1,000 operations, ${clients} clients`,
     aimMs: 200,
     prepare: () => judged('linearizable', 'cas-register', casRegister(1000, clients), 'valid'),
   })),
   {
     name: 'cas-10k-crowd',
-    meaning: 'cas register, 10,000 operations of 150 clients',
+    meaning: 'CAS register, 10,000 operations, 150 clients',
     aimMs: 500,
     prepare: () => judged('linearizable', 'cas-register', casRegister(10_000, 150), 'valid'),
   },
   {
     name: 'cas-100k-crowd',
-    meaning: 'cas register, 100,000 operations of 100 clients',
+    meaning: 'CAS register, 100,000 operations, 100 clients',
     aimMs: 2000,
     prepare: () => judged('linearizable', 'cas-register', casRegister(100_000, 100), 'valid'),
   },
@@ -81,7 +81,7 @@ const uniqueWrites: readonly BenchCase[] = [
 
 const causal: readonly BenchCase[] = (['cc', 'ccv'] as const).map((level) => ({
   name: `${level}-1m`,
-  meaning: `${level.toUpperCase().replace('V', 'v')}, 1,000,000 operations of 10 sessions`,
+  meaning: `${level.toUpperCase().replace('V', 'v')}, 1,000,000 operations, 10 sessions`,
   aimMs: 4000,
   prepare: () => {
     const history = causalHistory({ operations: million, sessions: 10, keys: 1000, seed });
@@ -143,7 +143,7 @@ const blindWrites: readonly BenchCase[] = (['uniform', 'zipf'] as const).flatMap
 
 const reading: BenchCase = {
   name: 'reading-1m',
-  meaning: 'history.jsonl, 1,000,000 lines read',
+  meaning: 'reading 1,000,000 lines of history.jsonl',
   aimMs: 2000,
   makeFiles: writeLines,
   prepare: readLines,

@@ -1,4 +1,4 @@
-/** Recorded logs of etcd (a cas register, at first null), with the verdicts that they should get. */
+/** Recorded logs of etcd (a CAS register, at first null), with the verdicts that they should get. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../../contract/exit.ts';
@@ -12,11 +12,13 @@ import { judge } from './judging.ts';
  */
 export function recordedLogs({ histories }: Place): Work {
   if (histories === undefined)
-    throw new UsageError('the etcd logs are not part of the project: --histories DIR');
+    throw new UsageError(
+      'the etcd logs are not included with Ordeal: name their folder with --histories DIR',
+    );
   const files = readdirSync(histories, { recursive: true, encoding: 'utf8' })
     .filter((file) => /^etcd_.*\.log$/.test(basename(file)))
     .sort();
-  if (files.length === 0) throw new UsageError(`${histories} holds no file etcd_*.log`);
+  if (files.length === 0) throw new UsageError(`${histories} contains no etcd_*.log files`);
   const expectations = expectedIn(join(histories, 'EXPECTED.txt'));
   const logs = files.map((file) => {
     const path = join(histories, file);

@@ -9,7 +9,7 @@ export interface Growth {
   readonly timeRatio: number;
 }
 
-const header = ['case', 'median', 'from – to', 'cpu', 'aim', 'prepared in', 'peak', 'result'];
+const header = ['case', 'median', 'range', 'cpu', 'target', 'setup', 'peak', 'result'];
 
 /** A table with a line for each case. */
 export function tableOf(summaries: readonly CaseSummary[]): string {
@@ -40,7 +40,7 @@ function rowOf(summary: CaseSummary): string[] {
     duration(aimMs),
     duration(medianPreparationMs),
     aimMib === undefined ? `${Math.round(peakMib)} MiB` : `${Math.round(peakMib)} of ${aimMib} MiB`,
-    `${summary.isExpected ? '' : 'NOT EXPECTED: '}${summary.result}`,
+    `${summary.isExpected ? '' : 'WRONG: '}${summary.result}`,
   ];
 }
 

@@ -45,7 +45,7 @@ describe('a baseline', () => {
   it('is missed where latencies rose by more than chance, and by more than a little', () => {
     const slower = (factor: number): readonly string[] =>
       regressionsSince(withRuns(usual), withRuns(usual.map((ms) => ms * factor))).map(({ found }) => found);
-    assert.deepEqual(slower(1.3), ['p50 of all operations: 6.6 ms, and 5.07 ms before']);
+    assert.deepEqual(slower(1.3), ['p50 latency rose from 5.07 ms to 6.6 ms']);
     assert.deepEqual([slower(1.02), slower(1), slower(0.5)], [[], [], []]);
   });
 
@@ -65,7 +65,7 @@ describe('a baseline', () => {
     const found = regressionsSince(withFresh(0.99, 0.004), withFresh(0.98, 0.004));
     assert.deepEqual(
       found.map((one) => one.found),
-      ['reads fresh after 10 ms: 98.00 %, and 99.00 % before'],
+      ['fresh reads after 10 ms fell from 99.00 % to 98.00 %'],
     );
     assert.deepEqual(regressionsSince(withFresh(0.99, 0.006), withFresh(0.98, 0.006)), []);
   });
@@ -76,7 +76,7 @@ describe('a baseline', () => {
       results(subject('quorum', { sim: measured() })),
       results(subject('quorum', { sim: measured({ verdict }) })),
     );
-    assert.match(broken?.found ?? '', /breaks what it claims: a write was lost/);
+    assert.match(broken?.found ?? '', /now violates its guarantee: a write was lost/);
   });
 
   it('is missed by operations that fail now, also while a node is down', () => {
@@ -85,7 +85,7 @@ describe('a baseline', () => {
         subject('quorum', { real: measured({ loads: [load({ all: times({ p50: 5 }, { errors }) })] }) }),
       );
     const found = regressionsSince(withErrors(1), withErrors(250)).map((one) => one.found);
-    assert.deepEqual(found, ['20.0 % of its operations fail, and 0.1 % before']);
+    assert.deepEqual(found, ['the error rate rose from 0.1 % to 20.0 %']);
     assert.deepEqual(regressionsSince(withErrors(0), withErrors(5)), []);
     const withNodeDown = (write: number) => {
       const available = { read: 1, write, all: (1 + write) / 2 };
@@ -94,7 +94,7 @@ describe('a baseline', () => {
     };
     assert.deepEqual(
       regressionsSince(withNodeDown(0.9), withNodeDown(0)).map((one) => one.found),
-      ['writes fail while one node is down, and did not before'],
+      ['writes now fail while one node is down'],
     );
   });
 
@@ -104,7 +104,7 @@ describe('a baseline', () => {
         results(subject('raft', { sim: measured() })),
         results(subject('raft', { sim: measured({ loads: [] }) })),
       ).map((one) => one.found),
-      ['it answers nothing'],
+      ['it no longer responds'],
     ));
 
   it('says nothing of what it does not have', () => {
@@ -130,19 +130,19 @@ describe('a baseline', () => {
     assert.doesNotThrow(refuse({}));
     assert.throws(
       refuse({ network: { ...earlier.network, name: 'wan' } }),
-      /its network is lan, and now wan/,
+      /it used the network lan; this benchmark has wan/,
     );
     assert.throws(
       refuse({ loads: [{ readShare: 0.95, keys: 'uniform' }] }),
-      /its load is 50 % reads of uniform keys, and now 95 % reads/,
+      /its load was 50 % reads of uniform keys; this benchmark has 95 % reads/,
     );
     assert.throws(
       refuse({ modes: { sim: false, real: true } }),
-      /it was measured in virtual time, and now real processes/,
+      /it measured simulated runs; this benchmark has real processes/,
     );
     assert.throws(
       refuse({ subjects: [subject('raft', {}).subject] }),
-      /old.json answers another question: it compares quorum r=1, and now raft. It was made by\n {2}npm run bench/,
+      /old.json is not comparable: it compared quorum r=1; this benchmark has raft. Its command was\n {2}npm run bench/,
     );
   });
 });

@@ -32,14 +32,14 @@ describe('the baseline of a benchmark', () => {
 
   it('is a file with results', () => {
     assert.throws(() => readBaseline('no-such-file'), /'no-such-file' does not exist. Give the bench\.json/);
-    assert.throws(() => readBaseline('README.md'), /is no JSON. Give/);
+    assert.throws(() => readBaseline('README.md'), /is not valid JSON. Give/);
   });
 
   it('is refused at once if its latencies are damaged', () => {
     const text = JSON.stringify(resultsFor(plan('r=1,2').subjects));
     assert.equal(readBaseline(fileWith(text)).subjects.length, 2);
     const damaged = text.replaceAll(/"histogram":"[^"]{20}/g, '"histogram":"');
-    assert.throws(() => readBaseline(fileWith(damaged)), /nobody can read the latencies of quorum r=1/);
+    assert.throws(() => readBaseline(fileWith(damaged)), /cannot decode the latency histogram of quorum r=1/);
   });
 
   it('knows a configuration again, whether its defaults were typed or not', () => {
@@ -49,7 +49,7 @@ describe('the baseline of a benchmark', () => {
     assert.deepEqual(newSince(baselineFor(now, earlier), resultsFor(now.subjects)), []);
     assert.throws(
       () => baselineFor(plan('timestamps=wall'), earlier),
-      /it compares quorum n=3 r=1 w=1, .* and 31 more, and now quorum timestamps=wall/,
+      /it compared quorum n=3 r=1 w=1, .* and 31 more; this benchmark has quorum timestamps=wall/,
     );
   });
 });

@@ -57,7 +57,7 @@ describe('a threshold', () => {
     'fresh < 99.9%': ['quorum r=1 sim: 99.00 % of reads are fresh after 10 ms'],
     'fresh@0.01s<99%': [],
     'fresh @ 10 ms < 99.9 %': ['quorum r=1 sim: 99.00 % of reads are fresh after 10 ms'],
-    'errors>1%': ['quorum r=1 sim: errors are 3.00 %'],
+    'errors>1%': ['quorum r=1 sim: the error rate is 3.00 %'],
     'errors>0.03': [],
     'P99≥40MS': ['quorum r=1 sim: p99 is 40 ms'],
     'read p99 < 12.1ms': ['quorum r=1 sim: read.p99 is 12 ms'],
@@ -108,22 +108,22 @@ describe('a threshold', () => {
   });
 
   const refusals: Readonly<Record<string, readonly [RegExp, number]>> = {
-    '': [/here a figure is expected: p50/, 0],
-    'p100>5ms': [/unknown figure 'p100'. There are: p50/, 0],
+    '': [/expected a metric: p50/, 0],
+    'p100>5ms': [/unknown metric 'p100'. Metrics: p50/, 0],
     ' troughput<5': [/Did you mean 'throughput'\?/, 1],
-    'p99=5ms': [/here one of > < >= <= is expected/, 3],
-    p99: [/in quotes, since a shell keeps > and < for itself/, 3],
-    'p99>': [/here a number is expected/, 4],
-    'p99 > fast': [/here a number is expected/, 6],
+    'p99=5ms': [/expected one of > < >= <=/, 3],
+    p99: [/Quote the condition, or the shell takes > and < as redirections/, 3],
+    'p99>': [/expected a number/, 4],
+    'p99 > fast': [/expected a number/, 6],
     'p99>5min': [/the unit of p99 is ms or s/, 5],
-    'p99>0,5ms': [/numbers have no commas: write 0\.5/, 5],
-    'throughput<10,000': [/numbers have no commas/, 13],
-    'p99>5ms and p50>1ms': [/between several thresholds stands a comma/, 5],
+    'p99>0,5ms': [/numbers cannot contain commas: write 0\.5/, 5],
+    'throughput<10,000': [/numbers cannot contain commas/, 13],
+    'p99>5ms and p50>1ms': [/separate conditions with a comma/, 5],
     'throughput<5ms': [/the unit of throughput is \/s/, 12],
     'fresh_10<0.9': [/as in fresh@10ms/, 0],
-    'fresh@7ms<0.9': [/probed 0, 1, 10, 100 ms after a write, so not at fresh@7ms/, 0],
-    'errors>5': [/a share: at most 1, or 100%. For 5 per cent write 5%/, 7],
-    'errors>1': [/For 1 per cent write 1%/, 7],
+    'fresh@7ms<0.9': [/fresh@7ms is not measured: reads are probed 0, 1, 10, 100 ms after a write/, 0],
+    'errors>5': [/a fraction and cannot exceed 1 \(100%\). For 5 percent, write 5%/, 7],
+    'errors>1': [/For 1 percent, write 1%/, 7],
   };
   for (const [text, [why, at]] of Object.entries(refusals))
     it(`refuses '${text}', with the place and examples`, () => {
@@ -131,7 +131,7 @@ describe('a threshold', () => {
         () => parseThreshold(text),
         (error: Error) => {
           assert.match(error.message, why);
-          assert.match(error.message, /For example 'p99>50ms'/);
+          assert.match(error.message, /Examples: 'p99>50ms'/);
           assert.equal(error.message.split('\n')[2], `  ${' '.repeat(at)}^`);
           return true;
         },

@@ -33,7 +33,7 @@ describe('a system in virtual time', () => {
   it('that cannot even elect a leader is no failure of the benchmark', () => {
     const { loads, verdict } = measureInSim(systemNamed('raft', '3s'), [half]);
     assert.deepEqual(loads, []);
-    assert.match(verdict.why ?? '', /acknowledged the first write of 0 of 200 keys/);
+    assert.match(verdict.why ?? '', /only 0 of 200 initial writes were acknowledged/);
   });
 
   it('is measured again with the same figures', () => {

@@ -36,7 +36,7 @@ describe('the summary of a benchmark', () => {
       subject('raft', { sim: measured() }),
       subject('eventual', { sim: measured({ verdict }) }),
     );
-    assert.equal(lines[0], '✗ eventual breaks what it claims: a write was lost');
+    assert.equal(lines[0], '✗ eventual violates its guarantee: a write was lost');
     assert.deepEqual(lines.slice(-2), ['  raft       5.0/20 ms ✓', '  eventual   5.0/20 ms ✗']);
   });
 
@@ -48,14 +48,14 @@ describe('the summary of a benchmark', () => {
       { ...run, block: 1 },
     ];
     const lines = linesOf(subject('raft', { real: measured({ loads: [load({ runs })] }) }));
-    assert.match(lines.at(-1) ?? '', /^the machine was busy with something else during 1 of 2 runs/);
+    assert.match(lines.at(-1) ?? '', /^the machine was busy during 1 of 2 runs/);
   });
 
   it('is one line when nothing was measured', () => {
     const nothing = { ...results(subject('raft', {})), isPartial: true } as const;
     assert.equal(
       stripVTControlCharacters(benchSummary(nothing)),
-      'ended early, before there was anything to compare',
+      'stopped early, before anything was measured',
     );
   });
 
@@ -81,8 +81,8 @@ describe('the summary of a benchmark', () => {
     const known = subject('causal', { sim: measured({ capacity }) });
     const told = (...subjects: readonly ReturnType<typeof subject>[]): string =>
       assessmentLines(assess(results(...subjects), [missing], null), subjects.length).join();
-    assert.match(told(one, other, known), /of raft and crdt/);
-    assert.match(told(one, other), /of all 2/);
+    assert.match(told(one, other, known), /for raft and crdt/);
+    assert.match(told(one, other), /for all 2 configurations/);
   });
 });
 

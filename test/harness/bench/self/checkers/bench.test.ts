@@ -46,9 +46,9 @@ describe('bench:checkers', () => {
       summaryOf(benchCase('large', 10), [measured(90, 'unknown: no time')]),
     ];
     assert.deepEqual(tableOf(summaries).split('\n'), [
-      'case                      median          from – to      cpu      aim  prepared in    peak  result',
-      'small: the case small     9.0 ms    9.0 ms – 9.0 ms  18.0 ms  10.0 ms       5.0 ms   9 MiB  valid',
-      'large: the case large  90.0 ms !  90.0 ms – 90.0 ms   180 ms  10.0 ms       5.0 ms  90 MiB  NOT EXPECTED: unknown: no time',
+      'case                      median              range      cpu   target   setup    peak  result',
+      'small: the case small     9.0 ms    9.0 ms – 9.0 ms  18.0 ms  10.0 ms  5.0 ms   9 MiB  valid',
+      'large: the case large  90.0 ms !  90.0 ms – 90.0 ms   180 ms  10.0 ms  5.0 ms  90 MiB  WRONG: unknown: no time',
     ]);
     const pairs = [
       { small: 'small', large: 'large' },
