@@ -1,9 +1,9 @@
-/** The aims in the table of the benchmark's page are those that `bench:checkers --help` shows. */
+/** The targets in the manual's table are those that `bench:checkers --help` shows. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { benchCases } from '../../../../../harness/bench/self/checkers/cases.ts';
 
-const page = readFileSync('harness/bench/self/checkers/README.md', 'utf8');
+const page = readFileSync('harness/docs/performance.md', 'utf8');
 
 /** By the words of the first column, the last one in milliseconds. */
 const aims = new Map(
