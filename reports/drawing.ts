@@ -1,21 +1,21 @@
 /**
- * A few operations as a drawing, a lane a process, time from left to right:
+ * Draws a few operations as text, with one lane per process and time from left to right:
  *
  *     p0  |- write(1) -|                   |- read() → 1 -|
  *     p1                  |- write(2) -|
  *
- * `-|` completes, `-x` fails, `-?` is left open. What overlaps in the drawing overlapped.
+ * `-|` completes, `-x` fails, `-?` is indeterminate. Boxes overlap exactly when their operations did.
  */
 import { legible } from './data/text.ts';
 import { isKeyless } from '../harness/checkers/describe.ts';
 import type { Operation, Process } from '../harness/contract/event.ts';
 import type { Output, SequentialSpec } from '../harness/specs/spec.ts';
 
-/** Wider drawings are not read any more. */
+/** Larger drawings are unreadable. */
 const widthMax = 112;
 const operationsMax = 16;
 
-/** The lines of a drawing of some events of a history; undefined when they are too many to be seen at once. */
+/** The lines of the drawing; undefined if the operations do not fit. */
 export function drawingOf(operations: readonly Operation[], spec: SequentialSpec): string[] | undefined {
   if (operations.length === 0 || operations.length > operationsMax) return undefined;
   const boxes = operations.map((operation) => boxOf(operation, spec));
@@ -33,7 +33,7 @@ export function drawingOf(operations: readonly Operation[], spec: SequentialSpec
   return lines.some((line) => columnsOf(line) > widthMax) ? undefined : lines;
 }
 
-/** What stands around the text of a box, one dash excepted. */
+/** Columns around the text of a box, not counting one dash. */
 const edges = 5;
 
 interface Box {
@@ -41,7 +41,7 @@ interface Box {
   readonly text: string;
   /** `|`, `x` or `?`. */
   readonly mark: string;
-  /** Indices of its events; one that never ended ends after everything. */
+  /** Event indices. An indeterminate operation ends at infinity. */
   readonly start: number;
   readonly end: number;
   column: number;
@@ -51,9 +51,9 @@ interface Box {
 function boxOf({ invocation, completion }: Operation, spec: SequentialSpec): Box {
   const { f, value, key, process, index } = invocation;
   const output: Output = completion?.type === 'ok' ? { value: completion.value } : 'unknown';
-  // What is open or failed says so by its end.
+  // The end mark already shows an indeterminate or failed outcome.
   const described = spec.describe({ f, value }, output).replace(/ → \?$/, '');
-  // As it will be printed, or it would end in other columns.
+  // Escape first, so that the width is that of the printed text.
   const text = legible(isKeyless(invocation) ? described : `${key}: ${described}`).replaceAll(/[\n\t]/g, ' ');
   const isOpen = completion === undefined || completion.type === 'info';
   return {
@@ -67,18 +67,18 @@ function boxOf({ invocation, completion }: Operation, spec: SequentialSpec): Box
   };
 }
 
-/** What takes two columns of a terminal: ideographs, syllables of East Asia, full-width forms, and pictures. */
+/** Double-width characters: CJK, full-width forms and emoji. */
 const wide =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|\p{Emoji_Presentation}/u;
 
-/** The columns that a text takes on a terminal; marks that stand on a letter take none. */
+/** The terminal width of a text. Combining marks take no column. */
 function columnsOf(text: string): number {
   let columns = 0;
   for (const character of text) columns += /\p{Mn}/u.test(character) ? 0 : wide.test(character) ? 2 : 1;
   return columns;
 }
 
-/** Gives events columns in their order, so far apart that every text has its place. */
+/** Assigns columns in event order, leaving enough room for each text. */
 function placeInTime(boxes: readonly Box[]): void {
   const moments = boxes
     .flatMap((box) => [

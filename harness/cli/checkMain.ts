@@ -1,4 +1,4 @@
-/** `check` alone: most checks are over before the code of all other commands would be loaded. */
+/** An entry point with only `check`: most checks take less time than loading the other commands would. */
 import { checkCommand } from './check/check.ts';
 import { runCommandLine } from './commandLine.ts';
 

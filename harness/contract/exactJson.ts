@@ -213,8 +213,7 @@ class Reader {
         this.at++;
         if (depth === 1 && this.exactMembers !== undefined) this.isExact = this.exactMembers.has(name);
         const value = this.value(depth);
-        if (Object.hasOwn(object, name))
-          throw new DuplicateName(`${JSON.stringify(name)} stands twice in one object`);
+        if (Object.hasOwn(object, name)) throw new DuplicateName(`duplicate field ${JSON.stringify(name)}`);
         // `__proto__` is a name like any other.
         if (name === '__proto__')
           Object.defineProperty(object, name, {
@@ -273,6 +272,6 @@ class Reader {
   }
 
   private refuse(): never {
-    throw new SyntaxError(`no JSON at position ${this.at}`);
+    throw new SyntaxError(`invalid JSON at position ${this.at}`);
   }
 }

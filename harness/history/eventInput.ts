@@ -71,7 +71,7 @@ function listOf(input: unknown): Iterable<unknown> {
     return input as Iterable<unknown>;
   throw new MalformedHistory(
     0,
-    `a history is a list of events, the text of a history.jsonl, or what was read, not ${excerpt(input)}`,
+    `history must be an array of events, JSON Lines text or a history from readHistory, not ${excerpt(input)}`,
   );
 }
 
@@ -79,7 +79,7 @@ function* eventsOfLines(text: string): Generator<unknown> {
   if (/^\s*\[/.test(text))
     throw new MalformedHistory(
       0,
-      'the text is a JSON list: give one event a line, or the file to readHistory',
+      'the text is a JSON array; pass one event per line, or read the file with readHistory',
     );
   let line = 0;
   for (const part of text.split('\n')) {
@@ -122,15 +122,15 @@ function problemOf(event: unknown, at: number): string | undefined {
     return `its index is ${excerpt(index)}: events are missing or out of order`;
   const isClient = typeof process === 'number' && Number.isInteger(process) && process >= 0;
   if (!isClient && process !== 'nemesis')
-    return `process must be a number from 0, or "nemesis", not ${excerpt(process)}`;
+    return `process must be a non-negative integer or "nemesis", not ${excerpt(process)}`;
   if (!types.includes(type as string)) return `type must be one of ${types.join(', ')}, not ${excerpt(type)}`;
-  if (!isClient && type !== 'info') return `the nemesis writes only info, not ${excerpt(type)}`;
+  if (!isClient && type !== 'info') return `nemesis events must have type info, not ${excerpt(type)}`;
   if (typeof f !== 'string') return `f must be the name of the operation, not ${excerpt(f)}`;
   for (const [name, text] of Object.entries({ key, node, error }))
     if (text !== undefined && typeof text !== 'string')
       return `${name} must be a string, not ${excerpt(text)}`;
   const other = memberMeant(event, type === 'ok' && !isObserver(f));
-  if (other !== undefined) return `it has '${other[0]}', which means nothing here: is it the ${other[1]}?`;
+  if (other !== undefined) return `unknown field '${other[0]}'; did you mean '${other[1]}'?`;
   if (timeNs !== undefined && !Number.isFinite(timeNs))
     return `timeNs must be a number, not ${excerpt(timeNs)}`;
   return undefined;

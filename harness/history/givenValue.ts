@@ -28,14 +28,14 @@ export function jsonOf(given: unknown, nesting = 0): Json {
     case 'object':
       if (given === null) return null;
       if (nesting === nestingMax)
-        throw new UnfitValue(`the value is nested deeper than ${nestingMax} levels, or holds itself`);
+        throw new UnfitValue(`the value is nested deeper than ${nestingMax} levels, or is circular`);
       if (!Array.isArray(given)) return objectOf(given, nesting);
       if (Object.keys(given).length > given.length)
-        return refuse('a list with fields of its own', '[...list]');
+        return refuse('an array with extra properties', '[...list]');
       return Array.from(given, (item) => jsonOf(item, nesting + 1));
     default:
       return refuse(
-        typeof given === 'undefined' ? 'undefined in a list' : `a ${typeof given}`,
+        typeof given === 'undefined' ? 'undefined in an array' : `a ${typeof given}`,
         'null or a string',
       );
   }
@@ -64,8 +64,7 @@ function objectOf(given: object, nesting: number): Json {
   if (!isPlain || keepsSecrets(prototype))
     return refuse(
       `${/^[AEIO]/.test(name) ? 'an' : 'a'} ${name}`,
-      instead[kind] ??
-        (ArrayBuffer.isView(given) ? 'Array.from(it)' : 'an object with its fields, or a string'),
+      instead[kind] ?? (ArrayBuffer.isView(given) ? 'Array.from(value)' : 'a plain object or a string'),
     );
   return Object.fromEntries(
     fields.flatMap(([field, value]) => (value === undefined ? [] : [[field, jsonOf(value, nesting + 1)]])),
@@ -81,5 +80,5 @@ function keepsSecrets(prototype: object | null): boolean {
 }
 
 function refuse(found: string, better: string): never {
-  throw new UnfitValue(`the value holds ${found}, which is no JSON: give ${better} instead`);
+  throw new UnfitValue(`the value contains ${found}, which is not JSON; use ${better} instead`);
 }

@@ -1,4 +1,4 @@
-/** Recorded histories for users of the library: any known format, recognised by itself. */
+/** Reads a recorded history for library users, in any supported format. */
 import type { Reading } from './columns/events.ts';
 import type { History } from './columns/history.ts';
 import { UsageError } from '../contract/exit.ts';
@@ -7,11 +7,11 @@ import type { Columns } from './formats/columnRoles.ts';
 import { historyFormats, readHistoryFile, recognisedFormat } from './formats/index.ts';
 
 export interface ReadOptions extends Partial<Reading> {
-  /** The name of a format: jsonl, edn … What the file looks like when absent. */
+  /** A format name such as jsonl or edn. Default: detected from the file. */
   readonly format?: string;
-  /** Which column of a table is what, where its name does not say so. */
+  /** The column to use for each role, if its name is not recognised. */
   readonly columns?: Columns;
-  /** The order in which events happened: that of the file when absent, or of their times. */
+  /** Take events in file order (the default) or sorted by timestamp. */
   readonly sort?: 'file' | 'time';
 }
 
@@ -24,10 +24,7 @@ const known: Readonly<Record<keyof ReadOptions, true>> = {
   ownWrites: true,
 };
 
-/**
- * Reads the history in a file, and says in sentences what was tolerated. Throws UsageError for what is malformed, with
- * file, line and what was expected.
- */
+/** Reads a history file and returns it with any warnings. Throws UsageError, with file and line, if it is malformed. */
 export function readHistory(
   file: string,
   options: ReadOptions = {},
@@ -38,13 +35,11 @@ export function readHistory(
   const chosen = format === undefined ? recognisedFormat(file) : formatNamed(format);
   const read = readHistoryFile(file, chosen, reading, { columns, sort });
   const { history, warnings, isTimeless, looser } = read;
-  // Whoever judges this history later would take the order of its lines for that of time.
+  // `check` would mistake the order of its lines for real-time order.
   if (isTimeless)
-    throw new UsageError(
-      `${file} does not say when operations were invoked; the command check judges what can be judged of it`,
-    );
+    throw new UsageError(`${file} has no invocation times; use the check command, which supports such files`);
   if (looser === undefined) return { history, warnings };
-  const chosenOrder = `${file}: some operations begin at the very time at which others end; their order was chosen`;
+  const chosenOrder = `${file}: some operations start at exactly the time at which others end, so their order had to be assumed`;
   return { history, warnings: [...warnings, chosenOrder] };
 }
 
@@ -52,6 +47,6 @@ function formatNamed(name: string): (typeof historyFormats)[number] {
   const format = historyFormats.find((candidate) => candidate.name === name);
   if (format) return format;
   throw new UsageError(
-    `unknown format '${name}'; there is ${historyFormats.map((each) => each.name).join(', ')}`,
+    `unknown format '${name}'; available formats: ${historyFormats.map((each) => each.name).join(', ')}`,
   );
 }

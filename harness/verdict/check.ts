@@ -32,40 +32,40 @@ import type { SequentialSpec } from '../specs/spec.ts';
 import type { Anomaly, Validity, Verdict } from '../contract/verdict.ts';
 
 export interface CheckOptions extends Partial<Reading> {
-  /** What the operations act on: the name of a built-in spec, or a spec of your own. */
+  /** The sequential specification: the name of a built-in spec, or the result of `defineSpec`. */
   readonly spec: string | SequentialSpec;
   /**
-   * The level, or levels, that the history should have held. Without one: the strongest that the spec has, linearizable
-   * for objects and strict-serializable for transactions. `strongest` asks that one, and which held if it did not.
+   * The guarantee or guarantees to check. Default: linearizable for objects, strict-serializable for transactions.
+   * `strongest` checks that default and also finds the strongest guarantees that hold.
    */
   readonly guarantee?: Guarantee | readonly Guarantee[] | 'strongest';
   /** The state of every key before the first operation; the spec's own default when absent. */
   readonly initial?: Json;
-  /** How many search nodes all checkers together may visit (default: a hundred million), or any other budget. */
+  /** The most search nodes that all checkers together may visit (default: 100 million), or a Budget. */
   readonly budget?: number | Budget;
-  /** Further checkers to run, each with a name that no other has. */
+  /** Additional checkers, each with a unique name. */
   readonly checkers?: readonly Checker[];
 }
 
-/** An anomaly, and the checkers that found it. */
+/** An anomaly and the checker that found it. */
 export interface FoundAnomaly extends Anomaly {
   readonly checker: string;
 }
 
 export interface CheckResult {
-  /** Whether the history held what was asked: false with anomalies that prove it, unknown with reasons. */
+  /** True, false (with anomalies that prove it), or unknown (with reasons in `checkers`). */
   readonly valid: Validity;
-  /** How the client operations ended. */
+  /** Client operations counted by outcome. */
   readonly operations: Outcomes;
-  /** What became of the levels that were asked, and of those that follow from them. */
+  /** Results for the requested guarantees and those that they imply. */
   readonly levels: Pick<LevelsFound, 'held' | 'violated' | 'undecided' | 'strongestHeld'>;
   /** The verdict of every checker that was run, by its name. */
   readonly checkers: Readonly<Record<string, Verdict>>;
-  /** What all of them found. */
+  /** The anomalies of all checkers. */
   readonly anomalies: readonly FoundAnomaly[];
 }
 
-/** Options that cannot be followed: what is wrong, and what there is. */
+/** Invalid options. */
 export class CheckError extends Error {
   override name = 'CheckError';
 }
@@ -73,8 +73,8 @@ export class CheckError extends Error {
 const searchNodesDefault = 100_000_000;
 
 /**
- * Judges a history. Throws CheckError for options that make no sense, and MalformedHistory for events that do not form
- * a history (a process with two operations in flight, an operation that the spec does not have …).
+ * Checks a history. Throws CheckError for invalid options, and MalformedHistory for an invalid sequence of events, such
+ * as a process with two operations in flight or an operation that the spec does not define.
  */
 export function check(input: HistoryInput, options: CheckOptions): CheckResult {
   const unknown = unknownOption(options ?? {}, optionNames);
@@ -143,14 +143,15 @@ function specOf(spec: string | SequentialSpec | undefined): SequentialSpec {
   if (typeof spec === 'object') {
     const { step, operations, observers } = (spec ?? {}) as Partial<SequentialSpec>;
     if (typeof step === 'function' && Array.isArray(operations) && Array.isArray(observers)) return spec;
-    throw new CheckError('the spec is none: give the name of one, or make yours with defineSpec');
+    throw new CheckError('spec must be the name of a built-in spec or the result of defineSpec');
   }
   const builtIn = spec === undefined ? undefined : specNamed(spec);
   if (builtIn) return builtIn;
   const names = specs.map(({ name }) => name);
   const nearest = spec === undefined ? null : closest(spec, names);
   throw new CheckError(
-    `${spec === undefined ? 'a spec is needed' : `no spec '${spec}'`}; ${nearest === null ? `there is ${names.join(', ')}` : `did you mean '${nearest}'?`}`,
+    `${spec === undefined ? 'spec is required' : `unknown spec '${spec}'`}; ` +
+      `${nearest === null ? `available specs: ${names.join(', ')}` : `did you mean '${nearest}'?`}`,
   );
 }
 
@@ -159,11 +160,13 @@ function levelsOf({ guarantee }: CheckOptions, spec: SequentialSpec): readonly G
   const levels = typeof guarantee === 'string' ? [guarantee] : guarantee;
   for (const level of levels) {
     if (!guarantees.includes(level))
-      throw new CheckError(`no guarantee '${String(level)}'; there is ${guarantees.join(', ')}`);
+      throw new CheckError(
+        `unknown guarantee '${String(level)}'; available guarantees: ${guarantees.join(', ')}`,
+      );
     if (checkerOf(level, { spec }) !== null) continue;
-    const judgeable = guarantees.filter((other) => checkerOf(other, { spec }) !== null);
+    const supported = guarantees.filter((other) => checkerOf(other, { spec }) !== null);
     throw new CheckError(
-      `${spec.name} histories cannot be checked for ${level}; there is ${judgeable.join(', ')}`,
+      `${spec.name} histories cannot be checked for ${level}; supported guarantees: ${supported.join(', ')}`,
     );
   }
   return levels;
@@ -174,7 +177,7 @@ function readingOf(given: CheckOptions): Partial<Reading> {
     const choice = given[name as keyof Reading];
     if (choice === undefined) return [];
     if ((choices as readonly unknown[]).includes(choice)) return [[name, choice]];
-    throw new CheckError(`${name} is ${choices.join(' or ')}, not '${String(choice)}'`);
+    throw new CheckError(`${name} must be ${choices.join(' or ')}, not '${String(choice)}'`);
   });
   return Object.fromEntries(chosen) as Partial<Reading>;
 }
@@ -185,10 +188,10 @@ function refuseNoCheckers(further: unknown = []): void {
     return typeof name === 'string' && typeof decide === 'function';
   };
   if (!Array.isArray(further) || !further.every(isChecker))
-    throw new CheckError('checkers is a list of checkers, each with a name and a function check');
+    throw new CheckError('checkers must be an array of objects, each with a name and a check function');
 }
 
-/** Verdicts go by the names of their checkers: one that is called as another would not be asked at all. */
+/** Verdicts are keyed by checker name, so a checker with a duplicate name would never run. */
 function refuseNamesakes(
   { levels, always, measures }: CheckPlan,
   further: CheckOptions['checkers'] = [],
@@ -196,24 +199,26 @@ function refuseNamesakes(
   const names = [...levels, ...[...always, ...measures].map(({ name }) => name)];
   const namesake = further.find(({ name }) => names.indexOf(name) !== names.lastIndexOf(name));
   if (namesake !== undefined)
-    throw new CheckError(`two checkers are called '${namesake.name}'; give yours a name of its own`);
+    throw new CheckError(`two checkers are named '${namesake.name}'; checker names must be unique`);
 }
 
 function budgetOf({ budget = searchNodesDefault }: CheckOptions): Budget {
   if (typeof budget === 'object' && typeof budget.spend === 'function') return budget;
   if (typeof budget !== 'number')
     throw new CheckError(
-      `a budget is a number of search nodes, or made by deadlineBudget, not ${JSON.stringify(budget)}`,
+      'budget must be a number of search nodes or a Budget such as ' +
+        `deadlineBudget(), not ${JSON.stringify(budget)}`,
     );
-  if (!(budget >= 0)) throw new CheckError(`a budget is a number of search nodes, not ${budget}`);
+  if (!(budget >= 0))
+    throw new CheckError(`budget must be a non-negative number of search nodes, not ${budget}`);
   return nodeBudget(budget);
 }
 
-/** Pairs the events, which throws for what is no history, and looks whether the spec has all their operations. */
+/** Throws unless the events pair up and the spec defines all their operations. */
 function refuseUnfit(history: History, spec: SequentialSpec): void {
   refuseOtherCompletions(history);
   const { f, start, length } = history.operations;
-  // A spec that names no operations says at its steps what it does not have.
+  // A spec without a list of operations rejects unknown ones in its step function.
   if (spec.operations.length === 0) return;
   const names = history.events.fNames;
   const known = new Set(spec.operations.map((operation) => names.find(operation.f)));
@@ -222,6 +227,9 @@ function refuseUnfit(history: History, spec: SequentialSpec): void {
     const has = spec.operations.map((operation) => operation.f).join(', ');
     const found = names.get(f[row] ?? 0);
     const at = start[row] ?? 0;
-    throw new MalformedHistory(at, `event ${at}: '${found}' is no operation of ${spec.name}; it has ${has}`);
+    throw new MalformedHistory(
+      at,
+      `event ${at}: ${spec.name} has no operation '${found}'; its operations are ${has}`,
+    );
   }
 }

@@ -46,8 +46,7 @@ export function runOnce(history: History, holdsIfAllFailed = false): RunChecker 
   };
 }
 
-const noSessions =
-  'the history does not say which process did what, so the order inside of sessions is unknown; a column "process" says it';
+const noSessions = 'the history has no process ids, so session order is unknown; add a "process" column';
 
 function provenIf(isProof: boolean, { operations, events }: History, verdict: Verdict): Verdict {
   if (verdict.valid !== true || isProof) return verdict;
@@ -58,14 +57,14 @@ function provenIf(isProof: boolean, { operations, events }: History, verdict: Ve
 function whyNothing({ length }: History['operations'], { type }: History['events']): string {
   if (length === 0) return 'there are no operations';
   // Reads of nil that do not say what they saw count as none.
-  return type.includes(okType) ? 'no answer says what it saw' : 'no operation succeeded';
+  return type.includes(okType) ? 'no read reported a value' : 'no operation succeeded';
 }
 
 /** The verdict of a checker; one that throws has decided nothing. */
 export function runSafely(checker: Checker, history: History, budget: Budget): Verdict {
   try {
     const verdict = checker.check(history, budget) as Verdict | undefined;
-    return verdict ?? undecided('the checker answered nothing');
+    return verdict ?? undecided('the checker returned no verdict');
   } catch (error) {
     return undecided(`the checker failed: ${messageOf(error)}`);
   }

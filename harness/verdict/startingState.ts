@@ -37,6 +37,6 @@ function opensAccounts({ operations, events }: History): boolean {
 export function fromNothing(checker: Checker, initial: Json = null): Checker {
   const isNothing = initial === null || (typeof initial === 'object' && Object.keys(initial).length === 0);
   if (isNothing) return checker;
-  const reason = 'this level is decided only for histories that start empty';
+  const reason = 'this guarantee can only be checked for histories that start empty';
   return { ...checker, check: () => undecided(reason) };
 }

@@ -1,21 +1,21 @@
-/** What `check --help` shows: everything that has a name, from the registries. */
+/** What `check --list` prints from the registries, and the sample histories in the help. */
 import { guarantees } from '../../../nodes/kernel/model.ts';
 import { checkerOf } from '../../verdict/levels.ts';
 import { historyFormats } from '../../history/formats/index.ts';
 import { specs } from '../../specs/index.ts';
 
-/** What every spec calls its operations, and the forms of their values. */
+/** The operations of every spec, with their input and output values. */
 export function operationsTable(): string {
   const lines = specs.flatMap((spec) => [
     `  ${spec.name}: ${spec.meaning}`,
     ...spec.operations.map(
-      ({ f, invoked, answered }) => `    ${f.padEnd(9)} value: ${invoked}; answer: ${answered}`,
+      ({ f, invoked, answered }) => `    ${f.padEnd(9)} input: ${invoked}; output: ${answered}`,
     ),
   ]);
-  return ['Specs, their operations (f) and values:', ...lines].join('\n');
+  return ['Specs (--spec) and their operations:', ...lines].join('\n');
 }
 
-/** The formats, and how each is read unless a flag says otherwise. */
+/** The formats and their default readings. */
 export function formatsTable(): string {
   const lines = historyFormats.flatMap(({ name, meaning, readings }) => [
     `  ${name}: ${meaning}`,
@@ -23,10 +23,10 @@ export function formatsTable(): string {
       ({ of, reading }) => `    ${of}: --nil-read ${reading.nilRead} --failed-cas ${reading.failedCas}`,
     ),
   ]);
-  return ['Formats, and the flags that they imply:', ...lines].join('\n');
+  return ['Formats (--format) and their defaults:', ...lines].join('\n');
 }
 
-/** The levels that can be judged; specs that have the same ones together. */
+/** The guarantees that can be checked, grouping specs that have the same ones. */
 export function guaranteesTable(): string {
   const specsOf = new Map<string, string[]>();
   for (const spec of specs) {
@@ -34,12 +34,10 @@ export function guaranteesTable(): string {
     specsOf.set(levels, [...(specsOf.get(levels) ?? []), spec.name]);
   }
   const lines = [...specsOf].flatMap(([levels, names]) => [`  ${names.join(', ')}:`, `    ${levels}`]);
-  return ['Guarantees (--guarantee) by spec, and strongest, which asks what held at all:', ...lines].join(
-    '\n',
-  );
+  return ['Guarantees (--guarantee) by spec:', ...lines].join('\n');
 }
 
-/** Files as a program of one's own may write them: each is a whole history. */
+/** Minimal, complete histories that a user's program can imitate. */
 export const ownHistories: Readonly<Record<string, string>> = {
   'history.jsonl': `{"process":0,"type":"invoke","f":"write","key":"x","value":1}
 {"process":0,"type":"ok","f":"write","key":"x","value":1}`,
@@ -48,11 +46,11 @@ export const ownHistories: Readonly<Record<string, string>> = {
 1,read,x,,1,1011,1012`,
 };
 
-/** What to write for those who come with nothing but a program. */
+/** The sample histories, for the help. */
 export function ownHistoriesText(): string {
   const indented = Object.entries(ownHistories).map(
     ([name, text]) => `  ${name}\n${text.replaceAll(/^/gm, '    ')}`,
   );
-  return `A history of your own has a line for each event, or one for each operation (harness/history/formats/README.md):
+  return `Record one line per event, or one row per operation (see harness/docs/checking.md):
 ${indented.join('\n')}`;
 }

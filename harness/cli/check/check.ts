@@ -1,16 +1,13 @@
-/** `npm run check -- FILE…`: checks recorded histories, one after the other. */
-import { Command, Option } from 'commander';
+/** The `check` command: flags, output and exit code. The work is done by engine/check. */
+import { Command, InvalidArgumentError, Option } from 'commander';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { legible } from '../../../reports/data/text.ts';
-import { namesOf } from '../../contract/choice.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
 import { worst } from '../../contract/verdict.ts';
 import { checkFile } from '../../engine/check/checkFile.ts';
 import type { CheckRow } from '../../engine/check/evaluate.ts';
 import { defaultBudgetSeconds, type CheckFileOptions } from '../../engine/check/options.ts';
 import { roleNamed, roles, type Columns } from '../../history/formats/columnRoles.ts';
-import { historyFormats } from '../../history/formats/index.ts';
-import { specs } from '../../specs/index.ts';
 import { seconds } from '../flagValues.ts';
 import { formatsTable, guaranteesTable, operationsTable, ownHistoriesText } from './catalogues.ts';
 import { finished } from './interruptible.ts';
@@ -21,84 +18,75 @@ import { unbuffered, type Streams } from './unbuffered.ts';
 interface Flags extends Omit<CheckFileOptions, 'initial'> {
   readonly initial?: string;
   readonly json?: boolean;
+  readonly list?: boolean;
 }
 
-/**
- * Exit 0 when all files are valid, 1 when one is not, 2 when one could not be decided, 3 when one is of a run that had
- * nothing to judge; 130 when Ctrl-C ended it, and then what was judged is printed. Throws UsageError for files that cannot
- * be checked, once the others are.
- */
+/** After Ctrl-C, the results so far are printed. Rejected files throw one UsageError once the others are checked. */
 export function checkCommand(streams: Streams = unbuffered): Command {
   return new Command('check')
-    .description('checks recorded histories, or the histories of run folders')
-    .argument('<files...>', 'history files or run folders')
-    .option('--spec <name>', `${namesOf(specs)} (default: what the operations fit)`)
+    .description('Check recorded histories for consistency violations.')
+    .usage('[options] <files...>')
+    .argument('[files...]', 'history files, run folders, or - for standard input')
+    .optionsGroup('What to check:')
+    .option('--spec <name>', 'the kind of object, such as cas-register or queue (default: inferred)')
     .option(
       '--guarantee <level>',
-      'the level to check, or strongest (default: the strongest of the spec; of a run what it claimed)',
-    )
-    .option('--format <name>', `auto, ${namesOf(historyFormats)}`, 'auto')
-    .option(
-      '--columns <role=name,…>',
-      `which column of a table is what, if its name does not say so: ${roles.join(', ')}`,
-      parseColumns,
-    )
-    .addOption(
-      new Option(
-        '--sort <order>',
-        'the order in which events happened: that of the file (default), or of their times',
-      )
-        .choices(['file', 'time'])
-        .default(undefined, 'file'),
+      "such as sequential, or strongest to find all that hold (default: the run's claim, or the spec's strongest)",
     )
     .option(
       '--initial <value>',
-      `what everything holds at first, as JSON (default: nothing; ${initialOfEdn})`,
+      'initial value of every key, as JSON (default: empty; nil or 0 for EDN registers)',
+    )
+    .option('--budget <seconds>', 'search time limit per file', seconds(86_400), defaultBudgetSeconds)
+    .optionsGroup('How to read the files:')
+    .option('--format <name>', 'file format, such as jsonl, csv or edn', 'auto')
+    .option('--columns <role=name,…>', `map table columns to roles: ${roles.join(', ')}`, parseColumns)
+    .addOption(oneOf('--sort', ['file', 'time'], 'order events as in the file (default) or by timestamp'))
+    .addOption(
+      oneOf(
+        '--nil-read',
+        ['unknown', 'value'],
+        'ignore null reads, or treat null as a value (default: by format)',
+      ),
     )
     .addOption(
-      new Option(
-        '--nil-read <meaning>',
-        'a read that answered null: it did not say what it saw, or nothing was there',
-      )
-        .choices(['unknown', 'value'])
-        .default(undefined, 'by format'),
+      oneOf(
+        '--failed-cas',
+        ['drop', 'constrain'],
+        'ignore a failed cas (default), or infer that the value differed',
+      ),
     )
     .addOption(
-      new Option(
-        '--failed-cas <meaning>',
-        'a cas that failed: it tells nothing, or the value was another one',
-      )
-        .choices(['drop', 'constrain'])
-        .default(undefined, 'by format'),
+      oneOf('--own-writes', ['seen', 'unseen'], 'whether a transaction sees its own writes (default: seen)'),
     )
-    .addOption(
-      new Option('--own-writes <meaning>', 'whether a transaction reads what it wrote before')
-        .choices(['seen', 'unseen'])
-        .default(undefined, 'seen'),
-    )
-    .option(
-      '--budget <seconds>',
-      'for each file; undecided when it is used up',
-      seconds(86_400),
-      defaultBudgetSeconds,
-    )
-    .option('--export-edn <file>', "also write the history as Jepsen's history.edn (of a single file)")
-    .option('--brief', 'only say whether each file is valid: nothing is explained, which is faster')
-    .option('--json', 'print one JSON array on stdout')
-    .addHelpText(
-      'after',
-      `\n${operationsTable()}\n\n${formatsTable()}\n\n${guaranteesTable()}\n\n${ownHistoriesText()}\n\n${examples}`,
-    )
-    .action((files: readonly string[], flags: Flags) => run(files, flags, streams));
+    .optionsGroup('Output:')
+    .option('--brief', 'print only the verdicts, which is faster')
+    .option('--json', 'print the results as a JSON array')
+    .option('--export-edn <file>', "also write the history in Jepsen's EDN format")
+    .option('--list', 'list the specs, formats and guarantees, and exit')
+    .addHelpText('after', `\n${ownHistoriesText()}\n\n${epilogue}`)
+    .action((files: readonly string[], { list, ...flags }: Flags, command: Command) => {
+      if (list) streams.stdout.write(`${operationsTable()}\n\n${formatsTable()}\n\n${guaranteesTable()}\n`);
+      else if (files.length === 0) command.error("error: missing required argument 'files'");
+      else run(files, flags, streams);
+    });
 }
 
-const initialOfEdn = 'of registers in edn files nil, or 0 where that explains more';
+/** An option whose placeholder shows its choices, which keeps its line in the help short. */
+function oneOf(flag: string, choices: readonly string[], description: string): Option {
+  return new Option(`${flag} <${choices.join('|')}>`, description).argParser((value) => {
+    if (choices.includes(value)) return value;
+    throw new InvalidArgumentError(`Allowed choices are ${choices.join(', ')}.`);
+  });
+}
 
-const examples = `Examples:
+const epilogue = `Examples:
   npm run check -- runs/latest
   npm run check -- history.jsonl --spec cas-register --budget 10
   npm run check -- store/latest/history.edn --guarantee sequential
-  npm run check -- logs/*.log --format jepsen-log --spec cas-register --failed-cas constrain --json`;
+
+Exit codes: 0 valid, 1 violation, 2 unknown, 3 the run's program could not be
+tested, 130 interrupted, 254 usage error or rejected file, 255 harness error.`;
 
 function run(
   files: readonly string[],
@@ -106,7 +94,7 @@ function run(
   { stdout, stderr }: Streams,
 ): void {
   if (flags.exportEdn !== undefined && files.length !== 1)
-    throw new UsageError(`--export-edn writes the history of one file, not of ${files.length}`);
+    throw new UsageError(`--export-edn takes one input file, not ${files.length}`);
   const options: CheckFileOptions = {
     ...flags,
     ...(initial !== undefined && { initial: parseValue(initial) }),
@@ -146,7 +134,7 @@ function parseColumns(text: string): Columns {
     const known = roleNamed(role);
     if (known === undefined || name === '')
       throw new UsageError(
-        `--columns expects ROLE=NAME, with commas between them, found '${pair}'; the roles are ${roles.join(', ')}`,
+        `--columns expects comma-separated ROLE=NAME pairs, found '${pair}'; roles: ${roles.join(', ')}`,
       );
     return [known, name] as const;
   });
@@ -163,7 +151,7 @@ function parseValue(text: string): Json {
   }
 }
 
-/** That a program could not be judged says more than that something is undecided. */
+/** An untestable program is more specific than an unknown verdict. */
 function exitCodeOf(rows: readonly CheckRow[]): number {
   const valid = worst(rows.map((row) => row.valid));
   if (valid === 'unknown')

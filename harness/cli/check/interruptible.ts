@@ -1,12 +1,12 @@
 /**
- * Work that Ctrl-C may end at any moment although it never waits: a check is one long computation, and a handler of
- * the signal would only be called after it. Node ends such work from a thread of its own where it runs as a script.
+ * Lets Ctrl-C stop synchronous work. A signal handler would only run after the check had finished, but Node can
+ * terminate a `vm` script from another thread.
  */
 import { runInNewContext } from 'node:vm';
 
 /**
- * Does the work; false if Ctrl-C ended it in the middle, wherever that was: what it was about to change is in no state
- * to be used, no `finally` of it was run, and a stream that it was writing to writes nothing more (see unbuffered.ts).
+ * Runs the work, and returns false if Ctrl-C stopped it. It can stop anywhere: no `finally` runs, state it was changing
+ * is unusable, and a stream it was writing to stalls (see unbuffered.ts).
  */
 export function finished(work: () => void): boolean {
   try {

@@ -1,4 +1,4 @@
-/** The answer of `check` about one file, for people. */
+/** The text that `check` prints for one file. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
@@ -24,47 +24,47 @@ import type { Anomaly, Validity, Verdict } from '../../contract/verdict.ts';
 const words = new Map<Validity, string>([
   [true, 'holds'],
   [false, 'is violated'],
-  ['unknown', 'is undecided'],
+  ['unknown', 'is unknown'],
 ]);
 
 /** How many anomalies of a checker are printed. */
 const shownMax = 5;
-/** The last states that made sense before the operation that does not. */
+/** How many steps of the longest valid prefix are printed. */
 const prefixShownMax = 4;
-/** Of operations that are too many for a drawing. */
+/** How many operations are listed when there are too many to draw. */
 const listedMax = 12;
-/** So many of them are the last ones, which the others contradict. */
+/** How many of those come from the end, where the contradiction is. */
 const listedLast = 4;
 
-/** The verdict alone, with the line end. */
+/** The line that `--brief` prints. Scripts match its three words. */
 export function verdictLine({ file, valid }: CheckedFile['row']): string {
   return legible(`${file}: ${valid === 'unknown' ? 'undecided' : valid ? 'valid' : 'violated'}\n`);
 }
 
-/** Several lines, with the last line end: the verdict on the file, and what it rests on. */
+/** The verdict for a file and the evidence for it. */
 export function describeFile(checked: CheckedFile): string {
   const { file, spec, operations, milliseconds, valid, problem } = checked.row;
   const name = `${file} (${spec}, ${plural(operations, 'operation')}, ${milliseconds.toFixed(0)} ms)`;
   const reasons =
     problem === undefined
       ? reasonsOf(checked)
-      : ['  not judged:', ...problem.explanation.split('\n').map((line) => `    ${line}`)];
+      : ['  not checked:', ...problem.explanation.split('\n').map((line) => `    ${line}`)];
   return `${marked(valid, legible(name))}\n${legible(reasons.join('\n'))}\n`;
 }
 
 function reasonsOf({ row, input, judgement, isStrongestRequested }: CheckedFile): readonly string[] {
   const { checkers, deciding, levels } = judgement;
   const lines = [...whatHappened(input, judgement)];
-  const reported = new Set<string>();
+  const printed = new Set<string>();
   const verdicts = deciding.flatMap((name) => {
     const verdict = checkers.get(name);
-    // That something happened goes without saying.
+    // The stats checker is only worth mentioning when it fails.
     return verdict === undefined || (name === stats.name && verdict.valid === true)
       ? []
       : [{ name, verdict }];
   });
   verdicts.sort((one, other) => weightOf(one.verdict) - weightOf(other.verdict));
-  for (const { name, verdict } of verdicts) lines.push(...describeVerdict(name, verdict, input, reported));
+  for (const { name, verdict } of verdicts) lines.push(...describeVerdict(name, verdict, input, printed));
   if (row.valid === false || isStrongestRequested)
     lines.push(...describeLevels(levels, isStrongestRequested));
   const staleness = checkers.get('staleness');
@@ -73,7 +73,7 @@ function reasonsOf({ row, input, judgement, isStrongestRequested }: CheckedFile)
   return lines;
 }
 
-/** As the run itself told it. A history from elsewhere does not say what was done to which node. */
+/** The run's own explanation. Histories from other tools do not record faults. */
 function whatHappened(
   { isOfRun = false, history, plan, model }: CheckInput,
   { valid, checkers }: Judgement,
@@ -90,14 +90,14 @@ function whatHappened(
   return explanation === undefined ? [] : explanationLines(explanation);
 }
 
-/** What is wrong comes first, then what is open. */
+/** Violations first, then unknown results. */
 function weightOf({ valid }: Verdict): number {
   return valid === false ? 0 : valid === 'unknown' ? 1 : 2;
 }
 
 /**
- * What is left where something is violated. Levels that stay undecided are told where somebody asks for all of them, or
- * where one might be stronger than what held: that nobody read at two nodes is no news to who asks something else.
+ * The levels that still hold. An unknown level is listed only if all levels were requested, or if it is stronger than
+ * one that holds.
  */
 function describeLevels({ verdicts, ...found }: LevelsFound, isRequested: boolean): string[] {
   const { strongestHeld, violated, undecided } = found;
@@ -108,25 +108,25 @@ function describeLevels({ verdicts, ...found }: LevelsFound, isRequested: boolea
   );
   const byReason = new Map<string, Guarantee[]>();
   for (const level of open) {
-    const reason = verdicts.get(level)?.reason ?? 'the budget was used up before';
+    const reason = verdicts.get(level)?.reason ?? 'the budget ran out';
     byReason.set(reason, [...(byReason.get(reason) ?? []), level]);
   }
   return [
-    `  strongest that held: ${strongestHeld.length > 0 ? strongestHeld.join(', ') : 'none'}`,
-    ...[...byReason].map(([reason, levels]) => `  undecided: ${listed(levels, 'and')}: ${reason}`),
+    `  strongest guarantee that holds: ${strongestHeld.length > 0 ? strongestHeld.join(', ') : 'none'}`,
+    ...[...byReason].map(([reason, levels]) => `  unknown for ${listed(levels, 'and')}: ${reason}`),
   ];
 }
 
-/** `told` are the explanations and drawings that stand above already: two levels may fall to the same operations. */
-function describeVerdict(name: string, verdict: Verdict, input: CheckInput, reported: Set<string>): string[] {
+/** `printed` holds the explanations and drawings shown so far, because the same operations can violate two levels. */
+function describeVerdict(name: string, verdict: Verdict, input: CheckInput, printed: Set<string>): string[] {
   const { valid, reason, anomalies } = verdict;
-  const fresh = anomalies.filter(({ explanation }) => !reported.has(explanation));
-  for (const { explanation } of anomalies) reported.add(explanation);
+  const fresh = anomalies.filter(({ explanation }) => !printed.has(explanation));
+  for (const { explanation } of anomalies) printed.add(explanation);
   const shown = fresh.slice(0, shownMax);
   const more = fresh.length - shown.length;
   return [
     `  ${name} ${words.get(valid)}${reason === undefined ? '' : `: ${reason}`}`,
-    ...shown.flatMap((anomaly) => describeAnomaly(anomaly, verdict, input, reported)),
+    ...shown.flatMap((anomaly) => describeAnomaly(anomaly, verdict, input, printed)),
     ...(more > 0 ? [`    … and ${more} more; --json prints all`] : []),
   ];
 }
@@ -135,7 +135,7 @@ function describeAnomaly(
   anomaly: Anomaly,
   { heldUntil }: Verdict,
   input: CheckInput,
-  reported: Set<string>,
+  printed: Set<string>,
 ): string[] {
   const { kind, explanation, prefix = [], minimal } = anomaly;
   const shown = prefix.slice(-prefixShownMax).map(({ op, state }) => `op ${op} → ${withoutMiddle(state)}`);
@@ -144,32 +144,30 @@ function describeAnomaly(
     `    ${nameOfAnomaly(kind)}: ${explanation.replaceAll('\n', '\n    ')}`,
     ...(shown.length === 0
       ? []
-      : [
-          `      longest order that fits (${plural(prefix.length, 'operation')}): ${earlier}${shown.join(', ')}`,
-        ]),
+      : [`      longest valid order (${plural(prefix.length, 'operation')}): ${earlier}${shown.join(', ')}`]),
     ...(shown.length > 0 || heldUntil === undefined || heldUntil < 0
       ? []
-      : [`      it held until op ${heldUntil}`]),
-    ...(minimal === undefined ? [] : describeMinimal(minimal, input, reported)),
+      : [`      valid up to op ${heldUntil}`]),
+    ...(minimal === undefined ? [] : describeMinimal(minimal, input, printed)),
   ];
 }
 
 function describeMinimal(
   minimal: readonly number[],
   { history, spec }: CheckInput,
-  reported: Set<string>,
+  printed: Set<string>,
 ): string[] {
-  // Anomalies of one transaction are shown by the same few operations.
+  // Several anomalies can share one counterexample.
   const name = minimal.join();
-  if (reported.has(name)) return [];
-  reported.add(name);
+  if (printed.has(name)) return [];
+  printed.add(name);
   const operations = operationsAt(history, minimal);
   const drawn = drawingOf(operations, spec);
-  if (drawn) return ['      the operations that suffice:', ...drawn.map((line) => `        ${line}`)];
+  if (drawn) return ['      minimal counterexample:', ...drawn.map((line) => `        ${line}`)];
   const lines = operations.map((operation) => `        ${inWords(operation, spec)}`);
   const more = lines.length - listedMax;
   return [
-    `      the ${lines.length} operations that suffice:`,
+    `      minimal counterexample (${lines.length} operations):`,
     ...(more > 0
       ? [...lines.slice(0, -listedLast - more), `        … ${more} more`, ...lines.slice(-listedLast)]
       : lines),

@@ -1,11 +1,10 @@
 /**
- * Output that is written before `write` returns. Work that Ctrl-C may end at any moment (interruptible.ts) has to print
- * this way: a stream that is ended in the middle of a write believes for ever that the write is under way, keeps all that
- * follows to itself, and the process ends without having printed it.
+ * Synchronous output, for work that Ctrl-C can stop at any point (interruptible.ts). A stream that is stopped in the
+ * middle of a write waits for that write for ever, and never prints anything else.
  */
 import { writeSync } from 'node:fs';
 
-/** Where a command prints: this, the process, or a test. */
+/** Where the command prints; tests pass their own. */
 export interface Streams {
   readonly stdout: { write(text: string): unknown };
   readonly stderr: { write(text: string): unknown };
@@ -24,7 +23,7 @@ function writeWhole(fd: number, text: string): void {
   while (rest.length > 0) rest = rest.subarray(writeSome(fd, rest));
 }
 
-/** Bytes that were taken; whoever closed the other end (`| head`) wants no more, and loses nothing of the exit code. */
+/** Returns the bytes written. Output to a closed pipe (`| head`) is discarded, so the exit code is preserved. */
 function writeSome(fd: number, bytes: Buffer): number {
   try {
     return writeSync(fd, bytes);

@@ -1,14 +1,15 @@
 /**
- * Histories whose times are too coarse to order all operations (history/formats/byTime.ts): what is wrong in them counts
- * only if it does not rest on an order that somebody had to choose.
+ * Timestamps too coarse to order all operations (history/formats/byTime.ts). A violation counts only if it does not
+ * depend on how ties were broken.
  */
 import type { History } from '../../history/columns/history.ts';
 import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { comparesTimes } from './untimed.ts';
 
-const reason = 'some operations begin at the very time at which others end, and finer times would decide it';
+const reason =
+  'some operations start at exactly the time at which others end; finer timestamps are needed to order them';
 
-/** Whether none of these events begins at the time at which another process ended something before. */
+/** Whether none of these operations starts at the instant at which another process completed one. */
 export function isProved({ events }: History, indices: readonly number[]): boolean {
   const { type, process, timeNs } = events;
   const ascending = [...indices].sort((a, b) => a - b);
@@ -24,7 +25,7 @@ export function isProved({ events }: History, indices: readonly number[]): boole
   );
 }
 
-/** The same plan of a history with less order than there was: that a level holds there proves nothing. */
+/** The plan for a history with ties made concurrent, in which a valid real-time level proves nothing. */
 export function relaxedPlan(plan: CheckPlan): CheckPlan {
   return inconclusive(plan, reason, comparesTimes);
 }

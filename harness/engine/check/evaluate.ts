@@ -1,4 +1,4 @@
-/** Judges one history that `check` was given. */
+/** Runs the checkers on one input, and retries an invalid history under the assumptions that its file leaves open. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { shareOf } from '../../checkers/budget.ts';
@@ -16,17 +16,17 @@ import type { Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
 import { History } from '../../history/columns/history.ts';
 
-/** One file's answer; the element of `--json`, harness/contract/schemas/check.schema.json. */
+/** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */
 export interface CheckRow {
   readonly file: string;
   readonly valid: Validity;
   readonly operations: number;
-  /** What checking took, without reading. */
+  /** Time spent checking, without reading. */
   readonly milliseconds: number;
   readonly anomalies: readonly (Anomaly & { readonly checker: string })[];
-  /** Why it is unknown, a sentence each. */
+  /** Why the verdict is unknown. */
   readonly reasons: readonly string[];
-  /** Only of a run that had nothing to judge. */
+  /** Set for a run whose program could not be tested. */
   readonly problem?: Problem;
   readonly format: string;
   readonly spec: string;
@@ -35,7 +35,7 @@ export interface CheckRow {
     readonly held: readonly Guarantee[];
     readonly violated: readonly Guarantee[];
     readonly undecided: readonly Guarantee[];
-    /** The maximal ones of `held`. */
+    /** The strongest levels in `held`. */
     readonly strongestHeld: readonly Guarantee[];
   };
   readonly warnings: readonly string[];
@@ -45,14 +45,11 @@ export interface CheckedFile {
   readonly row: CheckRow;
   readonly input: CheckInput;
   readonly judgement: Judgement;
-  /** Whether somebody wants to know of every level whether it held. */
+  /** Whether the user asked for a result for every level. */
   readonly isStrongestRequested: boolean;
 }
 
-/**
- * Runs all checkers within the budget, which is this file's alone. What is wrong only in an order that the times of the
- * file do not prove is undecided.
- */
+/** Runs all checkers. A violation that depends on an order that the timestamps do not prove is unknown. */
 export function evaluate(given: CheckInput, options: EvaluateOptions): CheckedFile {
   const input = withInitialAsNull(given, options.initial);
   if (input.problem !== undefined) return notChecked(input, input.problem, options);
@@ -64,7 +61,7 @@ export function evaluate(given: CheckInput, options: EvaluateOptions): CheckedFi
   return evaluateAsOrdered({ ...rest, history: looser(), plan: relaxedPlan(input.plan) }, options);
 }
 
-/** What `--initial` names, and nobody wrote, is there after deletions, too. */
+/** Treats the initial value as null where it also stands for a deleted value. */
 function withInitialAsNull(input: CheckInput, initial: Json = null): CheckInput {
   const { history, spec, plan } = input;
   if (initial === null || !isNullAlias(history, spec, initial)) return input;
@@ -75,7 +72,7 @@ function withInitialAsNull(input: CheckInput, initial: Json = null): CheckInput 
   };
 }
 
-/** What clients saw of a program that was not spoken to as it wants to be says nothing about it. */
+/** If clients could not talk to the program properly, their history says nothing about it. */
 function notChecked(input: CheckInput, problem: Problem, options: EvaluateOptions): CheckedFile {
   const checked = evaluateAsOrdered({ ...input, history: History.of([]) }, options);
   const [reason = ''] = problem.explanation.split('\n');
@@ -96,7 +93,7 @@ function evaluateAsOrdered(input: CheckInput, options: EvaluateOptions): Checked
   };
 }
 
-/** The part of the budget that goes to the start from nil. */
+/** The share of the budget for the first attempt, which starts from nil. */
 const partFromNil = 0.75;
 
 interface Evaluation {
@@ -104,7 +101,7 @@ interface Evaluation {
   readonly warnings: readonly string[];
 }
 
-/** What is wrong only because a timeout was written as a failure is undecided. */
+/** A violation that depends on a timeout recorded as a failure is unknown. */
 function checkWithOutcomes(input: CheckInput, options: EvaluateOptions, budget: Budget): Evaluation {
   const found = checkFromInitialStates(input, options, budget);
   if (found.judgement.valid === true)
@@ -114,14 +111,13 @@ function checkWithOutcomes(input: CheckInput, options: EvaluateOptions, budget: 
   if (open === undefined) return found;
   const plan = inconclusive(input.plan, open.reason);
   const again = checkFromInitialStates({ ...input, history: open.history, plan }, options, budget);
-  // Where there is no time left for a second look, the first one counts.
+  // If the retry runs out of budget, the first verdict stands.
   const isRight = [...again.judgement.checkers.values()].some(({ reason }) => reason === open.reason);
   return again.judgement.valid === 'unknown' && isRight ? again : found;
 }
 
 /**
- * Files do not say what a register holds at first, or what clients say where there is nothing. What is wrong only because
- * of that is not called wrong.
+ * Files record neither the initial value nor what clients return for a missing one, so neither alone is a violation.
  */
 function checkFromInitialStates(input: CheckInput, options: EvaluateOptions, budget: Budget): Evaluation {
   const { file, format, history, plan, spec, isStartKnown, unwritten } = input;
@@ -133,7 +129,7 @@ function checkFromInitialStates(input: CheckInput, options: EvaluateOptions, bud
   const mayBeZero = format.leavesStartOpen === true && isRegister(input);
   const mayBeNull = unwritten !== undefined && isNullToken(unwritten);
   const isOpen = !isStartKnown && (mayBeZero || mayBeNull);
-  // An explanation must not use up what the second plan needs.
+  // Leave budget for the retry.
   const first = isOpen ? shareOf(budget, partFromNil) : budget;
   const judgement = judgeHistory(history, plan, { ...effort, budget: first });
   const advice = unwritten === undefined ? [] : [`${file}: ${unwrittenAdvice(unwritten, spec)}`];
@@ -145,21 +141,21 @@ function checkFromInitialStates(input: CheckInput, options: EvaluateOptions, bud
   );
 }
 
-/** Undecided, if the history is right where reads that answered this value found nothing. */
+/** An unknown verdict, if the history is valid when reads of this value are treated as null. */
 function assumingNull(
   { history, plan, spec }: CheckInput,
   unwritten: Json,
   effort: Effort,
 ): Evaluation | undefined {
-  const orElse = spec.accesses === undefined ? '' : ', or else --initial null';
+  const orElse = spec.accesses === undefined ? '' : '; if not, pass --initial null';
   const requested = inconclusive(plan, `${unwrittenAdvice(unwritten, spec)}${orElse}`);
   const judgement = judgeHistory(readAsNull(history, unwritten, spec), requested, effort);
   return judgement.valid === false ? undefined : { judgement, warnings: [] };
 }
 
 /**
- * Tests of Jepsen and Knossos begin with nil or with 0. So such a history is wrong only if it is wrong from both; then it is
- * explained from where it makes more sense.
+ * Jepsen and Knossos tests start from nil or 0, so such a history is invalid only if it is invalid from both. It is
+ * then explained from the start with fewer anomalies.
  */
 function assumingZero(
   { file, history, plan, spec }: CheckInput,
@@ -171,17 +167,17 @@ function assumingZero(
   const how = startAtZero.get(judgement.valid);
   return {
     judgement,
-    warnings: [`${file}: ${how} registers may start at 0 instead of nil; say which with --initial`],
+    warnings: [`${file}: ${how} registers start at 0 instead of nil; pass --initial to choose`],
   };
 }
 
 const startAtZero = new Map<Validity, string>([
-  [true, 'this holds only if'],
-  ['unknown', 'this is undecided only because'],
-  [false, 'this is what remains if'],
+  [true, 'the history is valid only if'],
+  ['unknown', 'the history is invalid unless'],
+  [false, 'these results assume that'],
 ]);
 
-/** Of a history that is wrong from both starts, the one that leaves less to blame is what was meant. */
+/** If both starts are invalid, prefer the one with fewer violations. */
 function explainsMore(one: Judgement, other: Judgement): boolean {
   if (one.valid !== false) return true;
   const violated = one.levels.violated.length - other.levels.violated.length;

@@ -4,13 +4,13 @@ import type { History } from '../../history/columns/history.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { toEdn } from '../../history/formats/toEdn.ts';
 
-/** Lines are gathered into pieces of this many characters. */
+/** Lines are buffered into writes of this many characters. */
 const pieceLength = 1 << 16;
 
 /** Writes the history read from `source` to `target`, which must be a different file. Throws UsageError. */
 export function exportEdn(history: History, source: string, target: string): void {
   const isSource = existsSync(target) && existsSync(source) && realpathSync(source) === realpathSync(target);
-  if (isSource) throw new UsageError(`--export-edn ${target} would overwrite the history that is read`);
+  if (isSource) throw new UsageError(`--export-edn ${target} would overwrite the input file`);
   try {
     writeLines(target, toEdn(history));
   } catch (error) {

@@ -1,4 +1,4 @@
-/** Which spec a history follows, from the operations in it; and whether all of them fit a spec. */
+/** Infers a spec from the operations of a history, and finds operations that do not match a spec. */
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { nullId } from '../../history/columns/interner.ts';
@@ -9,20 +9,20 @@ import { specs } from '../../specs/index.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
 import { shapeMismatch } from './ambiguity/spec.ts';
 
-/** The operations of the clients, by name. O(operations). */
+/** The names of the client operations. O(operations). */
 export function operationNames({ operations: { f }, events: { fNames } }: History): string[] {
   return [...new Set(f)].map((id) => fNames.get(id)).sort();
 }
 
-/** A spec is guessed from so many operations: who mixes forms after that is told so with a line. */
+/** Inference samples this many operations. A later mismatch is reported with its line. */
 const sampleMax = 1_000;
 
-/** The specs that have operations of all these names. */
+/** The specs that define all these operations. */
 export function specsWith(names: readonly string[]): readonly SequentialSpec[] {
   return specs.filter((spec) => names.every((name) => hasOperation(spec, name)));
 }
 
-/** The specs that have all the operations of a history, and their forms of values; the likeliest first. */
+/** The specs that match the operations and value shapes of a history, most likely first. */
 export function inferSpecs(history: History, initial: Json = null): readonly SequentialSpec[] {
   const names = operationNames(history);
   const fitting = specsWith(names);
@@ -34,7 +34,7 @@ export function inferSpecs(history: History, initial: Json = null): readonly Seq
   const accepting = fitting.filter((spec) => accepts(formOf(spec), spec));
   const recognised = accepting.filter((spec) => isRecognised(history, spec));
   if (recognised.length > 0) return recognised;
-  // Reads alone tell nothing of what they should answer.
+  // Without writes there are no shapes to compare.
   if (names.every((name) => accepting[0]?.observers.includes(name))) return accepting;
   const suited = accepting.filter(
     (spec) => spec.recognises === undefined && shapeMismatch(formOf(spec), spec, initial) === undefined,
@@ -42,7 +42,7 @@ export function inferSpecs(history: History, initial: Json = null): readonly Seq
   return [suited, accepting].find(({ length }) => length > 0) ?? fitting;
 }
 
-/** Whether one of the first operations has a form that only histories of this spec have. */
+/** Whether a sampled operation has a shape that is unique to this spec. */
 function isRecognised({ operations, events }: History, spec: SequentialSpec): boolean {
   if (!spec.recognises) return false;
   const { f, input, output, outcome } = operations;
@@ -60,12 +60,12 @@ function hasOperation(spec: SequentialSpec, name: string): boolean {
 }
 
 export interface Mismatch {
-  /** The event where it shows. */
+  /** The index of the offending event. */
   readonly index: number;
   readonly problem: string;
 }
 
-/** The first operation, of the first `rowsMax`, that the spec does not have, or whose values it does not understand. */
+/** The first operation, within `rowsMax`, that the spec does not define or whose values it rejects. */
 export function mismatchOf(history: History, spec: SequentialSpec, rowsMax = Infinity): Mismatch | undefined {
   const { operations, events } = history;
   const { f, input, output, outcome, start } = operations;
@@ -90,7 +90,7 @@ export function mismatchOf(history: History, spec: SequentialSpec, rowsMax = Inf
   return spec.step === bank.step || spec.step === overdraftBank.step ? unlistedAccount(history) : undefined;
 }
 
-/** A transfer of an account that no read lists, where balances are listed in the order of the accounts. */
+/** A transfer that names an account outside the list of balances that reads return. */
 function unlistedAccount({ operations, events }: History): Mismatch | undefined {
   const { f, input, output, outcome, start, completion } = operations;
   const read = events.fNames.find('read');
@@ -107,7 +107,9 @@ function unlistedAccount({ operations, events }: History): Mismatch | undefined 
     const { from, to } = transferOf(events.values.get(input[row] ?? nullId));
     const unlisted = [from, to].find((account) => !accounts.includes(account));
     if (unlisted === undefined) continue;
-    const problem = `bank: account ${unlisted} is none of the accounts 0 to ${accounts.length - 1} whose balances event ${completion[listed]} lists; expected balances by account, {a: 10, b: 0}`;
+    const problem =
+      `bank: account ${unlisted} is not among accounts 0 to ${accounts.length - 1}, whose balances event ` +
+      `${completion[listed]} lists; record balances by account name, such as {a: 10, b: 0}`;
     return { index: start[row] ?? 0, problem };
   }
   return undefined;
@@ -115,7 +117,7 @@ function unlistedAccount({ operations, events }: History): Mismatch | undefined 
 
 function unknownTo(spec: SequentialSpec, name: string): string {
   const known = spec.operations.map(({ f }) => f).join(', ');
-  return `'${name}' is no operation of ${spec.name}; it has ${known}`;
+  return `${spec.name} has no operation '${name}'; its operations are ${known}`;
 }
 
 function problemOf(spec: SequentialSpec, input: Input, output: Output): string | undefined {
@@ -128,7 +130,7 @@ function problemOf(spec: SequentialSpec, input: Input, output: Output): string |
   }
 }
 
-/** The invocation if that alone is not understood, else the completion. */
+/** The invocation if that alone is rejected, otherwise the completion. */
 function indexOf({ operations, events }: History, row: number, spec: SequentialSpec): number {
   const { f, input, start, completion } = operations;
   const requested = {
@@ -140,10 +142,10 @@ function indexOf({ operations, events }: History, row: number, spec: SequentialS
   return isRequested || completed === -1 ? (start[row] ?? 0) : completed;
 }
 
-/** So many different operations are remembered. */
+/** The most distinct operations to remember. */
 const seenMax = 10_000;
 
-/** Operations that were looked at already, as long as there are few different ones. */
+/** A bounded set of the operations that were already validated. */
 class SeenOperations {
   private readonly seen = new Set<number>();
   private readonly valueCount: number;
@@ -152,7 +154,7 @@ class SeenOperations {
     this.valueCount = valueCount;
   }
 
-  /** Ids of the operation, of its value, of its answer or −1. */
+  /** Takes the ids of the operation, its input and its output (−1 for none). */
   isFirst(f: number, input: number, output: number): boolean {
     const name = (f * this.valueCount + input) * (this.valueCount + 1) + output + 1;
     if (!Number.isSafeInteger(name)) return true;

@@ -1,7 +1,7 @@
-/** What `check` is asked to check: a history, and what should have held of it. */
+/** Turns a path and options into a history, its spec and a check plan. */
 import { dirname } from 'node:path';
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { listed } from '../../checkers/describe.ts';
+
 import { UsageError } from '../../contract/exit.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -31,34 +31,34 @@ import { untimedLevel, untimedPlan } from './untimed.ts';
 import { unwrittenValue } from './ambiguity/nullTokens.ts';
 
 export interface CheckInput {
-  /** As it was named on the command line. */
+  /** The path as the caller gave it. */
   readonly file: string;
   readonly format: HistoryFormat;
   readonly history: History;
-  /** Set where the times are too coarse to order all operations: the same ones, with only the order that is proved. */
+  /** Set if timestamps tie: the same history with only the order that they prove. */
   readonly looser?: () => History;
   readonly warnings: readonly string[];
   readonly spec: SequentialSpec;
   readonly plan: CheckPlan;
-  /** Set where its times are no nanoseconds, and say only what came first. */
+  /** Set if timestamps have an unknown unit and only give an order. */
   readonly hasOwnUnit?: boolean;
-  /** Set where each client looked at a clock of its own, or may have. */
+  /** Set if clients may have used different clocks. */
   readonly hasClocks?: boolean;
-  /** Set where the times of events go back, though they are taken in the order of the file. */
+  /** Set if events are taken in file order although their timestamps go backwards. */
   readonly isOutOfOrder?: boolean;
-  /** Whether it is known what the objects held at first. */
+  /** Whether the initial state is known. */
   readonly isStartKnown: boolean;
-  /** What reads answer that nothing wrote: it may stand for nothing, or have been there at first. */
+  /** A value that was read but never written: a null token, or the initial value. */
   readonly unwritten?: Json;
-  /** Whether it was recorded by a run of this harness, which says what was done to which node. */
+  /** Whether the history comes from an Ordeal run, which also records faults. */
   readonly isOfRun?: boolean;
   /** The model of that run, which decides what advice fits. */
   readonly model?: string;
-  /** Why the run has nothing to judge. */
+  /** Why the run's program could not be tested. */
   readonly problem?: Problem;
 }
 
-/** Reads a history file or a run folder; `onBytes` is told how far reading got. Throws UsageError for whatever cannot be checked. */
+/** Reads a history file or run folder; `onBytes` reports progress. Throws UsageError if it cannot be checked. */
 export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBytes): CheckInput {
   const { file, config } = locate(path);
   const problem = config === undefined ? undefined : readProblem(dirname(file));
@@ -96,7 +96,7 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
     });
   }
   if (isTimeless) return { file: path, format, ...untimedInput(path, { ...read, history }, flags, spec) };
-  // Who names a spec is taken at their word, and told what speaks against it.
+  // An explicit spec is always used, with a warning if the values do not seem to match it.
   const shapeWarning =
     flags.spec === undefined ? undefined : shapeMismatch(history, spec, flags.initial ?? null);
   const unwritten =
@@ -127,7 +127,7 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
   };
 }
 
-/** Of a history without times, the strongest level is judged that needs none, unless the flags name another one. */
+/** A history without times is checked for the strongest level that needs none, unless the options name another. */
 function untimedInput(
   path: string,
   { history, warnings }: HistoryRead,
@@ -135,18 +135,18 @@ function untimedInput(
   spec: SequentialSpec,
 ): Omit<CheckInput, 'file' | 'format'> {
   const subject = { spec, ...(initial === undefined ? {} : { initial }) };
-  const defaults = untimedLevel(subject);
+  const fallback = untimedLevel(subject);
   if (guarantee !== undefined && guarantee !== 'strongest') rejectUnsupported(guarantee, spec);
   const isRequested = guarantee !== undefined && guarantee !== 'strongest';
   const unwritten = initial === undefined ? unwrittenValue(history, spec, true) : undefined;
   const choice = isRequested
     ? []
-    : [`${path}: it does not say when operations were invoked; ${defaults} is judged`];
+    : [`${path}: the file has no invocation times, so the guarantee defaults to ${fallback}`];
   return {
     history,
     spec,
     warnings: [...warnings, ...choice],
-    plan: untimedPlan(subject, [isRequested ? guarantee : defaults]),
+    plan: untimedPlan(subject, [isRequested ? guarantee : fallback]),
     isStartKnown: initial !== undefined,
     ...(unwritten === undefined ? {} : { unwritten }),
   };
@@ -157,27 +157,27 @@ function inferredSpec(file: string, history: History, initial?: Json): Sequentia
   if (spec) return spec;
   const names = operationNames(history).join(', ');
   throw new UsageError(
-    `${file}: no spec has all the operations ${names}; see check --help for what each has. ` +
-      `Histories of several kinds of objects need a file for each kind`,
+    `${file}: no spec has all of these operations: ${names}. Run check --list to see the ` +
+      'operations of each spec. Use a separate file for each kind of object',
   );
 }
 
 const finalReadsWarning =
-  'it marks final reads, as Maelstrom does for counters, and others are not judged; --guarantee judges all of them';
+  'only the reads marked as final were checked, as in Maelstrom; pass --guarantee to check every read';
 
-const rowsWarning = 'reads answer rows, of which the field that was added is judged, and nothing else';
+const rowsWarning = 'reads return rows; only the field that holds the added element was checked';
 
-/** The levels that ask nothing of the order in which things happened. */
+/** The levels that do not depend on the order of operations. */
 const withoutOrder: readonly InputOptions['guarantee'][] = ['convergence', 'no-lost-writes'];
 
-/** Whether a guess may be wrong, is a plan for whoever recorded the history. */
+/** Only the user can settle an ambiguous spec. */
 function rejectAmbiguousSpec(file: string, history: History, spec: SequentialSpec, known: SpecContext): void {
   const ambiguity = specAmbiguity(history, spec, known);
   if (ambiguity === undefined) return;
   const names = specsWith(operationNames(history)).map(({ name }) => name);
-  // Queues are pushed and popped, too.
+  // Queues also use push and pop.
   if (spec === stack) names.push(queue.name);
   throw new UsageError(
-    `${file}: ${ambiguity}. Say with --spec what it is; these operations have ${listed(names, 'and')}`,
+    `${file}: ${ambiguity}. Choose a spec with --spec; matching specs: ${names.join(', ')}`,
   );
 }

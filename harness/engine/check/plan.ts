@@ -1,4 +1,4 @@
-/** What is asked of a history: by the flags, by the run that it belongs to, or else by its spec. */
+/** Chooses the check plan for a file: from the options, the run that it belongs to, or its spec. */
 import { modelNamed } from '../../../nodes/index.ts';
 import { guarantees, type Claim, type Guarantee } from '../../../nodes/kernel/model.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
@@ -14,16 +14,16 @@ import { checkPlanOf, recordedCheckPlan, type CheckPlan } from '../../verdict/ch
 import { modelOf } from '../../targets/submission/asModel.ts';
 import type { InputOptions } from './options.ts';
 
-/** The run that a history belongs to: what it was made with, and what was claimed of it. */
+/** The workload and claim of the run that recorded a history. */
 export interface StoredRun {
   readonly model: string;
   readonly workload: Workload;
   readonly claim: Claim;
-  /** The level that was judged instead of the claim. */
+  /** The level that the run checked instead of the claim. */
   readonly guarantee: Guarantee | null;
 }
 
-/** Undefined where a model or a workload has a name that is not known here. */
+/** Undefined if the model or workload is not registered. */
 export function runOf({
   model: name,
   submission,
@@ -47,7 +47,7 @@ export function runOf({
   return { model: name, workload: checked, claim: model.claim(options), guarantee };
 }
 
-/** Of a run it is what the run itself asked, unless the flags say that its objects are others, or began otherwise. */
+/** A run is checked as it was originally, unless the options change the spec or the initial state. */
 export function planFor(
   run: StoredRun | undefined,
   flags: InputOptions,
@@ -59,7 +59,7 @@ export function planFor(
   return own ?? (isOfFinalReads ? finalReadsPlan(flags, spec) : filePlan(run, flags, spec));
 }
 
-/** What the run itself was asked, unless the flags name another level; undefined where its workload cannot judge that. */
+/** The run's own plan, or that for the requested level; undefined if its workload cannot check that level. */
 function runPlan(
   { workload, claim, guarantee }: StoredRun,
   flags: InputOptions,
@@ -70,7 +70,7 @@ function runPlan(
   return requested === undefined || plan.checkerOf(requested) !== null ? plan : undefined;
 }
 
-/** Whether the objects held a level: the one that the flags name, else what was claimed, else the strongest of the spec. */
+/** Checks the requested level, or else the claim, or else the strongest level of the spec. */
 function filePlan(
   run: StoredRun | undefined,
   { guarantee, initial, spec: named }: InputOptions,
@@ -81,23 +81,23 @@ function filePlan(
   if (requested && requested !== 'strongest') rejectUnsupported(requested, spec);
   const defaults = run?.claim.guarantees ?? defaultLevels(spec);
   const levels = requested === 'strongest' ? defaultLevels(spec) : requested ? [requested] : defaults;
-  // Of a history of failures alone, a spec that was not named is a guess.
+  // If every operation failed, an inferred spec is too weak a basis for a valid verdict.
   const plan = run === undefined ? recordedCheckPlan(subject, levels) : checkPlanOf(subject, levels);
   return { ...plan, holdsIfAllFailed: run === undefined && named !== undefined };
 }
 
-/** Each final read has to show all that was added. */
+/** Each final read must include every addition. */
 function finalReadsPlan({ initial }: InputOptions, spec: SequentialSpec): CheckPlan {
   const start = initial === undefined ? {} : { initial };
   const bounds = counterBounds(spec, { ...start, scope: 'global' });
   return checkPlanOf({ spec, ...start }, ['no-lost-writes'], [bounds]);
 }
 
-/** Throws UsageError for a level that no checker decides for these objects. */
+/** Throws UsageError if the spec has no checker for this level. */
 export function rejectUnsupported(level: Guarantee, spec: SequentialSpec): void {
   if (checkerOf(level, { spec }) !== null) return;
   const supported = guarantees.filter((other) => checkerOf(other, { spec }) !== null);
   throw new UsageError(
-    `${spec.name} histories cannot be checked for ${level}; there is: ${supported.join(', ')}`,
+    `${spec.name} histories cannot be checked for ${level}; supported guarantees: ${supported.join(', ')}`,
   );
 }

@@ -1,7 +1,4 @@
-/**
- * What can be asked of a history that says in which order each process did things, but not when: the levels that look at
- * nothing else. Whatever compares times stays undecided.
- */
+/** Check plans for histories that give the order within each process but no times. Real-time levels are unknown. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import { defaultLevels, type Subject } from '../../verdict/levels.ts';
 import { checkPlanOf, type CheckPlan } from '../../verdict/checkPlan.ts';
@@ -17,12 +14,12 @@ const realTimeLevels: ReadonlySet<Guarantee> = new Set([
   'mutual-exclusion',
 ]);
 
-/** Whether a level looks at what happened before what in different processes. */
+/** Whether a level compares the times of different processes. */
 export function comparesTimes(level: Guarantee): boolean {
   return realTimeLevels.has(level);
 }
 
-/** The level that is judged unless another one is asked: it needs no times. */
+/** The default level for a history without times. */
 export function untimedLevel({ spec }: Subject): Guarantee {
   return defaultLevels(spec).includes('strict-serializable') ? 'serializable' : 'sequential';
 }
@@ -34,9 +31,9 @@ export function untimedPlan(subject: Subject, levels: readonly Guarantee[]): Che
     checkerOf: (level) => (comparesTimes(level) ? null : plan.checkerOf(level)),
     whyNot: (level) =>
       comparesTimes(level)
-        ? 'the file does not say when operations were invoked; levels that need no such times are judged'
+        ? 'this guarantee needs invocation times, which the file does not have'
         : plan.whyNot(level),
-    // They too take the order of the events for that of time.
+    // These also assume that event order is time order.
     always: [],
     measures: [],
   };

@@ -32,7 +32,8 @@ export function canonicalText(value: Json, nesting = 0): string {
 
 /** Throws UnfitValue for a number that JSON cannot spell, such as the one that 1e999 is read as. */
 export function refuseInfinite(value: number): void {
-  if (!Number.isFinite(value)) throw new UnfitValue('the value holds a number beyond the range of doubles');
+  if (!Number.isFinite(value))
+    throw new UnfitValue('the value contains a number outside the range of a double');
 }
 
 function textOfPrimitive(value: null | boolean | number | string): string {

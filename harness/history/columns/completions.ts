@@ -15,7 +15,7 @@ export function refuseOtherCompletions({ operations, events }: History): void {
   if (events.twoKeys !== undefined)
     throw new MalformedHistory(
       0,
-      `the key ${events.twoKeys} is a string in some events and none in others; these would be two keys: spell it in one way`,
+      `key ${events.twoKeys} is a string in some events and not in others; use one type for it`,
     );
   refuseUnaskedKeys(operations, events);
   const transaction = events.fNames.find('txn');
@@ -27,7 +27,7 @@ export function refuseOtherCompletions({ operations, events }: History): void {
     const answered = events.f[at] ?? 0;
     if (asked !== answered && asked !== transaction) {
       const [invoked, completed] = [asked, answered].map((id) => events.fNames.get(id));
-      throw malformed(events, at, `completes '${invoked}' as '${completed}'`);
+      throw malformed(events, at, `invoked '${invoked}' but completed '${completed}'`);
     }
     if (asked === transaction && outcome[row] === okOutcome) {
       const differing = transactions.difference(input[row] ?? 0, output[row] ?? 0);
@@ -37,7 +37,7 @@ export function refuseOtherCompletions({ operations, events }: History): void {
     const keyAnswered = events.key[at] ?? noName;
     if (keyAsked === keyAnswered || keyAsked === noName || keyAnswered === noName) continue;
     const [of, as] = [keyAsked, keyAnswered].map((id) => events.keyNames.get(id));
-    throw malformed(events, at, `completes an operation on key '${of}' as one on '${as}'`);
+    throw malformed(events, at, `invoked an operation on key '${of}' but completed it on key '${as}'`);
   }
 }
 
@@ -64,7 +64,8 @@ function refuseUnaskedKeys(
       throw malformed(
         events,
         at,
-        `answers on key '${events.keyNames.get(events.key[at] ?? 0)}' what it invoked without a key: name it there, too`,
+        `completed an operation on key '${events.keyNames.get(events.key[at] ?? 0)}' ` +
+          'that it invoked without a key; add the key to the invocation',
       );
   }
 }
@@ -100,7 +101,7 @@ class Transactions {
       const [was, is] = [asked, answered].map((scanner, at) =>
         [next, nextAnswered][at] === 0 ? 'nothing' : scanner.text(),
       );
-      return `answers ${is} where its transaction asked ${was} (operation ${number} of it)`;
+      return `invoked ${was} but completed ${is} (operation ${number} of the transaction)`;
     }
   }
 

@@ -101,7 +101,7 @@ export function columnsOf(names: readonly string[], chosen: Columns, file: strin
     const column =
       names.find((one) => one === name) ?? names.find((one) => inEnglish(one) === inEnglish(name));
     if (column === undefined)
-      throw new UsageError(`${file} has no column '${name}'; it has ${names.join(', ')}`);
+      throw new UsageError(`${file} has no column '${name}'; its columns are ${names.join(', ')}`);
     found[role] = column;
   }
   // `return` is a time beside `call`, else an answer; `type` is the operation unless another column is.

@@ -57,9 +57,9 @@ function* rowsOfTable(file: string, source: ByteSource): Generator<Row, undefine
   };
   const lines = linesOf(source, refuse);
   const { names, delimiter, line } =
-    headerIn(lines) ?? refuse(1, `expected a table with a line of names, like ${example}`);
+    headerIn(lines) ?? refuse(1, `expected a table with a header row such as ${example}`);
   const twice = names.find((name, at) => name !== '' && names.indexOf(name) < at);
-  if (twice !== undefined) refuse(line, `expected columns with different names, found '${twice}' twice`);
+  if (twice !== undefined) refuse(line, `duplicate column '${twice}'`);
   for (const row of cellRows(lines, delimiter, refuse)) {
     const isRemark = row.cells.length < names.length && row.cells[0]?.startsWith('#') === true;
     if (isRemark || row.cells.every((cell) => isRule.test(cell))) continue;
@@ -118,7 +118,7 @@ function* cellRows(
     while (row.isOpen) {
       const more = lines.next();
       if (more.done === true || more.value.number - number > cellLinesMax)
-        return refuse(number, 'expected a quote that ends the cell, found none');
+        return refuse(number, 'a quoted cell has no closing quote');
       text += `\n${more.value.text}`;
       row = cellsOf(text, delimiter);
     }
@@ -159,7 +159,7 @@ function cellsOf(text: string, delimiter: string): { cells: string[]; isOpen: bo
 
 export const csv: HistoryFormat = {
   name: 'csv',
-  meaning: `a table with a line of names, like ${example}`,
+  meaning: `a table with a header row such as ${example}`,
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (file, head) =>
     /\.(?:csv|tsv|tab)(?:\.gz)?$/i.test(file) ||

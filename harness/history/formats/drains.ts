@@ -92,7 +92,7 @@ function elementsOf({ value, index }: Op): Drain {
   if (Array.isArray(value)) return value as Drain;
   throw new MalformedHistory(
     index,
-    `expected the elements that a drain dequeued, found ${JSON.stringify(value).slice(0, 60)}`,
+    `expected a drain to return a list of elements, found ${JSON.stringify(value).slice(0, 60)}`,
   );
 }
 

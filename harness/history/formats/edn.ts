@@ -69,11 +69,11 @@ export function readEdn(
       warnings: [
         ...warnings.map((warning) => `${file}: ${warning}`),
         ...(drained
-          ? [`${file}: its drains were expanded into dequeues, which count in the numbers of events`]
+          ? [`${file}: drains were expanded into dequeues, so event numbers differ from those in the file`]
           : []),
         ...(operations.hasOtherIndices
           ? [
-              `${file}: its :index values are not the positions of its operations; events are numbered from 0 here`,
+              `${file}: the :index values do not match the order of the events, so events were renumbered from 0`,
             ]
           : []),
       ],
@@ -94,14 +94,14 @@ function readAll(reader: EdnReader, readOperation: () => void): void {
     if (next === ended) {
       if (typeof close === 'string')
         reader.cursor.refuse(
-          `expected a '${close}' that ends the history, found the end of the file`,
+          `expected '${close}' to close the history, found the end of the file`,
           startLine,
         );
       return;
     }
     if (typeof close === 'string' && next === close.charCodeAt(0)) break;
     if (reader.cursor.attempt(readOperation) === ended)
-      reader.cursor.refuse('expected a whole operation, found the end of the file in the middle of it');
+      reader.cursor.refuse('expected the rest of the operation, found the end of the file');
   }
   reader.take();
   if (reader.cursor.attempt(nextByte) !== ended)
@@ -128,7 +128,7 @@ function containerEnd(reader: EdnReader): string | undefined {
 export const edn: HistoryFormat = {
   name: 'edn',
   meaning:
-    "Jepsen's history.edn, files of Knossos and Elle: maps {:process 0, :type :invoke, :f :read, :value nil}",
+    "Jepsen's history.edn, and Knossos and Elle files: {:process 0, :type :invoke, :f :read, :value nil}",
   readings: [
     { of: 'operations', reading: knossosReading },
     { of: 'transactions', reading: elleReading },

@@ -53,7 +53,7 @@ export class EdnCursor {
         this.at = at;
         this.depth = depth;
         if (this.window.end - at > formBytesMax)
-          this.refuse(`expected nothing larger than ${formBytesMax / 1024 / 1024} MB in one piece`);
+          this.refuse(`expected an EDN form of at most ${formBytesMax / 1024 / 1024} MB`);
         if (!this.window.advance(at)) return ended;
         this.at = 0;
       }

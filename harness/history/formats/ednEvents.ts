@@ -181,7 +181,7 @@ export class EdnEvents {
 
   private expectValue(): void {
     if (this.reader.peek() === closeBrace)
-      this.reader.cursor.refuse('expected a value after every key of an operation, found the end of its map');
+      this.reader.cursor.refuse('expected a value for the last key of this operation');
   }
 
   /** `[process type f value]`, the value may be missing. */
@@ -193,7 +193,9 @@ export class EdnEvents {
     this.readF();
     if (reader.peek() !== close) this.readValue();
     if (reader.peek() !== close)
-      reader.cursor.refuse(`expected [process type f value], found ${reader.cursor.excerpt()} beyond it`);
+      reader.cursor.refuse(
+        `expected [process type f value], found an extra element: ${reader.cursor.excerpt()}`,
+      );
     reader.take();
   }
 
@@ -209,7 +211,7 @@ export class EdnEvents {
     if (process === null) return;
     if (typeof process !== 'number' || process < 0 || !Number.isSafeInteger(process))
       return reader.cursor.refuse(
-        `expected a process, a whole number from 0 or a keyword, found ${reader.cursor.excerpt(place)}`,
+        `expected a process (a non-negative integer or a keyword), found ${reader.cursor.excerpt(place)}`,
       );
     this.process = this.builder.processes.codeOf(process);
   }
@@ -228,7 +230,7 @@ export class EdnEvents {
     const spelt = typeOf(isKeyword ? reader.tokens.get(token) : reader.form());
     if (spelt === undefined)
       return reader.cursor.refuse(
-        `expected a type, :invoke, :ok, :fail or :info, found ${reader.cursor.excerpt(place)}`,
+        `expected a type (:invoke, :ok, :fail or :info), found ${reader.cursor.excerpt(place)}`,
       );
     this.type = opTypes.indexOf(spelt);
   }
@@ -240,9 +242,7 @@ export class EdnEvents {
     const f = reader.form();
     if (f === null) return;
     if (typeof f !== 'string' || f === '')
-      return reader.cursor.refuse(
-        `expected :f, the name of an operation, found ${reader.cursor.excerpt(place)}`,
-      );
+      return reader.cursor.refuse(`expected an operation name in :f, found ${reader.cursor.excerpt(place)}`);
     this.f = f;
   }
 
@@ -277,7 +277,8 @@ export class EdnEvents {
     const isSilent = this.type === okType && this.value === nullId && isObserver(this.f ?? '');
     if (isSilent && this.answer !== null && !isOutcome(this.answer))
       this.reader.cursor.refuse(
-        `expected what was read in :value, found nil there and ${JSON.stringify(this.answer)} under another name`,
+        'expected the result of the read in :value, found nil there and ' +
+          `${JSON.stringify(this.answer)} in another field`,
         line,
       );
     const isAnswer = process !== nemesisProcess && (this.type === invokeType || this.type === okType);

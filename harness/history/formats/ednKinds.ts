@@ -30,9 +30,9 @@ export class EdnKinds {
       const before = this.known[table].get(text) ?? kind;
       this.known[table].set(text, kind);
       if (before === kind) continue;
-      const what = table === keys ? `the key ${text} of a map` : text;
+      const what = table === keys ? `map key ${text}` : text;
       const [one, other] = [before, kind].sort();
-      return `expected ${what} as ${one} or as ${other}, found both, and they would be one value`;
+      return `expected ${what} as ${one} or as ${other}, found both; they would be equal after conversion to JSON`;
     }
     this.drop();
     return undefined;

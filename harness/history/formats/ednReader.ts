@@ -181,7 +181,7 @@ export class EdnReader {
       const own = typeof key === 'string' ? key : nameOfValue(key);
       const name = space !== undefined && isName && own === key ? inSpace(own, space) : own;
       if (Object.hasOwn(object, name))
-        this.cursor.refuse(`expected different keys in a map, found '${name}' twice`);
+        this.cursor.refuse(`expected unique keys in a map, found '${name}' twice`);
       if (wasInValue) this.kinds.key(name, isName ? 'a name' : first === quote ? aString : 'another value');
       if (this.peek() === closeBrace) this.cursor.refuse(`expected a value after the key '${name}'`);
       put(object, name, this.form());
@@ -195,7 +195,7 @@ export class EdnReader {
     const named = this.list(closeBrace).map((value) => ({ name: nameOfValue(value), value }));
     named.sort((a, b) => (a.name < b.name ? -1 : 1));
     const twice = named.find(({ name }, at) => name === named[at + 1]?.name);
-    if (twice) this.cursor.refuse(`expected different elements in a set, found ${twice.name} twice`);
+    if (twice) this.cursor.refuse(`expected unique elements in a set, found ${twice.name} twice`);
     return named.map(({ value }) => value);
   }
 
@@ -246,7 +246,7 @@ export class EdnReader {
     const text = cursor.text(from, to);
     return (
       unescaped(text) ??
-      cursor.refuse(`expected the escapes of EDN in a string, found "${text.slice(0, 60)}"`)
+      cursor.refuse(`expected valid escape sequences in a string, found "${text.slice(0, 60)}"`)
     );
   }
 

@@ -100,6 +100,6 @@ function endedAs(
   const outcome = outcomeOf({ f: name, value: null, output: value, answered: value, hasEnd: true, ...ended });
   return (
     (outcome === undefined ? undefined : opTypes[outcome]) ??
-    refuse(`expected ok, fail or info for a status, found ${JSON.stringify(ended.status)}`)
+    refuse(`expected a status (ok, fail or info), found ${JSON.stringify(ended.status)}`)
   );
 }

@@ -52,10 +52,10 @@ function withPacked<T>(file: string, use: (source: ByteSource) => T, onBytes?: O
 
 /** Other packed files, by how they begin, and what to do. */
 const packedOtherwise: readonly (readonly [magic: string, what: string])[] = [
-  ['PK\x03\x04', 'a zip archive or a spreadsheet; unpack it, or save it as CSV'],
-  ['(\xb5/\xfd', 'packed by zstd; unpack it with zstd -d'],
-  ['\xfd7zX', 'packed by xz; unpack it with xz -d'],
-  ['BZh', 'packed by bzip2; unpack it with bzip2 -d'],
+  ['PK\x03\x04', 'a zip archive or a spreadsheet; extract it or save it as CSV'],
+  ['(\xb5/\xfd', 'compressed with zstd; decompress it with zstd -d'],
+  ['\xfd7zX', 'compressed with xz; decompress it with xz -d'],
+  ['BZh', 'compressed with bzip2; decompress it with bzip2 -d'],
 ];
 
 function unpacked(file: string, packed: ByteSource): ByteSource {
@@ -84,9 +84,9 @@ function gunzipped(file: string, bytes: Buffer, finishFlush?: number): Buffer {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE')
       throw new UsageError(
-        `${file} holds more than ${unpackedBytesMax / 1024 ** 3} GB once unpacked; unpack it with gunzip first`,
+        `${file} decompresses to more than ${unpackedBytesMax / 1024 ** 3} GB; run gunzip on it first`,
       );
-    throw new UsageError(`${file} is packed by gzip, and damaged: ${messageOf(error)}`);
+    throw new UsageError(`${file} is a corrupt gzip file: ${messageOf(error)}`);
   }
 }
 

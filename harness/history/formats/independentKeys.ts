@@ -81,13 +81,16 @@ function split(events: Events): Events {
     if (!tuple && !isNemesis && events.type[index] === okType)
       throw new MalformedHistory(
         index,
-        `the values of this history are [key value]; found ${JSON.stringify(given).slice(0, 60)}`,
+        `expected [key value] like the other values in this history, found ${JSON.stringify(given).slice(0, 60)}`,
       );
     if (tuple) {
       const id = (key[index] = keyNames.idOf(keyText(tuple[0])));
       const isString = typeof tuple[0] === 'string';
       if ((kinds[id] ??= isString) !== isString)
-        throw new MalformedHistory(index, `the key ${keyNames.get(id)} is a string here, or was one before`);
+        throw new MalformedHistory(
+          index,
+          `key ${keyNames.get(id)} is a string in some events and not in others; use one type for it`,
+        );
     }
     value[index] = values.idOf(tuple ? tuple[1] : given);
   }

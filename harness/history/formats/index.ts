@@ -42,7 +42,7 @@ export function recognisedFormat(file: string): HistoryFormat {
   const head = headOf(file);
   if (/^\s*\[?\s*\{\s*'/.test(head))
     throw new UsageError(
-      `${file}:1: expected JSON, found what Python prints of a dict; write json.dumps(event), and not str(event)`,
+      `${file}:1: expected JSON, found a Python dict; write json.dumps(event) instead of str(event)`,
     );
   const format = historyFormats.find((candidate) => candidate.recognises(file, head));
   if (format) return format;
@@ -95,8 +95,8 @@ export function readHistoryFile(
       return { ...sorted, isTimeless, lineOf: (index) => lineOf(origin[index] ?? index) };
     }
     const warning =
-      `${file}:${lineOf(outOfOrder)}: the times go back here, but events are taken in the order of the file; ` +
-      'sorted by time the verdict may be another one: --sort time';
+      `${file}:${lineOf(outOfOrder)}: timestamps go backwards here, but events are checked in ` +
+      'file order; pass --sort time to sort them, which may change the verdict';
     const warnings = [...read.warnings, warning];
     return { ...read, history, isTimeless, isOutOfOrder: true, lineOf, warnings };
   } catch (error) {

@@ -74,8 +74,8 @@ const fields = /^(\S+)[\s,]+(\S+)[\s,]+(\S+)(?:[\s,]+(.*))?$/s;
 
 function mapOf(text: string, refuse: (what: string) => never): string {
   const [, process = '', type = '', f = '', rest = ''] = fields.exec(text) ?? refuse('an operation');
-  if (!/^:(?:invoke|ok|fail|info)$/.test(type)) refuse('a type, :invoke, :ok, :fail or :info,');
-  if (!/^:[^\s"[\]{}();#\\]+$/.test(f)) refuse('the name of an operation');
+  if (!/^:(?:invoke|ok|fail|info)$/.test(type)) refuse('a type (:invoke, :ok, :fail or :info)');
+  if (!/^:[^\s"[\]{}();#\\]+$/.test(f)) refuse('an operation name');
   const end = endOfForm(rest);
   if (end === undefined) return refuse('a value');
   const value = rest.slice(0, end);

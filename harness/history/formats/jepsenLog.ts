@@ -21,14 +21,14 @@ export function readJepsenLog(file: string, given: ByteSource): HistoryRead {
     throw new HistoryFileError(
       file,
       seen.other.number,
-      `expected a log with lines like ${example}, found none in the whole file`,
+      `expected a log with lines like ${example}, found none`,
     );
   return { ...read, warnings: [...read.warnings, `${file}: the log has no line like ${example}`] };
 }
 
 export const jepsenLog: HistoryFormat = {
   name: 'jepsen-log',
-  meaning: `Jepsen's logs: lines ${example}`,
+  meaning: `Jepsen's logs: ${example}`,
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (file, head) => operation.test(head) || (logLine.test(head) && file.endsWith('.log')),
   read: (file, onBytes) => withBytesOf(file, (source) => readJepsenLog(file, source), onBytes),

@@ -21,13 +21,13 @@ export function readJepsenText(file: string, given: ByteSource): HistoryRead {
     throw new HistoryFileError(file, seen.other.number, `expected lines like ${example}`);
   return {
     ...read,
-    warnings: [...read.warnings, `${file}:${seen.other.number}: lines that are no operation were skipped`],
+    warnings: [...read.warnings, `${file}:${seen.other.number}: skipped lines that are not operations`],
   };
 }
 
 export const jepsenText: HistoryFormat = {
   name: 'jepsen-txt',
-  meaning: `Jepsen's history.txt: lines ${example}`,
+  meaning: `Jepsen's history.txt: ${example}`,
   readings: edn.readings,
   leavesStartOpen: true,
   recognises: (_, head) => operation.test(head),

@@ -32,7 +32,7 @@ export function readJson(file: string, source: ByteSource, columns?: Columns): H
     throw new HistoryFileError(file, line, problem);
   };
   const pieces = jsonObjects(source, refuse, (line) =>
-    warnings.push(`${file}:${line}: the end of the file is torn and was dropped`),
+    warnings.push(`${file}:${line}: the file is truncated; its incomplete last entry was ignored`),
   );
   const parsed = (piece: JsonPiece, parse: (text: string) => Json): Json => parsedPiece(file, piece, parse);
   const first = pieces.next();
@@ -125,7 +125,7 @@ const list = new RegExp(`"(?:${[...listNames].join('|')})"\\s*:\\s*\\[\\s*\\{\\s
 export const json: HistoryFormat = {
   name: 'json',
   meaning:
-    'a JSON list of events, or of operations {"process":0,"f":"read","key":"x","output":1,"start":5,"end":9}',
+    'a JSON array of events, or of operations: {"process":0,"f":"read","key":"x","output":1,"start":5,"end":9}',
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (_, head) =>
     /^\s*(?:\[\s*\{\s*"|\{\s*\n)/.test(head) ||

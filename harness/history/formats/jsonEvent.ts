@@ -25,19 +25,19 @@ export function appendEvent(builder: HistoryBuilder, found: unknown, refuse: Ref
   refuseLargeProcess(event, refuse);
   const problems = schemaProblems('history', event);
   if (problems.length > 0)
-    refuse(`not an event of a history: ${problems.join('; ')}; found ${shown}. Expected one like ${example}`);
+    refuse(`invalid event: ${problems.join('; ')}; found ${shown}. Example of a valid event: ${example}`);
   const op = event as Op;
   if (op.index !== builder.length)
     refuse(
-      `expected index ${builder.length}, found ${op.index}: lines are missing or out of order; ` +
-        `if it counts something else, leave it out, or give it another name`,
+      `expected index ${builder.length}, found ${op.index}: lines are missing or out of ` +
+        "order. If 'index' is not the position of the event, remove or rename it",
     );
   if (op.process === 'nemesis' && op.type !== 'info')
-    refuse(`the nemesis writes only info, found ${op.type}`);
+    refuse(`nemesis events must have type info, found ${op.type}`);
   const beside = op.type === 'ok' && op.value === null && isObserver(op.f) ? answerBeside(found) : undefined;
   if (beside !== undefined)
     refuse(
-      `expected one answer, found null in value and another one in ${beside}: leave out what is none; found ${shown}`,
+      `value is null but ${beside} also holds a result; keep only the field with the response; found ${shown}`,
     );
   const { key } = fieldsOf(found);
   if (op.key !== undefined && typeof key !== 'string') builder.countOtherKey(op.key);
@@ -106,5 +106,7 @@ function textOf(value: Json): string {
 function refuseLargeProcess(event: unknown, refuse: Refuse): void {
   const client = (event as { readonly process?: unknown } | null)?.process;
   if (typeof client === 'string' && /^-?\d.*[NM]$/.test(client))
-    refuse(`process ${client.slice(0, -1)} cannot be told from its neighbours; number processes from 0`);
+    refuse(
+      `process number ${client.slice(0, -1)} cannot be represented exactly; number the processes from 0`,
+    );
 }

@@ -71,7 +71,8 @@ function textOfPairs(line: string): string {
 export const jsonLog: HistoryFormat = {
   name: 'json-log',
   meaning:
-    'a log with an operation at the end of a line: INFO {"process":0,"type":"invoke","f":"read"}, or process=0 type=invoke f=read',
+    'log lines that end in an event: INFO ' +
+    '{"process":0,"type":"invoke","f":"read"} or process=0 type=invoke f=read',
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (_, head) =>
     !/^\s*[[({]|\bjepsen\b/.test(head) && head.split('\n').some((line) => operationOf(line) !== ''),

@@ -152,7 +152,8 @@ class Cursor {
 
   /** Reads the name of a member, and its colon. */
   name(): string {
-    if (this.peek() !== quote) this.refuse(this.line, `expected a name in quotes, found ${this.excerpt()}`);
+    if (this.peek() !== quote)
+      this.refuse(this.line, `expected a quoted field name, found ${this.excerpt()}`);
     const from = this.at + 1;
     this.skipString();
     const name = this.window.bytes.toString('utf8', from, this.at - 1);

@@ -24,7 +24,7 @@ import { settledEvents } from './settledEvents.ts';
 
 export const jsonl: HistoryFormat = {
   name: 'jsonl',
-  meaning: 'one JSON object a line, as in history.jsonl of a run',
+  meaning: "one JSON object per line, as in a run's history.jsonl",
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (file, head) => file.endsWith('.jsonl') || /^\s*(\{\s*"|$)/.test(head),
   read: (file, onBytes, columns) => {
@@ -56,7 +56,7 @@ export function readBytes(file: string, source: ByteSource): HistoryRead {
   if (unfinished.length > 0) {
     const line = unfinished.toString();
     if (line.trim() !== '' && !isJson(line))
-      warnings.push(`${file}:${lineOf(builder.length)}: the last line is torn and was dropped`);
+      warnings.push(`${file}:${lineOf(builder.length)}: the last line is incomplete and was ignored`);
     else readLine(file, builder, blanks, unfinished);
   }
   return settledEvents(file, builder.build(), lineOf, warnings);
@@ -119,7 +119,7 @@ function readLine(file: string, builder: HistoryBuilder, blanks: BlankLines, byt
   };
   if (line.trim() === '') return blanks.add(builder.length);
   const found = eventIn(line, refuse);
-  if (found === notJson) refuse(`expected one event, a JSON object, on each line; found ${excerpt(line)}`);
+  if (found === notJson) refuse(`expected one JSON object per line; found ${excerpt(line)}`);
   if (line.includes(replacement) && !isUtf8(bytes) && holdsReplacement(found))
     refuse(`expected UTF-8 text; found ${excerpt(line)}`);
   appendEvent(builder, found, refuse, excerpt(line));

@@ -14,7 +14,7 @@ export interface Line {
 }
 
 /** What to say where that matters. */
-export const notUtf8 = 'expected UTF-8 text; save the file in this encoding';
+export const notUtf8 = 'expected UTF-8 text; save the file as UTF-8';
 
 function lineIn(bytes: Buffer, number: number): Line {
   const text = bytes.toString();

@@ -58,7 +58,7 @@ function isOfClients({ fNames, f, type, value, values }: Events): boolean {
 
 /** What people are told whose history is another one then. */
 export const takenApart =
-  'its operations were taken apart into sends and polls of single logs, which count in the numbers of events';
+  'operations were split into sends and polls of single logs, so event numbers differ from those in the file';
 
 /** The same history as operations on single logs; undefined where it is of something else. O(events). */
 export function asLogs(given: History): SingleLogs | undefined {

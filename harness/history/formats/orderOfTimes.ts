@@ -43,7 +43,7 @@ export function sortedByTime(
   Pick<ByTime, 'origin'> {
   const ordered = byTime(history);
   const settled = retireProcesses(ordered.events);
-  const split = 'some processes did several things at a time; they count as several processes';
+  const split = 'some processes have overlapping operations and were split into several processes';
   return {
     history: new History(settled.events, history.reading),
     origin: ordered.origin,

@@ -44,7 +44,8 @@ export function refuseSilentReads(
   const [name] = answersIn(reads, others, (names) => columnsOf(names, chosen, file));
   if (name !== undefined)
     throw new UsageError(
-      `${file}: no ${read} says what it answered; if ${name} does, say --columns output=${name}, and else leave it out`,
+      `${file}: no ${read} has a result; if it is in '${name}', pass ` +
+        `--columns output=${name}; otherwise remove that column`,
     );
 }
 

@@ -6,27 +6,27 @@ interface OtherFile {
   readonly instead: string;
 }
 
-const ofRun = 'check the folder that it is in';
+const ofRun = 'pass the folder that contains it';
 
 const others: readonly OtherFile[] = [
-  { looksSo: /^\s*<(?:!doctype|html)\b/i, is: 'a page', instead: ofRun },
-  { looksSo: /^JEPSEN/, is: 'a whole test of Jepsen', instead: 'history.edn, beside it, is one' },
+  { looksSo: /^\s*<(?:!doctype|html)\b/i, is: 'an HTML page', instead: ofRun },
+  { looksSo: /^JEPSEN/, is: 'a Jepsen test file', instead: 'pass the history.edn next to it' },
   { looksSo: /^\s*\{\s*"valid":[^{}[\]]*"reasons":\s*\[/, is: 'the results of a run', instead: ofRun },
   { looksSo: /^\s*\{[^{}[\]]*"timeLimitSeconds":/, is: 'the configuration of a run', instead: ofRun },
   {
     looksSo: /^\s*(?:\{\s*"\w+":\s*)?\[\s*\{(?=[^{}]*"fault":)(?=[^{}]*"atMs":)/,
-    is: 'a schedule of faults',
-    instead: 'jepsen --schedule FILE takes it',
+    is: 'a fault schedule',
+    instead: 'use it with jepsen --schedule FILE',
   },
   {
     looksSo: /^\s*\{(?=[^]*"model":\s*")(?=[^]*"run":\s*\[\s*")/,
-    is: 'what a submission says of itself',
-    instead: 'jepsen --submission DIR runs the program in its folder',
+    is: 'a submission manifest',
+    instead: 'run the program with jepsen --submission DIR',
   },
 ];
 
 /** What a file is that begins so, and what to do with it; undefined where it may be a history. */
 export function otherFile(head: string): string | undefined {
   const found = others.find(({ looksSo }) => looksSo.test(head));
-  return found && `this is ${found.is}, and no history: ${found.instead}`;
+  return found && `this is ${found.is}, not a history; ${found.instead}`;
 }

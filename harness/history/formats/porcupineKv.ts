@@ -28,7 +28,7 @@ export function readPorcupineKv(file: string, source: ByteSource): HistoryRead {
 
 export const porcupineKv: HistoryFormat = {
   name: 'porcupine-kv',
-  meaning: `Porcupine's logs of a key–value store: lines ${example}`,
+  meaning: `Porcupine's key-value logs: ${example}`,
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (_, head) => /^\s*\{:process \d+, :type :\w+, :f :(?:get|put|append), :key "/.test(head),
   read: (file, onBytes) => withBytesOf(file, (source) => readPorcupineKv(file, source), onBytes),

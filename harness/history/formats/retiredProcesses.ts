@@ -57,8 +57,8 @@ export function retireProcesses(events: Events): Settled {
 function warningOf({ processes }: Events, first: number): string {
   const name = first === unnamedProcess ? 'without a number' : processes.processOf(first);
   return (
-    `some processes continue after an operation with an unknown outcome (process ${name} is the first); ` +
-    'from there on they count as new processes'
+    'some processes continue after an operation with an unknown outcome (first: ' +
+    `process ${name}); their later operations are treated as new processes`
   );
 }
 

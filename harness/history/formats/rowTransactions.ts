@@ -54,7 +54,8 @@ export function rowsOfTransactions(rows: readonly Row[], known: Understanding): 
   if (first !== undefined && rows.every((row) => cell(row, 'txn', known) === 0))
     known.refuse(
       first.line,
-      `expected the number of a transaction in ${known.columns.txn}, found 0 in every row: leave the column out if there were none`,
+      `expected transaction ids in ${known.columns.txn}, found 0 in every ` +
+        'row; remove the column if there are no transactions',
     );
   const all = [...transactions.values()];
   const areCommitted = all.some((statements) => statements.some(({ word }) => commits.test(word)));
@@ -103,7 +104,7 @@ function microOf(
   if (f === undefined)
     return known.refuse(
       row.line,
-      `expected reads, writes and appends in a transaction, found ${JSON.stringify(cell(row, 'f', known))}`,
+      `expected a read, write or append in a transaction, found ${JSON.stringify(cell(row, 'f', known))}`,
     );
   const hasOutput = known.columns.output !== undefined;
   const [value, output] = [cell(row, 'value', known), cell(row, 'output', known)];

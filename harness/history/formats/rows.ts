@@ -114,8 +114,8 @@ class RowReader {
       throw new HistoryFileError(
         this.file,
         rows[0]?.line ?? 1,
-        `expected columns for ${missing.map((role) => meanings[role]).join(', ')}; found ${names.join(', ')}. ` +
-          `Say which is which, like --columns ${missing.map((role) => `${role}=NAME`).join(',')}`,
+        `no column found for ${missing.map((role) => meanings[role]).join(', ')}; the columns are ` +
+          `${names.join(', ')}. Map them with --columns ${missing.map((role) => `${role}=NAME`).join(',')}`,
       );
     const doubt = doubtOfTimes(rows, names, columns, chosen);
     if (doubt !== undefined) throw new HistoryFileError(this.file, rows[0]?.line ?? 1, doubt);
@@ -149,7 +149,7 @@ class RowReader {
       throw new HistoryFileError(
         this.file,
         rows[0]?.line ?? 1,
-        `${moment} may say when operations began, or when they ended; say --columns start=${moment} or --columns end=${moment}`,
+        `'${moment}' could be the start or the end time; pass --columns start=${moment} or --columns end=${moment}`,
       );
     this.order = moment === undefined ? 'places' : 'moments';
     return moment === undefined ? {} : { start: moment, end: moment };
@@ -173,20 +173,21 @@ class RowReader {
       // 1.76543E+18 was another number once, and so were its neighbours.
       if (typeof found === 'string' && /^-?\d[.,]\d+E\+(?:1[1-9]|[2-9]\d)$/.test(found))
         refuse(
-          `a spreadsheet has shortened ${found} in ${columns[role]}; format the column as text, and save it again`,
+          `${found} in ${columns[role]} was rounded by a spreadsheet; format the column as text and export it again`,
         );
       return found;
     };
     const time = (role: 'start' | 'end'): number =>
       (this.order === 'places' ? this.lines.length : this.times.read(given(role), this.units[role])) ??
       refuse(
-        `expected a time in ${columns[role]}, found ${JSON.stringify(given(role))}: ` +
-          `write all times as numbers, as dates like 2024-05-03 10:00:00.125, all or none with their zone, or with a unit, like 12.5ms`,
+        `expected a time in ${columns[role]}, found ${JSON.stringify(given(role))}. ` +
+          'Use one form throughout: numbers, numbers with a unit (12.5ms), or dates ' +
+          '(2024-05-03 10:00:00.125) that all have or all lack a time zone',
       );
     const operation = given('f');
     if (typeof operation !== 'string' || operation === '')
       return refuse(
-        `expected the name of an operation in ${columns.f}, such as read or write, found ${JSON.stringify(operation)}`,
+        `expected an operation name in ${columns.f}, such as read or write, found ${JSON.stringify(operation)}`,
       );
     const [status, error, value, output] = [given('status'), given('error'), given('value'), given('output')];
     const hasEnd =
@@ -203,14 +204,15 @@ class RowReader {
     const moment = time(hasStart ? 'start' : 'end');
     const otherEnd = (): number =>
       this.apart(moment, hasStart ? 1 : -1, given('duration'), columns.duration) ??
-      refuse(
-        `expected units in ${columns.start ?? columns.end} and ${columns.duration}, as in start_ms and 12.5ms`,
-      );
+      refuse(`${columns.start ?? columns.end} and ${columns.duration} need units, as in start_ms or 12.5ms`);
     const start = hasStart ? moment : otherEnd();
     const isOver = hasEnd || outcome === okType;
     const end = !hasStart ? moment : columns.end === undefined ? otherEnd() : isOver ? time('end') : start;
     if (end < start)
-      refuse(`it ends before it begins: ${JSON.stringify(given('start'))}, ${JSON.stringify(given('end'))}`);
+      refuse(
+        'the operation ends before it starts: start ' +
+          `${JSON.stringify(given('start'))}, end ${JSON.stringify(given('end'))}`,
+      );
     const doubt =
       outcome === okType ? doubtOf({ f, asked, answered }, value, columns, status !== null) : undefined;
     if (doubt !== undefined) refuse(doubt);
@@ -284,15 +286,15 @@ function doubtOf(
   const isSkipped = asked === null && !sameJson(value, answered);
   if (isSkipped && saysSomething(value))
     return (
-      `expected nothing in ${columns.value} of ${f}, found ${JSON.stringify(value)}: ` +
-      `what it answered belongs in ${columns.output}, and what it asked for in a column 'key'`
+      `${f} takes no argument, but ${columns.value} is ${JSON.stringify(value)}; ` +
+      `put its result in ${columns.output} and its key in a 'key' column`
     );
   if (f === 'cas' && typeof answered === 'number')
     return `expected true or false in ${columns.output} of cas, found ${answered}`;
   if (!hasStatus && isNoAnswer(f, answered))
     return (
-      `expected what ${f} answered in ${columns.output}, found ${JSON.stringify(answered)}: ` +
-      `leave it empty if nothing was there, and say in a column 'status' whether it is ok`
+      `expected the result of ${f} in ${columns.output}, found ${JSON.stringify(answered)}; ` +
+      "leave the cell empty for null, and put the outcome in a 'status' column"
     );
   // A fencing token, or C's false: each would be wrong as the other.
   if (answered === 0 && (f === 'acquire' || f === 'release'))
@@ -309,12 +311,12 @@ function saysSomething(value: Json): boolean {
 const sameJson = (a: Json, b: Json): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 const timesMissing =
-  'no columns say when operations began and ended; if some do, say which, like --columns start=NAME,end=NAME';
+  'no start and end time columns were found; if the file has them, pass --columns start=NAME,end=NAME';
 
 const meanings = {
   f: 'the operation',
-  start: 'the time at which it began',
-  end: 'the time at which it ended',
+  start: 'the start time',
+  end: 'the end time',
 } as const;
 
 /** Whether an object is a whole operation, rather than an event: it has a begin and an end, or somebody who did it, and no type. */

@@ -204,7 +204,7 @@ function isJson(text: string): boolean {
 
 export const sessions: HistoryFormat = {
   name: 'sessions',
-  meaning: 'transactions by session, of Plume, PolySI, IsoVista, AWDIT and DBCop: lines w(1,5,0,7)',
+  meaning: 'transactions by session, from Plume, PolySI, IsoVista, AWDIT and DBCop: w(1,5,0,7)',
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (_, head) =>
     /^\s*[rw](?:\(\s*-?\d+\s*,|[ \t]+\d+[ \t]+\d+\s*$)/m.test(head.trimStart().split('\n', 1)[0] ?? '') ||

@@ -23,8 +23,8 @@ export function doubtOfTimes(
       unitOfColumn(finer) !== undefined && cells(column).every(isWhole) && new Set(cells(finer)).size > 1;
     if (isPart)
       return (
-        `${column} and ${finer} may be one time together: write it in one column, ` +
-        `or say with --columns ${role}=NAME which one counts`
+        `${column} and ${finer} may be two parts of one timestamp; merge them ` +
+        `into one column, or choose one with --columns ${role}=NAME`
       );
   }
   const { start, end } = columns;
@@ -36,7 +36,8 @@ export function doubtOfTimes(
   const areApart =
     spans.length > 0 && spans.every(({ from, to }) => from >= secondsOfToday && to / from > 500);
   return !isSame && areApart
-    ? `${start} and ${end} count in different units; name them, like start_s and end_ms`
+    ? `${start} and ${end} seem to use different units; put the units ` +
+        'in the column names, such as start_s and end_ms'
     : undefined;
 }
 

@@ -85,7 +85,7 @@ function doubtOf(
     [value, output].some((name) => name !== undefined && !isSuccess(rows[at]?.fields[name] ?? null));
   const read = calls.find(({ word }) => isObserver(word));
   if (read !== undefined && !calls.some((call, at) => isObserver(call.word) && isAnswered(call, at)))
-    return `no ${read.f} says what it answered: write it behind, like read(x) -> 1, or in a column 'output'`;
+    return `no ${read.f} has a result; add it to the call, as in read(x) -> 1, or put it in an 'output' column`;
   if (!hasKey) return undefined;
   const clientsOf = new Map<string, Set<string>>();
   for (const [at, { args }] of calls.entries()) {
@@ -98,7 +98,7 @@ function doubtOf(
     ([key, clients]) => clients.size === 1 && (areLocks || clients.has(key)),
   );
   return clientsOf.size > 1 && mayBeClients
-    ? `${calls[0]?.f} may name who calls it, or what it is about: write the latter in a column 'key'`
+    ? `the first argument of ${calls[0]?.f} could be the client or the key; put the key in a 'key' column`
     : undefined;
 }
 

@@ -19,13 +19,13 @@ export function readHandwritten(text: string): Handwritten {
   const byOffset = new Map<number, string>();
   const plain = text.replace(commentOrString, (token: string, offset: number) => {
     if (token.startsWith('"')) return token;
-    byOffset.set(offset, 'JSON has no comments');
+    byOffset.set(offset, 'JSON does not allow comments');
     return token.replace(/[^\n]/g, ' ');
   });
   const { value, errors } = parsed(plain);
   const fatal = errors.find((error) => {
     const comma = trailingComma(plain, error);
-    if (comma !== undefined) byOffset.set(comma, 'no comma belongs after the last one');
+    if (comma !== undefined) byOffset.set(comma, 'JSON does not allow a trailing comma');
     return comma === undefined;
   });
   if (fatal) byOffset.set(fatal.offset, describe(plain, fatal));
@@ -72,18 +72,18 @@ function describe(text: string, { code, offset }: SyntaxProblem): string {
   const rest = text.slice(offset);
   if (text.trim() === '') return 'the file is empty';
   if (code === 'TooDeep') return 'the JSON is nested too deeply';
-  if (rest.trim() === '') return 'the file ends too early: a } or ] is missing';
-  if (/^['‘’“”«`]/.test(rest)) return 'names and texts stand in straight double quotes: "';
-  if (/^(True|False|None)\b/.test(rest)) return 'JSON writes true, false and null';
+  if (rest.trim() === '') return 'unexpected end of file: a } or ] is missing';
+  if (/^['‘’“”«`]/.test(rest)) return 'field names and strings need straight double quotes (")';
+  if (/^(True|False|None)\b/.test(rest)) return 'use true, false and null in JSON';
   if (code === 'CommaExpected' && /^[}\]]/.test(rest))
-    return `a ${rest.startsWith('}') ? ']' : '}'} is missing before this`;
+    return `missing ${rest.startsWith('}') ? ']' : '}'} before this position`;
   if (code === 'CommaExpected' || code === 'ColonExpected')
-    return 'a comma or a colon is missing before this';
-  if (/^[A-Za-z_]/.test(rest)) return `${/^\w+/.exec(rest)?.[0]} has to stand in double quotes`;
-  if (/^"[^"\n]*\t/.test(rest)) return 'this text holds a tab: write \\t, or a space';
+    return 'missing comma or colon before this position';
+  if (/^[A-Za-z_]/.test(rest)) return `${/^\w+/.exec(rest)?.[0]} must be in double quotes`;
+  if (/^"[^"\n]*\t/.test(rest)) return 'this string contains a tab; use \\t or a space';
   if (rest.startsWith('"') && code !== 'EndOfFileExpected')
-    return 'this text has no end on its line, or holds a \\ too much';
-  return `${JSON.stringify(rest.slice(0, 1))} does not belong here`;
+    return 'this string is not closed on its line, or has an invalid \\ escape';
+  return `unexpected character ${JSON.stringify(rest.slice(0, 1))}`;
 }
 
 function positionOf(text: string, offset: number): string {

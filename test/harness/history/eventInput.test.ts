@@ -90,10 +90,10 @@ describe('a history that is given as data', () => {
     ])
       assert(!isStale(value, other));
     for (const [value, problem] of [
-      [new Date(0), 'a Date, which is no JSON: give date.toISOString() instead'],
-      [new Map([[1, 2]]), 'a Map, which is no JSON: give [...map] or Object.fromEntries(map) instead'],
-      [{ seen: new Set([1]) }, 'a Set, which is no JSON: give [...set] instead'],
-      [new Uint8Array([1]), 'a Uint8Array, which is no JSON: give Array.from(it) instead'],
+      [new Date(0), 'a Date, which is not JSON; use date.toISOString() instead'],
+      [new Map([[1, 2]]), 'a Map, which is not JSON; use [...map] or Object.fromEntries(map) instead'],
+      [{ seen: new Set([1]) }, 'a Set, which is not JSON; use [...set] instead'],
+      [new Uint8Array([1]), 'a Uint8Array, which is not JSON; use Array.from(value) instead'],
       [Buffer.from('a'), 'a Buffer'],
       [new Error('a'), 'an Error'],
       [/a/, 'a RegExp'],
@@ -101,8 +101,8 @@ describe('a history that is given as data', () => {
       [new HalfHidden(1), 'a HalfHidden'],
       [{ [Symbol('a')]: 1 }, 'an Object'],
       [Object.create({ a: 1 }), 'an Object'],
-      [Object.assign([1], { version: 1 }), 'a list with fields of its own'],
-      [[undefined], 'undefined in a list'],
+      [Object.assign([1], { version: 1 }), 'an array with extra properties'],
+      [[undefined], 'undefined in an array'],
       [() => 1, 'a function'],
       [Symbol('a'), 'a symbol'],
       [[NaN], 'NaN'],
@@ -111,13 +111,13 @@ describe('a history that is given as data', () => {
         () => isStale(value, 1),
         (error) =>
           error instanceof MalformedHistory &&
-          error.message.startsWith(`event 0: the value holds ${problem}`),
+          error.message.startsWith(`event 0: the value contains ${problem}`),
       );
     const circle: unknown[] = [];
     circle.push(circle);
     assert.throws(
       () => isStale(circle, 1),
-      /event 0: the value is nested deeper than 256 levels, or holds itself/,
+      /event 0: the value is nested deeper than 256 levels, or is circular/,
     );
   });
 
@@ -127,7 +127,10 @@ describe('a history that is given as data', () => {
     );
     const read = ['{"process":0,"type":"invoke","f":"read"}', lines[1]?.replace('write', 'read')];
     assert.equal(check([...lines, ...read].join('\n'), { spec: 'register' }).valid, false);
-    assert.throws(() => check('{"process":0,"process":1}', { spec: 'register' }), /"process" stands twice/);
+    assert.throws(
+      () => check('{"process":0,"process":1}', { spec: 'register' }),
+      /duplicate field "process"/,
+    );
   });
 
   const invoke = { process: 0, type: 'invoke', f: 'read' };
@@ -153,22 +156,22 @@ describe('a history that is given as data', () => {
     assert.equal(judge([write, read], [write, ['r', 'x', 1]]), true);
     assert.equal(judge(null, [write]), true);
     for (const [asked, answered, found] of [
-      [[read], [write], /process 0 answers \["w","x",1\] where its transaction asked \["r","x",null\]/],
-      [[read], [['r', 'y', null]], /answers \["r","y",null\]/],
-      [[write], [['w', 'x', 2]], /answers \["w","x",2\]/],
-      [[write, read], [write], /answers nothing where .*operation 2/],
-      [[write], [write, read], /asked nothing/],
+      [[read], [write], /process 0 invoked \["r","x",null\] but completed \["w","x",1\]/],
+      [[read], [['r', 'y', null]], /completed \["r","y",null\]/],
+      [[write], [['w', 'x', 2]], /completed \["w","x",2\]/],
+      [[write, read], [write], /completed nothing \(operation 2/],
+      [[write], [write, read], /invoked nothing/],
     ] as const)
       assert.throws(() => judge(asked, answered), found);
   });
 
   for (const [name, events, message] of [
-    ['two operations of a process in flight', [invoke, invoke], /process 0 invokes while/],
+    ['two operations of a process in flight', [invoke, invoke], /process 0 invokes an operation before/],
     ['a completion of nothing', [{ ...invoke, type: 'ok' }], /completes an operation that it never invoked/],
     [
       'a completion of another operation',
       [invoke, { ...invoke, type: 'ok', f: 'write' }],
-      /process 0 completes 'read' as 'write'/,
+      /process 0 invoked 'read' but completed 'write'/,
     ],
     [
       'a completion of another key',
@@ -176,29 +179,29 @@ describe('a history that is given as data', () => {
         { ...invoke, key: 'x' },
         { ...invoke, type: 'ok', key: 'y' },
       ],
-      /process 0 completes an operation on key 'x' as one on 'y'/,
+      /process 0 invoked an operation on key 'x' but completed it on key 'y'/,
     ],
     [
       'an operation that the spec has not',
       [{ ...invoke, f: 'pop' }],
-      /event 0: 'pop' is no operation of register; it has/,
+      /event 0: register has no operation 'pop'; its operations are/,
     ],
     [
       'answers on several keys to what was asked without one',
       [invoke, { ...invoke, type: 'ok', key: 'x' }, invoke, { ...invoke, type: 'ok', key: 'y' }],
-      /process 0 answers on key 'y' what it invoked without a key/,
+      /process 0 completed an operation on key 'y' that it invoked without a key/,
     ],
     [
       'a key that is asked beside one that is only answered',
       [invoke, { ...invoke, type: 'ok', key: 'x' }, { ...invoke, key: 'x' }],
-      /process 0 answers on key 'x' what it invoked without a key/,
+      /process 0 completed an operation on key 'x' that it invoked without a key/,
     ],
-    ['no list', 7, /a history is a list of events, .*, not 7/],
+    ['no list', 7, /history must be an array of events, .*, not 7/],
     ['no event', ['read'], /event 0: expected an object, found 'read'/],
     [
       'no process',
       [{ ...invoke, process: 1.5 }],
-      /event 0: process must be a number from 0, or "nemesis", not 1.5/,
+      /event 0: process must be a non-negative integer or "nemesis", not 1.5/,
     ],
     ['no type', [{ ...invoke, type: 'done' }], /type must be one of invoke, ok, fail, info, not 'done'/],
     ['no operation', [{ ...invoke, f: 7 }], /f must be the name of the operation, not 7/],
@@ -207,13 +210,13 @@ describe('a history that is given as data', () => {
     [
       'a nemesis that completes',
       [{ ...invoke, process: 'nemesis', type: 'ok' }],
-      /the nemesis writes only info/,
+      /nemesis events must have type info/,
     ],
     ['events in another order', [{ ...invoke, index: 1 }], /its index is 1: events are missing/],
     [
       'values that are no JSON',
       [{ ...invoke, value: Infinity }],
-      /event 0: the value holds Infinity, which is no JSON/,
+      /event 0: the value contains Infinity, which is not JSON/,
     ],
     ['lines that are no JSON', '{"process":', /event 0 is not JSON: '{"process":'/],
   ] as const)
@@ -227,18 +230,18 @@ describe('a history that is given as data', () => {
   it('refuses members that would be skipped, and were meant for the value or the key', () => {
     const misspelt = (member: object): unknown =>
       check([{ process: 0, type: 'invoke', f: 'write', ...member }], { spec: 'register' });
-    assert.throws(
-      () => misspelt({ val: 1 }),
-      /event 0: it has 'val', which means nothing here: is it the value/,
-    );
-    assert.throws(() => misspelt({ type: 'ok', f: 'read', result: 1 }), /it has 'result'/);
+    assert.throws(() => misspelt({ val: 1 }), /event 0: unknown field 'val'; did you mean 'value'/);
+    assert.throws(() => misspelt({ type: 'ok', f: 'read', result: 1 }), /unknown field 'result'/);
     assert.doesNotThrow(() =>
       check(
         fine.map((op) => ({ ...op, response: 'OK' })),
         { spec: 'register' },
       ),
     );
-    assert.throws(() => misspelt({ value: 1, k: 'x' }), /it has 'k', .* is it the key/);
-    assert.throws(() => check('[{"process":0}]', { spec: 'register' }), /a JSON list: give one event a line/);
+    assert.throws(() => misspelt({ value: 1, k: 'x' }), /unknown field 'k'; did you mean 'key'/);
+    assert.throws(
+      () => check('[{"process":0}]', { spec: 'register' }),
+      /a JSON array; pass one event per line/,
+    );
   });
 });

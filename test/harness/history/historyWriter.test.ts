@@ -157,7 +157,7 @@ describe('the history file', () => {
   it('refuses a corrupt line in the middle, with file, line and what was expected', () => {
     const lines = linesOf(someHistory(5)).split('\n');
     const corrupt = (at: number, line: string): string => lines.with(at, line).join('\n');
-    refused(corrupt(2, '{"index":2,'), 3, 'expected one event, a JSON object, on each line', '{"index":2,');
+    refused(corrupt(2, '{"index":2,'), 3, 'expected one JSON object per line', '{"index":2,');
     refused(corrupt(1, '[]'), 2, 'must be an object');
     refused(
       corrupt(1, '{"index":1,"timeNs":0,"process":-1,"type":"done","f":"read","valeu":1}'),
@@ -165,11 +165,11 @@ describe('the history file', () => {
       'process must be at least 0; process must be "nemesis"; type',
       'type must be one of ["invoke","ok","fail","info"]',
       "unknown property 'valeu'",
-      'Expected one like',
+      'Example of a valid event',
     );
     // With a line feed at its end the last line is not torn: it was written like this.
-    refused(`${lines[0]}\n{"index":1\n`, 2, 'expected one event, a JSON object, on each line');
-    refused(`${lines[0]}\n{"index":1}`, 2, 'not an event');
+    refused(`${lines[0]}\n{"index":1\n`, 2, 'expected one JSON object per line');
+    refused(`${lines[0]}\n{"index":1}`, 2, 'invalid event');
   });
 
   it('refuses lines that are missing or stand in another order', () => {
@@ -182,7 +182,7 @@ describe('the history file', () => {
     const completion = { index: 0, timeNs: 0, process: 1, type: 'ok', f: 'read', value: null };
     const other = JSON.stringify({ ...completion, process: 2, type: 'invoke' });
     refused(`${other}\n${JSON.stringify({ ...completion, index: 1 })}\n`, 2, 'never invoked');
-    refused(`${JSON.stringify({ ...completion, process: 'nemesis' })}\n`, 1, 'only info');
+    refused(`${JSON.stringify({ ...completion, process: 'nemesis' })}\n`, 1, 'must have type info');
   });
 
   it('says that a file cannot be read', () => {

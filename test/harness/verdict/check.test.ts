@@ -89,7 +89,7 @@ describe('check', () => {
       /CheckError: no option 'guarentee'; did you mean guarantee\?/,
     );
     assert.throws(() => spelt({ depth: 1 }), /no option 'depth'; there is spec, guarantee, initial, budget/);
-    assert.throws(() => spelt({ ownWrites: 'no' }), /ownWrites is seen or unseen, not 'no'/);
+    assert.throws(() => spelt({ ownWrites: 'no' }), /ownWrites must be seen or unseen, not 'no'/);
     assert.doesNotThrow(() => spelt({ depth: undefined, nilRead: undefined }));
     assert.throws(() => readHistory('a.jsonl', { fromat: 'edn' } as object), /did you mean format/);
   });
@@ -163,28 +163,32 @@ describe('check', () => {
   });
 
   for (const [name, options, message] of [
-    ['a spec that there is not', { spec: 'heap' }, /no spec 'heap'; there is register, cas-register/],
-    ['no spec', { spec: undefined }, /a spec is needed; there is register, cas-register/],
-    ['a misspelt spec', { spec: 'regsiter' }, /no spec 'regsiter'; did you mean 'register'/],
+    [
+      'a spec that there is not',
+      { spec: 'heap' },
+      /unknown spec 'heap'; available specs: register, cas-register/,
+    ],
+    ['no spec', { spec: undefined }, /spec is required; available specs: register, cas-register/],
+    ['a misspelt spec', { spec: 'regsiter' }, /unknown spec 'regsiter'; did you mean 'register'/],
     [
       'a level that there is not',
       { guarantee: 'eventual' },
-      /no guarantee 'eventual'; there is strict-serial/,
+      /unknown guarantee 'eventual'; available guarantees: strict-serial/,
     ],
     [
       'a level of other objects',
       { guarantee: 'mutual-exclusion' },
       /register histories cannot be .* linearizable/,
     ],
-    ['a meaning that there is not', { nilRead: 'maybe' }, /nilRead is value or unknown, not 'maybe'/],
-    ['another one', { failedCas: 'ignore' }, /failedCas is drop or constrain, not 'ignore'/],
-    ['two checkers of one name', { checkers: [never, never] }, /two checkers are called 'never'/],
+    ['a meaning that there is not', { nilRead: 'maybe' }, /nilRead must be value or unknown, not 'maybe'/],
+    ['another one', { failedCas: 'ignore' }, /failedCas must be drop or constrain, not 'ignore'/],
+    ['two checkers of one name', { checkers: [never, never] }, /two checkers are named 'never'/],
     [
       'a checker with the name of a level that is asked',
       { checkers: [{ ...never, name: 'linearizable' }] },
-      /two checkers are called 'linearizable'/,
+      /two checkers are named 'linearizable'/,
     ],
-    ['no number of nodes', { budget: NaN }, /a budget is a number of search nodes, not NaN/],
+    ['no number of nodes', { budget: NaN }, /budget must be a non-negative number of search nodes, not NaN/],
   ] as const)
     it(`refuses ${name}`, () => {
       const given = { spec: 'register', ...options } as unknown as CheckOptions;
@@ -196,11 +200,11 @@ describe('check', () => {
 
   it('says which option is none of its kind', () => {
     for (const [options, problem] of [
-      [{ spec: null }, /the spec is none: .* defineSpec/],
-      [{ spec: { name: 'x', init: () => 0, step: () => 0 } }, /the spec is none/],
-      [{ spec: 'register', budget: '5s' }, /a budget is a number of search nodes, .* not "5s"/],
-      [{ spec: 'register', checkers: [{ nam: 'x' }] }, /checkers, each with a name and a function check/],
-      [{ spec: 'register', checkers: {} }, /checkers is a list/],
+      [{ spec: null }, /spec must be the name .* defineSpec/],
+      [{ spec: { name: 'x', init: () => 0, step: () => 0 } }, /spec must be the name/],
+      [{ spec: 'register', budget: '5s' }, /budget must be a number of search nodes .* not "5s"/],
+      [{ spec: 'register', checkers: [{ nam: 'x' }] }, /objects, each with a name and a check function/],
+      [{ spec: 'register', checkers: {} }, /checkers must be an array/],
     ] as const)
       assert.throws(() => check(fine, options as never), problem);
   });

@@ -1,6 +1,6 @@
 /**
- * A column whose name says nothing may say which object an operation is about, or what went wrong. What is wrong only if it
- * does not is undecided; so is what is right only if several runs are one.
+ * Re-checks a history under other plausible readings of its file. An unrecognised column may be part of the key, hold
+ * errors, or separate several runs. If that would change the verdict, the verdict is unknown.
  */
 import { isOfRuns, otherErrors, otherKeys } from '../../../history/formats/otherKeys.ts';
 import { inconclusive } from '../../../verdict/checkPlan.ts';
@@ -10,7 +10,7 @@ import { evaluate, type CheckedFile } from '../evaluate.ts';
 import type { EvaluateOptions } from '../options.ts';
 import { unlessRejected, rejectOtherSemantics } from './semantics.ts';
 
-/** The verdict on an input, whose file is read again for each column that may say more. */
+/** Evaluates an input, then re-reads its file once for each column that could change the verdict. */
 export function evaluateAlternatives(input: CheckInput, options: EvaluateOptions): CheckedFile {
   const checked = evaluate(input, options);
   const { valid } = checked.row;
@@ -23,14 +23,14 @@ export function evaluateAlternatives(input: CheckInput, options: EvaluateOptions
   const errors = valid ? [] : (unlessRejected(() => otherErrors(file, format, options.columns)) ?? []);
   const keys = unlessRejected(() => otherKeys(file, format, options.columns)) ?? [];
   const candidates = [
-    ...errors.map((error) => [{ error }, 'what went wrong'] as const),
-    ...keys
-      .filter((key) => !valid || isOfRuns(key))
-      .map((key) => [{ key }, 'which object an operation is about'] as const),
+    ...errors.map((error) => [{ error }, 'hold errors'] as const),
+    ...keys.filter((key) => !valid || isOfRuns(key)).map((key) => [{ key }, 'be part of the key'] as const),
   ];
   for (const [column, meaning] of candidates) {
     const [[role, name] = ['', '']] = Object.entries(column);
-    const reason = `${name} may say ${meaning}; if so, say --columns ${role}=${name}`;
+    const reason =
+      `column '${name}' may ${meaning}, which would change the ` +
+      `verdict; if it does, pass --columns ${role}=${name}`;
     const columns = { ...options.columns, ...column };
     const other = unlessRejected(() => readCheckInput(file, { ...options, spec: spec.name, columns }));
     if (other === undefined) continue;

@@ -1,6 +1,6 @@
 /**
- * Times that may mislead. Clients on several machines have a clock each, and a value that was read before anybody wrote it tells
- * that these differ; and where the events of a file are not in the order of their times, only one of both orders is that of time.
+ * Ambiguous timestamps. A value that is read before its write starts suggests that the clients' clocks differ. And if a
+ * file's events are not in time order, either order may be the real one.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { describeWithAnswer } from '../../../checkers/describe.ts';
@@ -17,8 +17,8 @@ import { quickCheck } from './quickCheck.ts';
 import { comparesTimes, untimedPlan } from '../untimed.ts';
 
 /**
- * The verdict of who compares no clocks, on a history that is wrong and shows that they differ; undefined where it does not.
- * Throws UsageError where levels are asked that compare them, and nothing else is wrong.
+ * For an invalid history that shows clock skew, the verdict without real-time checks; otherwise undefined. Throws
+ * UsageError if a real-time guarantee was requested and skew could explain the whole violation.
  */
 export function evaluateWithoutClocks(input: CheckInput, options: EvaluateOptions): CheckedFile | undefined {
   const { file, history, spec, plan, hasClocks } = input;
@@ -31,13 +31,13 @@ export function evaluateWithoutClocks(input: CheckInput, options: EvaluateOption
   }
   if (named !== undefined || quickCheck(history, spec, initial, 'sequential') !== true) return undefined;
   throw new UsageError(
-    `${file}: ${describeWithAnswer(history.operation(early))} before anybody began to write that: the clocks ` +
-      `of the clients differ, or it was there at first. Say --guarantee sequential, which compares no clocks, or --initial; ` +
-      `or --spec ${spec.name} if there was one clock`,
+    `${file}: ${describeWithAnswer(history.operation(early))} before any write of that value started. If ` +
+      "the clients' clocks differ, pass --guarantee sequential, which ignores real time. If it was the " +
+      `initial value, pass --initial. To check the history as it is, pass --spec ${spec.name}`,
   );
 }
 
-/** Undecided, where the order of the file and that of the times lead to opposite verdicts, and nobody chose one; else undefined. */
+/** An unknown verdict if file order and time order disagree and the user chose neither; otherwise undefined. */
 export function evaluateBothOrders(
   input: CheckInput,
   options: EvaluateOptions,
@@ -47,11 +47,13 @@ export function evaluateBothOrders(
   const sorted = readCheckInput(input.file, { ...options, spec: input.spec.name, sort: 'time' });
   if (evaluate(sorted, options).row.valid !== !valid) return undefined;
   const right = valid ? input : sorted;
-  const reason = `it is ${valid ? 'right' : 'wrong'} in the order of the file, and ${valid ? 'wrong' : 'right'} sorted by time; say --sort file or --sort time`;
+  const reason =
+    `the history is ${valid ? 'valid' : 'invalid'} in file order but ` +
+    `${valid ? 'invalid' : 'valid'} in time order; pass --sort file or --sort time`;
   return evaluate({ ...right, warnings: input.warnings, plan: inconclusive(right.plan, reason) }, options);
 }
 
-/** The first read of a value that others began to write only after it had ended. O(operations). */
+/** The first read that ended before any write of its value started. O(operations). */
 function readBeforeWritten(
   { operations, events }: History,
   { accesses = { enqueue: 'write', dequeue: 'read' } }: SequentialSpec,
@@ -62,7 +64,7 @@ function readBeforeWritten(
     const pair = events.values.get(id);
     return Array.isArray(pair) ? events.values.idOf((pair as readonly Json[])[1] ?? null) : id;
   };
-  /** By key and value: when somebody first began to write it. */
+  /** The start of the first write of each key and value. */
   const written = new Map<string, number>();
   for (let row = 0; row < operations.length; row++) {
     const access = accessOf[f[row] ?? 0];

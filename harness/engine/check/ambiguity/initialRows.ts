@@ -1,4 +1,4 @@
-/** What transactions read that none of them wrote: rows that were there before the first one, or nothing at all. */
+/** Values that transactions read but never wrote: initial rows, or stand-ins for null. */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { okType } from '../../../history/columns/events.ts';
 import { History } from '../../../history/columns/history.ts';
@@ -7,7 +7,7 @@ import { nameOfValue } from '../../../specs/describe.ts';
 
 type Events = Pick<History, 'events'>;
 
-/** The names of all values that were written or appended, whatever became of it. O(events). */
+/** The names of all values that were written or appended, whatever the outcome. O(events). */
 function writtenIn({ events }: Events): ReadonlySet<string> {
   const written = new Set<string>();
   for (const id of new Set(events.value)) {
@@ -22,7 +22,7 @@ export function isUnwritten(history: Events, value: Json): boolean {
   return !writtenIn(history).has(nameOfValue(value));
 }
 
-/** The first single value that was read, and not written; undefined if there is none. O(events). */
+/** The first scalar that was read but never written. O(events). */
 export function unwrittenIn(history: Events): Json | undefined {
   const { type, value: ids, values } = history.events;
   const written = writtenIn(history);
@@ -36,7 +36,7 @@ export function unwrittenIn(history: Events): Json | undefined {
   return undefined;
 }
 
-/** The same history, in which transactions that read this value found nothing. O(events). */
+/** The same history with transactional reads of this value replaced by null. O(events). */
 export function readFromStart(
   { events, reading }: Pick<History, 'events' | 'reading'>,
   start: Json,

@@ -1,6 +1,6 @@
 /**
- * Objects that an earlier run has left: what came out of them first is no fault of anybody. Only calls are asked about, which may come
- * from any system; who records invocations as Jepsen does begins with objects of its own.
+ * Detects state left over from an earlier run, which is not a violation. This applies only to tables of calls, which
+ * may come from any system. Jepsen-style event histories are assumed to start empty.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { describeWithAnswer } from '../../../checkers/describe.ts';
@@ -14,7 +14,7 @@ import { quickCheck } from './quickCheck.ts';
 import { readFromStart } from './initialRows.ts';
 import { unwrittenAdvice } from './nullTokens.ts';
 
-/** By spec, `--initial` for nothing. Of registers a warning says the same. */
+/** The `--initial` value that means empty, by spec. Registers get a warning instead. */
 const emptyStates: Readonly<Record<string, string>> = {
   ...Object.fromEntries(['counter', 'bounded-counter', 'inventory'].map((name) => [name, '0'])),
   ...Object.fromEntries(
@@ -22,7 +22,7 @@ const emptyStates: Readonly<Record<string, string>> = {
   ),
 };
 
-/** Throws UsageError where something came out of an object before anybody put anything in. O(operations). */
+/** Throws UsageError if an object returned data before anything was added to it. O(operations). */
 export function rejectUnknownInitialState(input: CheckInput): void {
   const { file, format, spec, isStartKnown } = input;
   const nothing = Object.hasOwn(emptyStates, spec.name) ? emptyStates[spec.name] : undefined;
@@ -33,22 +33,22 @@ export function rejectUnknownInitialState(input: CheckInput): void {
   else rejectNonEmptyStart(input, nothing);
 }
 
-/** Where transactions are right if a value that none of them wrote was in all rows at first. */
+/** Throws if the transactions are valid when every row starts with the unwritten value. */
 function rejectInitialRows({ file, history, spec, plan, unwritten }: CheckInput): void {
   if (unwritten === undefined) return;
   const fromThere = readFromStart(history, unwritten);
   if (plan.levels.every((level) => quickCheck(fromThere, spec, null, level) === true))
-    throw new UsageError(`${file}: ${unwrittenAdvice(unwritten, spec)}, or else --initial null`);
+    throw new UsageError(`${file}: ${unwrittenAdvice(unwritten, spec)}; if not, pass --initial null`);
 }
 
-/** Where the first answer of an object tells of something in it. */
+/** Throws if the first response from an object shows that it was not empty. */
 function rejectNonEmptyStart({ file, history, spec }: CheckInput, nothing: string): void {
   const { events, operations } = history;
   const { f, key, input, output, outcome, start, end, length } = operations;
   const isObserver = Array.from({ length: events.fNames.size }, (_, id) =>
     spec.observers.includes(events.fNames.get(id)),
   );
-  /** By key: its first operation with an answer, or −1 where others may have come before. */
+  /** For each key, its first successful operation, or −1 if an update may have preceded it. */
   const first = new Map<number, number>();
   for (let row = 0; row < length; row++) {
     const object = spec.byKey ? (key[row] ?? 0) : 0;
@@ -60,14 +60,14 @@ function rejectNonEmptyStart({ file, history, spec }: CheckInput, nothing: strin
   }
   const valueOf = (id: number | undefined): Json => events.values.get(id ?? 0);
   for (const row of first.values()) {
-    // What is put there later was not left by an earlier run.
+    // An element that is added later in the history is not a leftover.
     const isTaken = isObserver[f[row] ?? 0] !== true && input[row] === nullId && output[row] !== nullId;
     if (row < 0 || (isTaken && input.includes(output[row] ?? nullId))) continue;
     const requested = { f: events.fNames.get(f[row] ?? 0), value: valueOf(input[row]) };
     if (spec.step(spec.init(), requested, { value: valueOf(output[row]) }) !== 'inconsistent') continue;
     throw new UsageError(
-      `${file}: ${describeWithAnswer(history.operation(row))} before anything was put there. Say with --initial what was ` +
-        `there at first, as JSON, or --initial '${nothing}' if nothing was`,
+      `${file}: ${describeWithAnswer(history.operation(row))} before anything was added. Pass the ` +
+        `initial state as JSON with --initial, or --initial '${nothing}' if it started empty`,
     );
   }
 }

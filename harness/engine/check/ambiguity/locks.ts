@@ -1,4 +1,4 @@
-/** Why a history of a lock may be one of another lock, or mean something else by its answers. */
+/** Signs that a lock history belongs to another kind of lock, or that its responses mean something else. */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { unlimited } from '../../../checkers/budget.ts';
 import { mutualExclusion } from '../../../checkers/objects/index.ts';
@@ -13,7 +13,7 @@ import { lock } from '../../../specs/lock.ts';
 import { ownerIn, ownerLock, reentrantLock } from '../../../specs/ownerLock.ts';
 import { quickCheck } from './quickCheck.ts';
 
-/** What speaks against a lock whose holders are named by those who ask; undefined if nothing does. */
+/** Why the `lock` spec, in which requests name the owner, may not apply. */
 export function lockAmbiguity(history: History, initial: Json): string | undefined {
   return (
     unclearGrants(history, initial) ??
@@ -24,13 +24,10 @@ export function lockAmbiguity(history: History, initial: Json): string | undefin
   );
 }
 
-/** What a lock may answer who got it, or who has to wait. */
+/** Responses that could mean either granted or still waiting. */
 const unclearGrant = /held|taken|lock|wait|queue|pending|already/i;
 
-/**
- * Whether a lock was given twice, and one of those who asked was told nothing while others got a yes, or a word that may
- * mean a refusal.
- */
+/** An invalid history in which some acquires return null and others do not, or return a word that could mean denial. */
 function unclearGrants(history: History, initial: Json): string | undefined {
   const { operations, events } = history;
   const acquire = events.fNames.find('acquire');
@@ -47,15 +44,18 @@ function unclearGrants(history: History, initial: Json): string | undefined {
     .map((id) => events.values.get(id))
     .find((response) => typeof response === 'string' && unclearGrant.test(response));
   if ((!isMixed && unclear === undefined) || quickCheck(history, lock, initial) !== false) return undefined;
-  return `acquire answers ${unclear === undefined ? 'nothing once, and something another time' : describeValue(unclear)}; write true where the lock was given, and false where it was not`;
+  return (
+    'acquire returned ' +
+    `${unclear === undefined ? 'null in some operations and a value in others' : describeValue(unclear)}, so it is unclear whether the lock was granted; record true or false instead`
+  );
 }
 
-/** Whether a lock was given again to who had not released it, or to several at a time. */
+/** An owner that acquired twice without releasing, or several owners at once. */
 export function ownerLockAmbiguity(history: History): string | undefined {
   const { operations, events } = history;
   const { f, outcome, output, process, key } = operations;
   const acquire = events.fNames.find('acquire');
-  /** By process and key: the owner that was named last, while no release was tried. */
+  /** For each process and key, the last owner granted since the last release attempt. */
   const holding = new Map<string, string>();
   for (let row = 0; row < operations.length; row++) {
     const place = `${process[row]} ${key[row]}`;
@@ -63,16 +63,16 @@ export function ownerLockAmbiguity(history: History): string | undefined {
     if (f[row] !== acquire || outcome[row] !== okOutcome || output[row] === falseId) continue;
     const owner = describeValue(ownerIn(events.values.get(output[row] ?? nullId)) ?? null);
     if (holding.get(place) === owner)
-      return `${owner} acquired a lock that it held, which only a reentrant-lock allows`;
+      return `${owner} acquired a lock that it already held, which only reentrant-lock allows`;
     holding.set(place, owner);
   }
-  // Semaphores answer the same, but have no tokens.
+  // A semaphore returns the same responses, but no tokens.
   const hasTokens = operations.output.some((id) => tokenOf(events.values.get(id)) !== undefined);
   const [overlap] = hasTokens ? [] : mutualExclusion(ownerLock).check(history, unlimited).anomalies;
-  return overlap && `${overlap.explanation}; that is wrong of a lock, and right of a semaphore`;
+  return overlap && `${overlap.explanation}; this is invalid for a lock but valid for a semaphore`;
 }
 
-/** Whether no release names an owner that had acquired: then the names are others, such as ids of requests. */
+/** No release names an owner that acquired the lock, so the values may be something else, such as request ids. */
 function unmatchedOwners({ operations, events }: History): string | undefined {
   const { f, outcome, input, output } = operations;
   const acquire = events.fNames.find('acquire');
@@ -84,10 +84,13 @@ function unmatchedOwners({ operations, events }: History): string | undefined {
   const [first] = releases;
   if (first === undefined || owners.size === 0 || releases.some((row) => owners.has(input[row])))
     return undefined;
-  return `a lock is released by the name that acquired it, and nobody acquired it as ${describeValue(events.values.get(input[first] ?? nullId))}`;
+  return (
+    'the lock was released by ' +
+    `${describeValue(events.values.get(input[first] ?? nullId))}, which never acquired it; acquire and release must name the same owner`
+  );
 }
 
-/** Whether a lock without names refused a release, which is right only if it belongs to the client that acquired it. */
+/** A failed anonymous release, which is valid only if the lock belongs to the client that acquired it. */
 function failedReleases(history: History, initial: Json): string | undefined {
   const { operations, events, reading } = history;
   const { f, input, output } = operations;
@@ -98,12 +101,12 @@ function failedReleases(history: History, initial: Json): string | undefined {
     events.type[index] === invokeType ? events.values.idOf(events.process[index] ?? 0) : id,
   );
   return quickCheck(new History({ ...events, value }, reading), lock, initial) === true
-    ? 'release answers false while the lock is held, perhaps by another client; if it belongs to who acquired it, write the name ' +
-        'of the client as the value of each operation, or say --columns value=NAME'
+    ? 'release returned false while the lock was held, possibly by another client. If only the holder may ' +
+        'release it, use the client name as the value of each operation, or pass --columns value=NAME'
     : undefined;
 }
 
-/** Whether clients acquired what they held, and released it as often. */
+/** Clients acquired a lock that they held, and released it the same number of times. */
 function reentrantAcquires(history: History, initial: Json): string | undefined {
   const { operations, events } = history;
   const { f, outcome, output } = operations;
@@ -112,13 +115,14 @@ function reentrantAcquires(history: History, initial: Json): string | undefined 
   const acquired = done.filter((id) => id === acquire).length;
   if (2 * acquired !== done.length || quickCheck(history, lock, initial) !== false) return undefined;
   return quickCheck(inUsualAnswers(history, reentrantLock), reentrantLock) === true
-    ? 'clients acquired a lock that they held, and released it as often; that is wrong of a lock, and right of a reentrant-lock'
+    ? 'clients acquired a lock that they already held and released it as many ' +
+        'times; this is invalid for lock but valid for reentrant-lock'
     : undefined;
 }
 
 /**
- * Whether acquisitions answer what may be fencing tokens: numbers that would be wrong as such, or tokens of a lock that was
- * given again before it was released, as one is that expires.
+ * Acquires return what may be fencing tokens: either numbers that would be invalid as tokens, or valid tokens of a lock
+ * that was granted again without a release, as an expiring lock is.
  */
 function possibleTokens(history: History, initial: Json): string | undefined {
   const { operations, events } = history;
@@ -130,15 +134,16 @@ function possibleTokens(history: History, initial: Json): string | undefined {
       output !== operations.input[row] &&
       tokenOf(events.values.get(output)) !== undefined,
   );
-  // One and the same number says that it worked.
+  // A constant number is just a success code.
   if (new Set(responses).size < 2) return undefined;
   const [first] = mutualExclusion(fencedLock).check(history, unlimited).anomalies;
   const areNamed = responses.some((id) => typeof events.values.get(id) !== 'number');
   if (first !== undefined)
     return areNamed
       ? undefined
-      : `${first.explanation}; that is wrong of a fenced-lock, and says nothing of a lock`;
+      : `${first.explanation}; this is invalid for fenced-lock, whereas lock ignores tokens`;
   return quickCheck(history, lock, initial) === false
-    ? 'it was acquired again before it was released, each time with a greater token; that is wrong of a lock, and right of a fenced-lock, which expires'
+    ? 'the lock was acquired again without a release, each time with a higher token; ' +
+        'this is invalid for lock but valid for fenced-lock, which can expire'
     : undefined;
 }

@@ -1,13 +1,16 @@
-/** Reads that answered nil: Jepsen's clients may not say what they saw, or may have found that a write was lost. */
+/**
+ * Nil reads are ambiguous in Jepsen histories: the client may not have recorded the value, or a write may have been
+ * lost.
+ */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { InputOptions } from '../options.ts';
 import { quickCheck } from './quickCheck.ts';
 import type { CheckInput } from '../input.ts';
 
-/** What registers may hold at first, unless somebody says so. */
+/** The initial register values to try if the user gives none. */
 const defaultInitials: readonly Json[] = [null, 0];
 
-/** What to say of a history that is right only because nil says nothing, and nobody asked for that. */
+/** A warning if the history is valid only because nil reads are ignored by default. */
 export function nilWarnings(
   { file, history, spec, isOfRun }: CheckInput,
   { reading: { nilRead }, initial }: InputOptions,
@@ -18,7 +21,8 @@ export function nilWarnings(
   const starts = initial === undefined ? defaultInitials : [initial];
   return starts.every((start) => quickCheck(reported, spec, start) === false)
     ? [
-        `${file}: reads answered nil after something was written, which is taken to say nothing; if it says that nothing was there, --nil-read value finds it wrong`,
+        `${file}: some reads returned nil after a write and were ignored; if nil means ` +
+          'that the key was empty, the history is invalid: pass --nil-read value',
       ]
     : [];
 }

@@ -1,4 +1,7 @@
-/** What clients say where there is nothing, if they do not say null: nobody wrote it, and only they know what it means. */
+/**
+ * Values that reads return but nothing wrote. They may be the initial value, or a client's stand-in for null such as
+ * -1.
+ */
 import { falseId, noName, nullId } from '../../../history/columns/interner.ts';
 import { History } from '../../../history/columns/history.ts';
 import { transactionF } from '../../../history/formats/transactions.ts';
@@ -7,13 +10,13 @@ import type { SequentialSpec } from '../../../specs/spec.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { isUnwritten, readFromStart, unwrittenIn } from './initialRows.ts';
 
-/** What takes an element out, and what put it there. */
+/** Pairs of operations that remove and add an element. */
 const takes: readonly (readonly [take: string, put: string])[] = [
   ['dequeue', 'enqueue'],
   ['pop', 'push'],
 ];
 
-/** What takes answer where there may be nothing to take, and that nothing put there. O(operations). */
+/** A null token that a removal returned and that was never added. O(operations). */
 function unwrittenElement({ operations, events }: History, take: string, put: string): Json | undefined {
   const { f, outcome, input, output } = operations;
   const [takeId, putId] = [events.fNames.find(take), events.fNames.find(put)];
@@ -29,8 +32,8 @@ function unwrittenElement({ operations, events }: History, take: string, put: st
 }
 
 /**
- * A value that reads answer where there may be nothing, and that nothing wrote: before any write of a register was
- * acknowledged, or where values are deleted, or where nobody knows what came first. O(operations).
+ * An unwritten value returned when the object may have been empty: before the first acknowledged write, in a history
+ * with deletes, or in one without times. O(operations).
  */
 export function unwrittenValue(
   history: History,
@@ -53,7 +56,7 @@ export function unwrittenValue(
     acknowledgedAt.set(key[row] ?? 0, Math.min(known, end[row] ?? 0));
   }
   const isAnytime = isTimeless || f.some((id) => accessOf[id] === 'clear');
-  /** The value that an operation found: of a cas that matched, the one that it expected. */
+  /** The value that an operation observed. A successful cas observed its expected value. */
   const seen = (row: number): number => {
     const access = outcome[row] === okOutcome ? accessOf[f[row] ?? 0] : undefined;
     if (access === 'read') return output[row] ?? nullId;
@@ -66,7 +69,7 @@ export function unwrittenValue(
         return access === 'read' ? nullId : access === 'cas' ? parts(id)[1] : id;
       }),
     );
-  /** Few reads come so early that it matters. */
+  /** Computed lazily, because few reads are early enough to need it. */
   let written: ReadonlySet<number> | undefined;
   const row = f.findIndex(
     (_, at) =>
@@ -79,7 +82,7 @@ export function unwrittenValue(
   return row === -1 ? undefined : events.values.get(seen(row));
 }
 
-/** The ids of the two values of a cas, by the id of both; those of nothing for what is no pair. */
+/** Maps the id of a cas pair to the ids of its two values, or of null if it is not a pair. */
 function partsOf({ values }: History['events']): (id: number) => readonly [from: number, to: number] {
   const known = new Map<number, readonly [number, number]>();
   return (id) => {
@@ -93,16 +96,16 @@ function partsOf({ values }: History['events']): (id: number) => readonly [from:
   };
 }
 
-/** What to do about such a value. */
+/** Advice for the user about an unwritten value. */
 export function unwrittenAdvice(unwritten: Json, { operations }: SequentialSpec): string {
   const value = JSON.stringify(unwritten);
   const [take, put] = takes.find(([name]) => operations.some(({ f }) => f === name)) ?? [];
   if (take !== undefined)
-    return `${take} answered ${value}, and there was no ${put} of it; if it says that there was nothing, write null in its place`;
-  return `a read answered ${value}, which nothing wrote; if that was there at first, say so with --initial '${value}'`;
+    return `${take} returned ${value}, but there was no ${put} of that value; if it means empty, record null instead`;
+  return `a read returned ${value}, which was never written; if that is the initial value, pass --initial '${value}'`;
 }
 
-/** The same history, in which reads that answered this value found nothing. O(events). */
+/** The same history with reads of this value replaced by null. O(events). */
 export function readAsNull(
   { events, reading }: Pick<History, 'events' | 'reading'>,
   unwritten: Json,
@@ -129,8 +132,8 @@ export function readAsNull(
 }
 
 /**
- * Whether this is what reads answer after a deletion, too: then it was not only there at first. And whether transactions read it
- * that none wrote: levels of isolation are decided for what begins empty.
+ * Whether the initial value should be treated as null. It should if reads also return it after a delete, or if no
+ * transaction wrote it, because the isolation checkers assume an empty start.
  */
 export function isNullAlias(history: History, spec: SequentialSpec, initial: Json): boolean {
   const { events } = history;
@@ -146,7 +149,7 @@ const nullTokens =
   /^(?:|-1|0|[-–—_?*.]+|\(?(?:null|nil|none|nothing|undefined|empty|missing|absent|n\/?a)\)?)$/i;
 const notFound = /\bempty\b|not[ _-]?found$|^no(?:such|[ _-])/i;
 
-/** Whether programs answer this where there is nothing: so do Go's maps, and clients who know no null. */
+/** Whether programs commonly return this for a missing value, as Go's maps do. */
 export function isNullToken(value: Json): boolean {
   if (typeof value === 'string') return nullTokens.test(value) || notFound.test(value);
   return value === 0 || value === -1 || value === false;

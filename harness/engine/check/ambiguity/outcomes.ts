@@ -1,6 +1,6 @@
 /**
- * Outcomes that say too much: whoever writes `fail` for a timeout says that something certainly did not happen, and whoever
- * writes `ok` where an addition answered false, or a read an error, that it did. What is wrong only because of that is undecided.
+ * Outcomes recorded with too much certainty: `fail` for a timeout, or `ok` for an update that returned false or a read
+ * that returned an error. A violation that depends on one of these makes the verdict unknown.
  */
 import { failType, infoType, okType } from '../../../history/columns/events.ts';
 import { History } from '../../../history/columns/history.ts';
@@ -11,11 +11,11 @@ import { describeValue, withoutMiddle } from '../../../specs/describe.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 import { suspectResponses } from './responses.ts';
 
-/** After these words nobody knows whether a request was carried out. */
+/** Errors after which a request may or may not have taken effect. */
 const unclear =
   /time[-_ ]?out|timed[-_ ]?out|deadline|reset|broken pipe|hang ?up|hung up|\beof\b|closed|aborted connection|\b50[0234]\b/i;
 
-/** What always succeeds by its spec: false is no answer to it, or says that nothing had to be done. */
+/** Operations that cannot fail in their spec, so `false` means either an error or that nothing changed. */
 const alwaysSucceed = ['write', 'put', 'add', 'append', 'enqueue', 'push', 'send'];
 
 export interface RelaxedHistory {
@@ -23,7 +23,7 @@ export interface RelaxedHistory {
   readonly reason: string;
 }
 
-/** The same history with these outcomes open; undefined where there are none. O(events). */
+/** The same history with these outcomes changed to `info`; undefined if there are none. O(events). */
 export function withIndeterminateOutcomes(
   { operations, events, reading }: History,
   { observers, accesses }: SequentialSpec,
@@ -43,18 +43,23 @@ export function withIndeterminateOutcomes(
     if (reads.has(f[row] ?? 0)) {
       const why = outcome[row] === okOutcome ? whyNoValue(output[row] ?? nullId) : undefined;
       if (why === undefined) continue;
-      reason ??= `${name} answered ${describeValue(events.values.get(output[row] ?? nullId))} (op ${at}), which nothing wrote; ${why}`;
+      reason ??=
+        `${name} returned ` +
+        `${describeValue(events.values.get(output[row] ?? nullId))} (op ${at}), which was never written; ${why}`;
     } else if (unclear.test(error))
       reason ??=
-        `${name} ${type[at] === okType ? 'is ok' : 'failed'} with '${withoutMiddle(error)}' (op ${at}), which leaves open whether it was carried out; ` +
-        `such outcomes are info, and only what certainly did not happen is fail`;
+        `${name} is recorded as ${type[at] === okType ? 'ok' : 'fail'} with error ` +
+        `'${withoutMiddle(error)}' (op ${at}), so it may or may not have taken effect; record ` +
+        'such outcomes as info, and use fail only for operations that definitely had no effect';
     else if (
       outcome[row] === okOutcome &&
       output[row] === falseId &&
       input[row] !== falseId &&
       puts.has(f[row] ?? 0)
     )
-      reason ??= `${name} answered false (op ${at}), which may say that it failed; then its outcome is fail, or info if nobody knows`;
+      reason ??=
+        `${name} returned false (op ${at}); if that means it failed, ` +
+        'record it as fail, or as info if the outcome is unknown';
     else continue;
     type[at] = infoType;
   }

@@ -1,4 +1,4 @@
-/** A quick second look at a history, to see whether another spec would allow it. */
+/** A small, deterministic check of whether another spec or reading would accept a history. */
 import type { Guarantee } from '../../../../nodes/kernel/model.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { nodeBudget } from '../../../checkers/budget.ts';
@@ -7,10 +7,10 @@ import type { History } from '../../../history/columns/history.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 import { checkerOf } from '../../../verdict/levels.ts';
 
-/** For a second look at a history; a search that takes more leaves the guess as it is. */
+/** A search that needs more nodes is unknown, which leaves the inferred spec in place. */
 const nodesMax = 1_000_000;
 
-/** Whether a history is linearizable, or holds another level, if it is one of this spec. */
+/** Whether a history satisfies a level under this spec; undefined if the spec has no checker for it. */
 export function quickCheck(
   history: History,
   spec: SequentialSpec,

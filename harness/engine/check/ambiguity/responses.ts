@@ -1,6 +1,6 @@
 /**
- * Answers that are no value of the objects: the text of an error where a value should stand, or a written value as another
- * program spells it, such as `b'red'` for `red`.
+ * Responses that are probably not stored values: error messages, or a written value in another notation, such as
+ * `b'red'` for `red`.
  */
 import { isObject, type Json } from '../../../../nodes/kernel/wire.ts';
 import type { History } from '../../../history/columns/history.ts';
@@ -9,11 +9,11 @@ import { tellsOfFailure } from '../../../history/formats/operationNames.ts';
 import { describeValue } from '../../../specs/describe.ts';
 import { isNullToken } from './nullTokens.ts';
 
-/** Whether a value is a number, or one that is kept as a string because it would be rounded. */
+/** Includes numbers that are kept as strings to avoid rounding. */
 export const isNumber = (value: Json): boolean =>
   typeof value === 'number' || (typeof value === 'string' && /^-?\d[-\d.e]*[NM]$/.test(value));
 
-/** A value without what programs put around it, or change when they print it. */
+/** A value without the quotes, padding and letter case that printing may change. */
 export function normalised(value: Json): string | undefined {
   if (typeof value !== 'string' && typeof value !== 'number') return undefined;
   return String(value)
@@ -22,11 +22,11 @@ export function normalised(value: Json): string | undefined {
     .toLowerCase();
 }
 
-/** By the id of an answer, why it may be no value; undefined where it was written, or may be a value that nobody wrote. */
+/** Maps the id of a response to why it is suspect. Undefined if it was written, or is a plausible unwritten value. */
 export function suspectResponses(
   { operations, events }: Pick<History, 'operations' | 'events'>,
   reads: ReadonlySet<number>,
-  /** Whether writes answer nothing but what they wrote. */
+  /** Whether writes only ever return the value that they wrote. */
   areEchoed: boolean,
 ): (response: number) => string | undefined {
   const { values } = events;
@@ -45,23 +45,23 @@ export function suspectResponses(
   return (response) => {
     if (written.has(response)) return undefined;
     if (areEchoed && reported.has(response) && response > trueId)
-      return 'a write answered it; if that is what was written, say so where it is invoked';
+      return 'a write returned it, so if it is the written value, record it in the invocation of that write';
     const value = values.get(response);
     const text = normalised(value);
     const similar = text === undefined ? undefined : known.get(text);
-    // Of a cas, each part is a value; and what stands for nothing is asked about elsewhere.
+    // Each part of a cas is a value. Null tokens are handled in nullTokens.ts.
     if (similar === value || isNullToken(value)) return undefined;
-    if (similar !== undefined) return `if it is ${describeValue(similar)}, spell both in one way`;
+    if (similar !== undefined) return `if it means ${describeValue(similar)}, use the same spelling for both`;
     const prefix = /^(.+?)(?:\.{3}|…)$/s.exec(text ?? '')?.[1];
     if (prefix !== undefined && [...known.keys()].some((one) => one.startsWith(prefix)))
-      return 'if it was cut short, write all of it';
-    // Among numbers, 500 is one of them.
+      return 'if it was truncated, record the full value';
+    // If the values are numbers, 500 is a value and not a status code.
     const isError =
       text === undefined
         ? isObject(value) && Object.keys(value).some((name) => /^err/i.test(name))
         : areNumbers && known.size > 0
           ? !isNumber(value)
           : tellsOfFailure.test(text);
-    return isError ? 'if it is an error, the outcome is fail, and no answer' : undefined;
+    return isError ? 'if it is an error, record the outcome as fail' : undefined;
   };
 }

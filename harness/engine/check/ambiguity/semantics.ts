@@ -1,4 +1,6 @@
-/** Objects that are others than their operations say, so that a verdict on them would be wrong. */
+/**
+ * Signs that an invalid history comes from objects with other semantics than the inferred spec, or was logged wrongly.
+ */
 import { UsageError } from '../../../contract/exit.ts';
 import { History } from '../../../history/columns/history.ts';
 import type { Columns } from '../../../history/formats/columnRoles.ts';
@@ -9,14 +11,14 @@ import { rejectUnknownInitialState } from './initialState.ts';
 import { quickCheck } from './quickCheck.ts';
 import { normalised } from './responses.ts';
 
-/** Throws UsageError where a history is wrong, and its objects may have followed other rules, or less have happened to them. */
+/** Throws UsageError if such a sign could explain the violation. */
 export function rejectOtherSemantics(input: CheckInput, columns: Columns | undefined): void {
   const { file, format, spec } = input;
   const repeated = unlessRejected(() => repeatedWrite(file, format, columns));
   if (repeated !== undefined)
     throw new UsageError(
-      `${file}:${repeated}: the same operation stands in an earlier line, with the same client and times. If it was logged twice, ` +
-        `leave one out; if not, say --spec ${spec.name}`,
+      `${file}:${repeated}: this operation duplicates an earlier line, with the same client and ` +
+        `times. If it was logged twice, remove one; otherwise pass --spec ${spec.name}`,
     );
   rejectUnsupportedRules(input);
   rejectSimilarKeys(input);
@@ -25,16 +27,13 @@ export function rejectOtherSemantics(input: CheckInput, columns: Columns | undef
 
 const expires = /^ttl|ttl$|lease|expir/i;
 const shares = /^mode$|^lock[ _]?(?:mode|type|kind)$|shared|exclusive|permit/i;
-/** What some databases take with each read. */
+/** Per-read consistency options. */
 const asksForLess = /consist|read.?(?:mode|preference|concern|from)|freshness/i;
 const less =
   /eventual|stale|local|follower|secondary|nearest|replica|weak|session|bounded|^(?:one|any|low)$/i;
 const asksForPast = /as.?of|(?:max|allow).?stale|stale.?(?:ok|read)|snapshot/i;
 
-/**
- * Where locks expire, two may get one before it is released, and only tokens tell; where they are shared, several hold one;
- * where values expire, a read finds nothing.
- */
+/** Expiring and shared locks can have several holders, expiring values can vanish, and weak reads can be stale. */
 function rejectUnsupportedRules({ file, format, spec }: CheckInput): void {
   const isLock = spec.name === lock.name;
   const named = (like: RegExp, cell?: RegExp): string | undefined =>
@@ -43,24 +42,29 @@ function rejectUnsupportedRules({ file, format, spec }: CheckInput): void {
   if (expiring !== undefined)
     throw new UsageError(
       isLock
-        ? `${file}: ${expiring} says that a lock is given for a time, and then two may get it one after the other. ` +
-            `Say --spec fenced-lock, which judges tokens alone, or --spec lock if none expired`
-        : `${file}: ${expiring} says that values expire, which no spec allows for. Say --spec ${spec.name} if none did`,
+        ? `${file}: column '${expiring}' suggests that the lock expires, so it can be granted again without a ` +
+            'release. Pass --spec fenced-lock to check only the tokens, or --spec lock if it never expired'
+        : `${file}: column '${expiring}' suggests that values expire, which no ` +
+            `spec supports. Pass --spec ${spec.name} if none expired`,
     );
   const loose = spec.accesses ? (named(asksForLess, less) ?? named(asksForPast, /^(?!false$)/i)) : undefined;
   if (loose !== undefined)
     throw new UsageError(
-      `${file}: ${loose} may say that some reads need not be up to date, and all are judged alike. Leave those out, ask for less with ` +
-        `--guarantee, or say --spec ${spec.name} if all need to be`,
+      `${file}: column '${loose}' suggests that some reads may be stale, but all reads ` +
+        'are checked against one guarantee. Remove those reads, choose a weaker ' +
+        `--guarantee, or pass --spec ${spec.name} if every read must be current`,
     );
   const shared = isLock ? named(shares) : undefined;
   if (shared !== undefined)
     throw new UsageError(
-      `${file}: ${shared} may say that several hold a lock, which no spec allows for. Say --spec lock if only one may`,
+      `${file}: column '${shared}' suggests a shared lock, which no spec ` +
+        'supports. Pass --spec lock if the lock is exclusive',
     );
 }
 
-/** Whether keys that differ only in how they are written would make it right as one: `/x` and `x`, or `a` and `A`. */
+/**
+ * Throws if merging keys that differ only in spelling, such as `/x` and `x` or `a` and `A`, makes the history valid.
+ */
 function rejectSimilarKeys({ file, history, spec }: CheckInput): void {
   const { events, reading } = history;
   const { keyNames } = events;
@@ -78,12 +82,12 @@ function rejectSimilarKeys({ file, history, spec }: CheckInput): void {
   const joined = new History({ ...events, key: events.key.map((id) => ids[id] ?? id) }, reading);
   if (quickCheck(joined, spec) === true)
     throw new UsageError(
-      `${file}: it is wrong only if ${other.map((name) => JSON.stringify(name)).join(' and ')} are two keys. ` +
-        `Spell them in one way, or say --spec ${spec.name} if they are`,
+      `${file}: the history is invalid only if ${other.map((name) => JSON.stringify(name)).join(' and ')} ` +
+        `are different keys. Use one spelling, or pass --spec ${spec.name} if they are different`,
     );
 }
 
-/** Undefined where a file cannot be read so. */
+/** Undefined if the file cannot be read this way. */
 export function unlessRejected<T>(read: () => T): T | undefined {
   try {
     return read();

@@ -1,6 +1,6 @@
 /**
- * Why a history may mean another spec than its operations fit first. A verdict on the wrong object would be wrong; so
- * whoever recorded it has to say what it is.
+ * Signs that the inferred spec may be the wrong one. A verdict against the wrong spec would be wrong, so the user has
+ * to choose.
  */
 import { isObject, type Json } from '../../../../nodes/kernel/wire.ts';
 import { unlimited } from '../../../checkers/budget.ts';
@@ -24,15 +24,15 @@ import { quickCheck } from './quickCheck.ts';
 import { isNumber } from './responses.ts';
 
 export interface SpecContext {
-  /** What the objects held at first, if somebody says so. */
+  /** The initial state, if the user gave one. */
   readonly initial?: Json;
-  /** Whether the history is in the form of this harness, whose queues promise an order. */
+  /** Whether the history is in Ordeal's own format, in which queues are FIFO. */
   readonly isNativeFormat: boolean;
-  /** Whether the order in which things happened is asked for. */
+  /** Whether the requested guarantee depends on the order of operations. */
   readonly isOrderChecked: boolean;
 }
 
-/** What speaks against a spec that was guessed, in words; undefined if nothing does. O(operations), near enough. */
+/** Why the inferred spec may be wrong, as a message. About O(operations). */
 export function specAmbiguity(
   history: History,
   spec: SequentialSpec,
@@ -45,7 +45,10 @@ export function specAmbiguity(
   if (spec.name === lock.name) return lockAmbiguity(history, initial);
   if (spec.name === ownerLock.name) return ownerLockAmbiguity(history);
   if (spec.name === writeOrder.name)
-    return 'reads answer lists of what was written one by one: all of it, or what nobody decided between';
+    return (
+      'values are written one at a time but read as lists, which could ' +
+      'be either all writes or only the conflicting ones'
+    );
   const other =
     writesWithoutValues(history, spec) ??
     readsWithArguments(history, spec) ??
@@ -57,7 +60,7 @@ export function specAmbiguity(
   );
 }
 
-/** The operations that put a value into an object, those that show what is in it, and whether they show a list. */
+/** The operations that store a value, the one that returns it, and whether that returns a list. */
 interface ValueFlow {
   readonly put: readonly string[];
   readonly show: string;
@@ -76,8 +79,8 @@ const flowOf: Readonly<Record<string, ValueFlow>> = {
 };
 
 /**
- * The kind of a value: of objects their fields; undefined of null and "", which say that there is none. `Some(a)` and
- * `a (3 ms)` are what programs print around a text.
+ * The shape of a value; for an object, its field names. Null and "" have none. `Some(a)` and `a (3 ms)` count as one
+ * shape, because programs print such wrappers.
  */
 function formOf(value: Json): string | undefined {
   if (value === null || value === '') return undefined;
@@ -87,7 +90,7 @@ function formOf(value: Json): string | undefined {
   return isObject(value) ? Object.keys(value).sort().join() : typeof value;
 }
 
-/** Whether no value that came out has the form of any that went in; undefined if one has, or nothing came out. */
+/** A message if no returned value has the shape of any stored value. */
 export function shapeMismatch(history: History, { name }: SequentialSpec, initial: Json): string | undefined {
   const flow = Object.hasOwn(flowOf, name) ? flowOf[name] : undefined;
   if (!flow) return undefined;
@@ -110,29 +113,29 @@ export function shapeMismatch(history: History, { name }: SequentialSpec, initia
     const isShown = operation === flow.show && outcome[row] === okOutcome;
     const id = (isShown ? output[row] : input[row]) ?? nullId;
     if (!isShown && !flow.put.includes(operation)) continue;
-    // Values are looked at once, for the one or for the other.
+    // Visit each value once as an input and once as an output.
     if (seen.has(2 * id + Number(isShown))) continue;
     seen.add(2 * id + Number(isShown));
     const value = events.values.get(id);
     if (isShown && flow.isList && formOf(value) !== undefined && !Array.isArray(value) && !siblingsIn(value))
-      return `${flow.show} answers ${describeValue(value)}, and ${name} is read as a list, like [1,2]`;
+      return `${flow.show} returned ${describeValue(value)}, but ${name} expects a list such as [1,2]`;
     if (isShown) noteAll(shown, value, flow.isList ?? false);
     else noteAll(put, value, operation === 'cas');
-    // Most histories are told by their first answer.
+    // The first response usually settles it.
     if ([...shown.keys()].some((form) => put.has(form))) return undefined;
   }
   const [[, one] = [], [, other] = []] = [[...put][0], [...shown][0]];
   if (other === undefined) return undefined;
   if (one === undefined) return typeof other === 'object' ? neverWritten(flow, other) : undefined;
   const isRetyped = [typeof one, typeof other].sort().join() === 'number,string';
-  const advice = isRetyped ? 'write both as numbers, or both as texts; ' : '';
+  const advice = isRetyped ? 'record both as numbers or both as strings; ' : '';
   return (
-    `${flow.show} answers ${describeValue(other)} where ${flow.put[0]} was asked for ${describeValue(one)}, and ${name} ` +
-    `expects answers of the form of what was asked; ${advice}if they were there at first, say so with --initial`
+    `${flow.show} returned ${describeValue(other)}, which has a different shape from ` +
+    `${describeValue(one)}, the value of ${flow.put[0]}; ${advice}if it is the initial value, pass --initial`
   );
 }
 
-/** Whether no write says what it writes: it may stand where nobody looked. */
+/** No write has a value, which may be in an unrecognised column. */
 function writesWithoutValues(
   { operations, events }: History,
   { name, accesses = {} }: SequentialSpec,
@@ -144,10 +147,10 @@ function writesWithoutValues(
   const written = operations.input.filter((_, row) => operations.f[row] === putId);
   return written.length === 0 || written.some((id) => id !== nullId)
     ? undefined
-    : `no ${put} says of what; if a column or member that is not known does, say so with --columns value=NAME`;
+    : `no ${put} has a value; if it is in an unrecognised column or field, pass --columns value=NAME`;
 }
 
-/** Whether reads ask for something, such as `{key: x}`: then all objects would be taken for one. */
+/** Reads have arguments such as `{key: x}`. Ignoring them would merge all keys into one. */
 function readsWithArguments(
   { operations, events }: History,
   { accesses = {} }: SequentialSpec,
@@ -164,12 +167,13 @@ function readsWithArguments(
   });
   return requested === -1
     ? undefined
-    : `${events.fNames.get(f[requested] ?? 0)} asks for ${describeValue(events.values.get(input[requested] ?? nullId))}, and expects no value; what it is about belongs in a member 'key'`;
+    : `${events.fNames.get(f[requested] ?? 0)} was invoked with ` +
+        `${describeValue(events.values.get(input[requested] ?? nullId))}, but takes no value; put the key in a field named 'key'`;
 }
 
 const isDecimal = (value: Json): value is string => typeof value === 'string' && /^-?\d+[.,]\d+$/.test(value);
 
-/** Whether a read answers `1,5` or 1.5 where `1,50` was written, and nothing else: tables spell one number in several ways. */
+/** A read returns `1,5` or 1.5 where only `1,50` was written. Spreadsheets format one number in several ways. */
 function decimalMismatch(
   { operations, events }: History,
   { accesses = {}, observers }: SequentialSpec,
@@ -177,7 +181,7 @@ function decimalMismatch(
   if (Object.keys(accesses).length === 0) return undefined;
   const { f, input, output } = operations;
   const { values } = events;
-  // Most histories have none, and are long.
+  // Most histories have no decimals, and many are long.
   let id = 0;
   while (id < values.size && !isDecimal(values.get(id))) id++;
   if (id === values.size) return undefined;
@@ -197,39 +201,46 @@ function decimalMismatch(
     const [other] = written.get(number) ?? [];
     const unwritten = [...seen].find((one) => written.get(number)?.has(one) === false);
     if (other !== undefined && unwritten !== undefined)
-      return `${unwritten} was read and ${other} written, which may be one number; give both columns the same format`;
+      return (
+        `${unwritten} was read and ${other} was written, which may be the ` +
+        'same number; use the same number format in both columns'
+      );
   }
   return undefined;
 }
 
-/** Where nothing was written, an answer that has parts may be of another object. */
+/** With no writes, a structured response may come from another kind of object. */
 function neverWritten({ show }: ValueFlow, shown: Json): string {
-  return `nothing was written, and ${show} answers ${describeValue(shown)}; if that was there at first, say so with --initial`;
+  return (
+    `${show} returned ${describeValue(shown)} although nothing was ` +
+    'written; if that is the initial value, pass --initial'
+  );
 }
 
-/** Whether `push` and `pop` are those of a queue: only the order tells. */
+/** `push` and `pop` may be queue operations; only the order shows which. */
 function stackAmbiguity(history: History, initial: Json): string | undefined {
   const asQueue = inUsualWords(history, [queue]);
   const ofStack = quickCheck(history, stack, initial);
   const ofQueue = quickCheck(asQueue, queue, initial);
   if (ofStack === ofQueue) return ofStack === false ? queueAmbiguity(asQueue, true) : undefined;
-  const [wrong, right] = ofStack === false ? ['stack', 'queue'] : ['queue', 'stack'];
-  return ofStack === false || ofQueue === false
-    ? `the order in which elements are popped is wrong of a ${wrong}, and right of a ${right}`
-    : undefined;
+  const order = ofStack === false ? 'FIFO (queue), not LIFO (stack)' : 'LIFO (stack), not FIFO (queue)';
+  return ofStack === false || ofQueue === false ? `the order of the pops is ${order}` : undefined;
 }
 
-/** Whether numbers that additions answer are wrong as the sum, and may be something else. */
+/** Additions return numbers that are not the running total, and may mean something else. */
 function sumAmbiguity(history: History, initial: Json): string | undefined {
   if (
     quickCheck(history, summingCounter, initial) !== false ||
     quickCheck(history, counter, initial) === false
   )
     return undefined;
-  return 'additions answer numbers that are wrong as the sum; only a summing-counter answers that';
+  return (
+    'add returns numbers that are not the running total; this is ' +
+    'invalid for summing-counter, whereas counter ignores them'
+  );
 }
 
-/** Whether additions answer false, and it matters whether they took place. */
+/** Additions return false, and the verdict depends on whether they took effect. */
 function counterAmbiguity(history: History, initial: Json): string | undefined {
   const { operations, events } = history;
   const add = events.fNames.find('add');
@@ -238,11 +249,12 @@ function counterAmbiguity(history: History, initial: Json): string | undefined {
     ? [counter, boundedCounter].map((spec) => quickCheck(history, spec, initial))
     : [];
   return verdicts.includes(true) && verdicts.includes(false)
-    ? 'additions answer false, which says nothing of a counter; a bounded-counter refuses so what would go below zero'
+    ? 'add returned false, which counter ignores, whereas for ' +
+        'bounded-counter it means that the total would have gone below zero'
     : undefined;
 }
 
-/** Whether accounts went below zero, of which nobody says that they may, or that they may not. */
+/** Balances went below zero, and the history does not say whether they may. */
 function bankAmbiguity(history: History): string | undefined {
   const { operations, events } = history;
   if (operations.f.includes(events.fNames.find('open'))) return undefined;
@@ -253,18 +265,21 @@ function bankAmbiguity(history: History): string | undefined {
   for (const id of responses)
     for (const [account, balance] of balancesOf(events.values.get(id)))
       if (balance < 0)
-        return `account ${account} shows ${balance}, which only overdraft-bank allows; nothing says whether accounts may go below zero`;
+        return `account ${account} has balance ${balance}, which overdraft-bank allows and bank does not`;
   return quickCheck(history, bank) === false && quickCheck(history, overdraftBank) === true
-    ? 'accounts paid more than they had, which only overdraft-bank allows'
+    ? 'a transfer exceeded the balance of its account, which overdraft-bank allows and bank does not'
     : undefined;
 }
 
-/** Whether a queue that others recorded did what only another queue may: its order, or that it repeats elements. */
+/** A queue recorded by another tool reordered or redelivered elements, which some queues may do. */
 function queueAmbiguity(history: History, isOrdered: boolean): string | undefined {
   const { anomalies } = totalQueue(queue, { isOrdered }).check(history, unlimited);
   const [first] = anomalies;
   const isRepeating = anomalies.some(({ kind }) => kind === 'duplicated');
   if (!first || anomalies.some(({ kind }) => kind !== 'overtaking' && kind !== 'duplicated'))
     return undefined;
-  return `${first.explanation}; that is wrong of a queue, and right of an ${isRepeating ? 'at-least-once-queue' : 'unordered-queue'}`;
+  return (
+    `${first.explanation}; this is invalid for queue but valid for ` +
+    `${isRepeating ? 'at-least-once-queue' : 'unordered-queue'}`
+  );
 }

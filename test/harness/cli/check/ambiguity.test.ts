@@ -13,7 +13,7 @@ describe('npm run check on files that can be read in two ways', () => {
   it('asks which column has the answers where no read has one, and takes the reply', async () => {
     const seen = (name: string, read: string): string =>
       table(`client,op,value,${name},start,end`, 'a,write,1,,1,2', 'a,write,2,,3,4', `b,read,,${read},5,6`);
-    await assert.rejects(check(seen('last seen', '1')), /no read says .*--columns output=last seen/);
+    await assert.rejects(check(seen('last seen', '1')), /no read has a result; .*--columns output=last seen/);
     assert.equal(await verdict(seen('last seen', '1'), '--columns', 'output=last seen'), false);
     assert.equal(await verdict(seen('last seen', '2'), '--columns', 'output=last seen'), true);
     for (const name of ['got', 'reply', 'actual']) assert.equal(await verdict(seen(name, '2')), true, name);
@@ -75,7 +75,7 @@ describe('npm run check on files that can be read in two ways', () => {
       ['readPreference', 'secondary'],
       ['as_of', '2.5'],
     ] as const) {
-      await assert.rejects(check(reads(name, how)), /need not be up to date/, name);
+      await assert.rejects(check(reads(name, how)), /some reads may be stale/, name);
       assert.equal(await verdict(reads(name, how), '--spec', 'register'), false);
     }
     assert.equal(await verdict(reads('consistency', 'strong')), false);
@@ -88,7 +88,7 @@ describe('npm run check on files that can be read in two ways', () => {
         'write,1,10:00:00+02:00,10:00:01+02:00',
         `read,,09:00:00${zone},09:00:01${zone}`,
       );
-    await assert.rejects(check(path('')), /a\.csv:3: expected a time .*all or none with their zone/);
+    await assert.rejects(check(path('')), /a\.csv:3: expected a time .*all have or all lack a time zone/);
     assert.equal(await verdict(path('Z')), false);
     assert.equal(await verdict(path('+02:00')), true);
   });
@@ -104,7 +104,7 @@ describe('npm run check on files that can be read in two ways', () => {
       assert.equal(await read('red', seen), 'unknown', seen);
     assert.equal(await read('red', 'blue'), false);
     const events = ['invoke,write,1', 'ok,write,2', 'invoke,read,', 'ok,read,2'].map((row) => `0,${row}`);
-    assert.equal(await verdict(table('process,type,f,value', ...events)), 'unknown', 'a write answered it');
+    assert.equal(await verdict(table('process,type,f,value', ...events)), 'unknown', 'a write returned it');
     assert.equal(await read('1', '2'), false);
   });
 
@@ -126,13 +126,13 @@ describe('npm run check on files that can be read in two ways', () => {
     const locked = (name: string, ...rows: readonly string[]): string =>
       table(`client,op,${name},start,end`, ...rows.map((row, at) => `${row},,${2 * at},${2 * at + 1}`));
     const twice = ['A,acquire', 'A,acquire', 'A,release', 'A,release'];
-    await assert.rejects(check(locked('note', ...twice)), /right of a reentrant-lock/);
+    await assert.rejects(check(locked('note', ...twice)), /valid for reentrant-lock/);
     assert.equal(await verdict(locked('note', ...twice), '--spec', 'reentrant-lock'), true);
     const others = ['A,acquire', 'A,acquire', 'A,release', 'B,acquire'];
     assert.equal(await verdict(locked('note', ...others), '--spec', 'reentrant-lock'), false);
     assert.equal(await verdict(locked('note', 'A,acquire', 'B,acquire')), false);
     const both = table('client,op,mode,start,end', 'A,acquire,read,1,2', 'B,acquire,read,3,4');
-    await assert.rejects(check(both), /several hold a lock/);
+    await assert.rejects(check(both), /suggests a shared lock/);
   });
 
   it('asks whether keys that differ only in how they are written are one', async () => {
@@ -142,7 +142,7 @@ describe('npm run check on files that can be read in two ways', () => {
       ['/x', 'x'],
       ['X', 'x'],
     ] as const) {
-      await assert.rejects(check(keys(written, read)), /wrong only if .* are two keys/);
+      await assert.rejects(check(keys(written, read)), /invalid only if .* are different keys/);
       assert.equal(await verdict(keys(written, read), '--spec', 'register'), false);
     }
     assert.equal(await verdict(keys('x', 'y')), false);
@@ -154,10 +154,10 @@ describe('npm run check on files that can be read in two ways', () => {
     const parts = ['1,100,1,200', '1,300,1,400', '1,500,1,600'];
     await assert.rejects(
       check(timed('start_sec,start_nsec,end_sec,end_nsec', ...parts)),
-      /one time together/,
+      /two parts of one timestamp/,
     );
     const apart = [0, 1, 2].map((at) => `${1714557600 + at},${1714557600 + at}100`);
-    await assert.rejects(check(timed('start,end', ...apart)), /different units; name them, like start_s/);
+    await assert.rejects(check(timed('start,end', ...apart)), /different units; .* such as start_s/);
     assert.equal(await verdict(timed('start_s,end_ms', ...apart)), false);
   });
 
@@ -184,7 +184,10 @@ describe('npm run check on files that can be read in two ways', () => {
         ...reads.map((read, at) => `b,${read},${start + 2 * at},${start + 2 * at + 1}`),
       );
     const early = clocks(1714557600000, 'read,1');
-    await assert.rejects(check(early), /answered 1 before anybody began to write that: the clocks/);
+    await assert.rejects(
+      check(early),
+      /answered 1 before any write of that value started\. If the clients' clocks/,
+    );
     assert.equal(await verdict(early, '--guarantee', 'sequential'), true);
     assert.equal(await verdict(early, '--spec', 'register'), false);
     assert.equal(await verdict(clocks(1714557600000, 'read,1', 'read,')), false, 'by any clock');
@@ -201,7 +204,7 @@ describe('npm run check on files that can be read in two ways', () => {
 
   it('asks what was there at first where something came out before anything went in', async () => {
     const sold = table('client,op,product,quantity,start,end', 'a,sell,p,1,1,2', 'b,sell,p,1,3,4');
-    await assert.rejects(check(sold), /before anything was put there. Say with --initial/);
+    await assert.rejects(check(sold), /before anything was added\. .* with --initial/);
     for (const [initial, isValid] of [
       ['2', true],
       ['1', false],
@@ -212,7 +215,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(early), false, 'it came later');
     const moved = (...reads: readonly string[]): string =>
       table('txn,client,op,key,value,start,end', ...reads, 't1,a,write,A,90,3,4', 't2,b,read,A,90,5,6');
-    await assert.rejects(check(moved('t1,a,read,A,100,1,2')), /answered 100, .* --initial '100'/);
+    await assert.rejects(check(moved('t1,a,read,A,100,1,2')), /returned 100, .* --initial '100'/);
     assert.equal(await verdict(moved('t1,a,read,A,100,1,2'), '--initial', '100'), true);
     assert.equal(await verdict(moved('t1,a,read,A,100,1,2'), '--initial', 'null'), false);
     assert.equal(await verdict(moved('t1,a,read,A,7,1,2', 't0,b,read,A,8,1,2')), false, 'not both');

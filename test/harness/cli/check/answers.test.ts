@@ -23,7 +23,7 @@ describe('npm run check on answers in tables', () => {
         ...reads.map((seen, at) => `get,${seen},${at + 5},${at + 5}.5`),
       ].join('\n');
     const path = file('a.csv', rows('-1', '-1'));
-    assert.match((await check(path)).stdout, /undecided: a read answered -1, .*--initial '-1'/);
+    assert.match((await check(path)).stdout, /unknown: a read returned -1, .*--initial '-1'/);
     assert.equal((await rowOf(path, '--initial', '-1')).valid, true);
     assert.equal((await rowOf(path, '--initial', 'null')).valid, false);
     assert.equal((await rowOf(file('a.csv', rows('-1', '5')))).valid, false);
@@ -131,7 +131,7 @@ describe('npm run check on answers in tables', () => {
   it('takes no error for a value that was read, unless a status says so', async () => {
     const head = 'op,value,output,start,end,status\nwrite,timeout,,1,2,ok\n';
     assert.equal((await rowOf(file('a.csv', `${head}read,,timeout,3,4,ok\n`))).valid, true);
-    const asks = /a\.csv:3: .*leave it empty .*'status'/;
+    const asks = /a\.csv:3: .*leave the cell empty .*'status'/;
     await assert.rejects(check(file('a.csv', `${head}read,,timeout,3,4,\n`)), asks);
   });
 
@@ -166,7 +166,7 @@ describe('npm run check on answers in tables', () => {
       ['1', ''],
       ['x', '1'],
     ] as const)
-      await assert.rejects(read(value, output), /a\.csv:3: expected nothing in value of read, found .*'key'/);
+      await assert.rejects(read(value, output), /a\.csv:3: read takes no argument, but value is .*'key'/);
   });
 
   it('finds errors and answers that no row had before, however late', async () => {
@@ -191,7 +191,7 @@ describe('npm run check on answers in tables', () => {
     const read = (output: string): Promise<Row> =>
       rowOf(file('a.csv', `op,value,output,start,end\nwrite,a,,1,2\nread,,"${output}",3,4\n`));
     for (const output of ['Some(a)', '(a, ok)', 'a (3 ms)'])
-      await assert.rejects(read(output), /expects answers of the form of what was asked/, output);
+      await assert.rejects(read(output), /has a different shape from/, output);
     assert.equal((await read('b')).valid, false);
   });
 });

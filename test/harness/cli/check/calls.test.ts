@@ -37,9 +37,9 @@ describe('npm run check on operations in one cell', () => {
     // Nobody knows what they are about.
     await assert.rejects(
       judged('write(x, 1)', 'read() = 1', 'read(x) = 1'),
-      /no spec has all the operations/,
+      /no spec has all of these operations/,
     );
-    await assert.rejects(judged('set x 1 ex 5', 'get x -> 1'), /no spec has all the operations/);
+    await assert.rejects(judged('set x 1 ex 5', 'get x -> 1'), /no spec has all of these operations/);
   });
 
   it('takes answers behind spaces, and no part of a write for one', async () => {
@@ -49,7 +49,7 @@ describe('npm run check on operations in one cell', () => {
     }
     assert.deepEqual(await judged('SET x 1 -> OK', 'GET x -> 1'), ['kv', true]);
     for (const write of ['write x: 1', 'write x -> 1', 'write x = 1'])
-      await assert.rejects(judged(write, 'read x 1'), /no spec has all the operations/, write);
+      await assert.rejects(judged(write, 'read x 1'), /no spec has all of these operations/, write);
   });
 
   it('takes no names, quotes of a language or ends of statements for parts of values', async () => {
@@ -60,7 +60,7 @@ describe('npm run check on operations in one cell', () => {
       ['put(`x`, `a`)', 'get(`x`)'],
       ['SET x a;', 'GET x;'],
     ] as const)
-      await assert.rejects(answered([put, ''], [get, 'a']), /no spec has all the operations/, put);
+      await assert.rejects(answered([put, ''], [get, 'a']), /no spec has all of these operations/, put);
     assert.equal(await answered(["put('x', 'a')", ''], ["get('x')", "'a'"]), true);
     assert.equal(await answered(["put('x', 'a')", ''], ["get('x')", "'b'"]), false);
   });
@@ -70,11 +70,11 @@ describe('npm run check on operations in one cell', () => {
       answered(['SET x 1', 'OK'], ['SET y 1', 'OK'], [`DEL ${keys}`, '1'], ['GET y', '']);
     assert.equal(await calls('y'), true);
     assert.equal(await calls('x'), false);
-    await assert.rejects(calls('x y'), /no spec has all the operations/);
+    await assert.rejects(calls('x y'), /no spec has all of these operations/);
   });
 
   it('asks where the first argument may be the client that calls', async () => {
-    const asks = /may name who calls it, .*'key'/;
+    const asks = /could be the client or the key; .*'key'/;
     const locks = (...rows: readonly string[]): Promise<unknown> => judge('client,op', rows);
     await assert.rejects(locks('0,lock(c0)', '1,lock(c1)'), asks);
     await assert.rejects(judge('client,op', ['a,"write(a, 1)"', 'b,"write(b, 2)"', 'a,read(a) -> 1']), asks);
@@ -83,8 +83,8 @@ describe('npm run check on operations in one cell', () => {
   });
 
   it('asks for answers where no read has one, and finds them after many writes', async () => {
-    await assert.rejects(judged('write(x, 1)', 'read(x)'), /a\.csv:2: no read says what it answered/);
-    await assert.rejects(answered(['write x 1', 'ok'], ['read x', 'ok']), /no read says what it answered/);
+    await assert.rejects(judged('write(x, 1)', 'read(x)'), /a\.csv:2: no read has a result/);
+    await assert.rejects(answered(['write x 1', 'ok'], ['read x', 'ok']), /no read has a result/);
     assert.deepEqual(await judged('generate() -> 1', 'generate() -> 1'), ['unique-ids', false]);
     const writes = Array.from({ length: 120 }, (_, at) => `write(x, ${at})`);
     assert.deepEqual(await judged(...writes, 'read(x) -> 119'), ['register', true]);
@@ -94,7 +94,7 @@ describe('npm run check on operations in one cell', () => {
   it('asks whether another column belongs to the key, and joins it', async () => {
     const rows = ['0,SET x 1,a,', '1,SET x 2,b,', '0,GET x,a,1'].map((row, at) => `${row},${at},${at}.5`);
     const path = fileIn(folder(), 'a.csv', ['client,op,table,result,start,end', ...rows].join('\n'));
-    assert.match((await check(path)).stdout, /undecided: .*--columns key=table\+key/);
+    assert.match((await check(path)).stdout, /unknown: .*--columns key=table\+key/);
     assert.equal((await rowOf(path, '--columns', 'key=table+key')).valid, true);
   });
 });

@@ -40,7 +40,7 @@ describe('npm run check', () => {
   it('exits with 2 when the budget is used up', async () => {
     const { exitCode, stdout } = await check(file('a.jsonl', lines(hard)), '--budget', '0.05');
     assert.equal(exitCode, 2);
-    assert.match(stdout, /linearizable is undecided: the check ran out of budget; no result for 1 key: x/);
+    assert.match(stdout, /linearizable is unknown: the check ran out of budget; no result for 1 key: x/);
   });
 
   it('draws the operations that suffice, and says how far the history was right and what held', async () => {
@@ -49,8 +49,8 @@ describe('npm run check', () => {
       stdout,
       new RegExp(
         [
-          'longest order that fits \\(2 operations\\): op 0 → 1, op 2 → 2',
-          ' {6}the operations that suffice:',
+          'longest valid order \\(2 operations\\): op 0 → 1, op 2 → 2',
+          ' {6}minimal counterexample:',
           ' {8}p0 {2}\\|- x: write\\(1\\) -\\| \\|- x: write\\(2\\) -\\| \\|- x: read\\(\\) → 1 -\\|',
         ].join('\\n'),
       ),
@@ -81,7 +81,7 @@ describe('npm run check', () => {
       })),
     );
     const { stdout } = await check(file('b.jsonl', lines(sold)), '--guarantee', 'never-oversold');
-    const [, listed = ''] = /the 16 operations that suffice:\n([^]*?)\n {2}\S/.exec(stdout) ?? [];
+    const [, listed = ''] = /minimal counterexample \(16 operations\):\n([^]*?)\n {2}\S/.exec(stdout) ?? [];
     const rows = listed.split('\n').map((row) => row.trim());
     assert.equal(rows.length, 13, stdout);
     assert.equal(rows[0], 'p0  restock(14 of p in EU) (ops 0–1)');
@@ -174,7 +174,7 @@ describe('npm run check', () => {
     ] as const) {
       const { exitCode, stdout } = await check(file('a.jsonl', lines(history)));
       assert.equal(exitCode, exitCodes.unknown);
-      assert(stdout.includes(`linearizable is undecided: ${why}, so nothing is proved`), stdout);
+      assert(stdout.includes(`linearizable is unknown: ${why}, so nothing is proved`), stdout);
     }
   });
 
@@ -186,13 +186,13 @@ describe('npm run check', () => {
 
   it('tells undecided levels to those who ask for them, and why', async () => {
     const path = file('a.jsonl', lines(stale));
-    assert(!(await check(path)).stdout.includes('undecided'));
+    assert(!(await check(path)).stdout.includes('unknown'));
     const { stdout } = await check(path, '--guarantee', 'strongest');
-    assert.match(stdout, /\n {2}undecided: convergence: nothing to compare/);
+    assert.match(stdout, /\n {2}unknown for convergence: nothing to compare/);
   });
 
   it('prints what its page shows', async () => {
-    const page = readFileSync('harness/history/formats/README.md', 'utf8');
+    const page = readFileSync('harness/docs/checking.md', 'utf8');
     const [, shown = ''] = /```\n(✗ test\/samples\/stale-read[\s\S]*?)```/.exec(page) ?? [];
     const { stdout } = await check('test/samples/stale-read.edn');
     const timeless = (text: string): string => text.replace(/\d+ ms\)/, '0 ms)');
@@ -233,7 +233,7 @@ describe('npm run check', () => {
   it('drops a torn last line, with a warning', async () => {
     const { exitCode, stderr } = await check(file('a.jsonl', `${lines(valid)}{"index":4,"ti`));
     assert.equal(exitCode, 0);
-    assert.match(stderr, /a\.jsonl:5: the last line is torn/);
+    assert.match(stderr, /a\.jsonl:5: the last line is incomplete/);
   });
 
   it('takes who holds a lock at first', async () => {

@@ -21,9 +21,9 @@ describe('npm run check on events of others', () => {
     const path = file('a.jsonl', merged.join(''));
     const row = await rowOf(path);
     assert.equal(row.valid, 'unknown');
-    assert.match((await check(path)).stdout, /wrong in the order of the file, and right sorted by time/);
+    assert.match((await check(path)).stdout, /invalid in file order but valid in time order/);
     assert.equal((await rowOf(path, '--sort', 'file')).valid, false);
-    assert.match(row.warnings.join(), /a\.jsonl:5: the times go back here.*--sort time/);
+    assert.match(row.warnings.join(), /a\.jsonl:5: timestamps go backwards here.*--sort time/);
     const sorted = await rowOf(path, '--sort', 'time');
     assert.deepEqual([sorted.valid, sorted.warnings], [true, []]);
     const newestFirst = [...merged.slice(4), ...merged.slice(2, 4)].reverse();
@@ -44,7 +44,7 @@ describe('npm run check on events of others', () => {
     ] as const) {
       const rows = ['1,invoke,read,,30', `1,ok,read,${seen},40`, ...written];
       const path = file('a.csv', `process,type,f,value,time\n${rows.join('\n')}`);
-      assert.match((await rowOf(path)).warnings.join(), /a\.csv:4: the times go back here/);
+      assert.match((await rowOf(path)).warnings.join(), /a\.csv:4: timestamps go backwards here/);
       assert.equal((await rowOf(path, '--sort', 'time')).valid, isValid);
     }
   });
@@ -128,7 +128,10 @@ describe('npm run check on events of others', () => {
     for (const ended of [{}, { err: 'OK' }, { success: true }, { status: 200 }])
       assert.equal(await verdict(ended, 1), false, JSON.stringify(ended));
     assert.equal(await verdict({ event: 'timeout' }, 1), true);
-    await assert.rejects(verdict({ status: 'blue' }, 1), /a\.jsonl:4: expected ok, fail or info/);
+    await assert.rejects(
+      verdict({ status: 'blue' }, 1),
+      /a\.jsonl:4: expected a status \(ok, fail or info\)/,
+    );
   });
 
   it('judges rows without times for what needs none', async () => {
@@ -145,7 +148,7 @@ describe('npm run check on events of others', () => {
         assert.equal(causal.valid, last === '1');
         assert.match(
           causal.warnings.join(),
-          /no columns say when operations began and ended.*--columns start=NAME/,
+          /no start and end time columns were found.*--columns start=NAME/,
         );
         // What is not even causal is not linearizable.
         const { valid } = await rowOf(path, '--guarantee', 'linearizable');
@@ -153,9 +156,9 @@ describe('npm run check on events of others', () => {
       }
     // Two columns may be the times, and events are no operations.
     const named = file('a.csv', `t0,t1,session,op,key,value\n1,2,${log('1').join('\n1,2,')}`);
-    await assert.rejects(check(named), /a\.csv:2: expected columns for the time at which it began/);
+    await assert.rejects(check(named), /a\.csv:2: no column found for the start time/);
     const late = 'session,event,op,value\nn,info,cut,\na,invoke,write,1\na,ok,write,1\n';
-    await assert.rejects(check(file('a.csv', late)), /expected columns for the time/);
+    await assert.rejects(check(file('a.csv', late)), /no column found for the (start|end) time/);
   });
 
   it('blames nobody because a timeout was written as a failure', async () => {
@@ -177,7 +180,10 @@ describe('npm run check on events of others', () => {
     ]) {
       const { exitCode, stdout } = await check(file('a.jsonl', events(error, 1)));
       assert.equal(exitCode, 2, error);
-      assert.match(stdout, /undecided: write failed with '.*' \(op 1\), which leaves open .* are info/);
+      assert.match(
+        stdout,
+        /unknown: write is recorded as fail with error '.*' \(op 1\), so it may or may not .* as info/,
+      );
       assert.equal((await rowOf(file('a.jsonl', events(error, 2)))).valid, false, 'nobody wrote 2');
     }
     for (const error of ['connection refused', '409 another value', 'not the leader'])
@@ -193,7 +199,10 @@ describe('npm run check on events of others', () => {
       value: type === 'ok' ? '1' : null,
     }));
     const path = file('a.json', JSON.stringify([...events, ...read]));
-    await assert.rejects(check(path), /read answers "1" where write was asked for 1.*write both as numbers/);
+    await assert.rejects(
+      check(path),
+      /read returned "1", .* shape from 1, the value of write.*record both as numbers/,
+    );
   });
 
   it('asks which answer is meant where there are two', async () => {
@@ -208,7 +217,7 @@ describe('npm run check on events of others', () => {
         .join('');
     await assert.rejects(
       check(file('a.jsonl', events({ result: 1 }))),
-      /a\.jsonl:4: expected one answer, found null in value and another one in result/,
+      /a\.jsonl:4: value is null but result also holds a result/,
     );
     for (const beside of [{ result: 'ok' }, { response: 200 }, { output: null }])
       assert.equal((await rowOf(file('a.jsonl', events(beside)))).valid, false);
@@ -289,7 +298,7 @@ describe('npm run check on events of others', () => {
       const { exitCode, stdout } = await check(path);
       const initial = JSON.stringify(nothing);
       assert.equal(exitCode, 2, initial);
-      assert(stdout.includes(`--initial '${initial}', or else --initial null`), stdout);
+      assert(stdout.includes(`--initial '${initial}'; if not, pass --initial null`), stdout);
       assert.equal((await rowOf(path, '--initial', initial)).valid, true);
       assert.equal((await rowOf(path, '--initial', 'null')).valid, false);
     }

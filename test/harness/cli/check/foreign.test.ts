@@ -64,7 +64,7 @@ describe('npm run check on foreign histories', () => {
     const right = file('right.edn', history(5, 3));
     const judged = await row(right);
     assert.equal(judged.valid, true);
-    assert.match(judged.warnings.join(), /it marks final reads/);
+    assert.match(judged.warnings.join(), /only the reads marked as final/);
     assert.equal((await row(right, '--guarantee', 'linearizable')).valid, false);
     assert.equal((await row(file('wrong.edn', history(2, 3)))).valid, false);
   });
@@ -82,7 +82,7 @@ describe('npm run check on foreign histories', () => {
     const zero = file('zero.edn', '[[0 :invoke :read nil] [0 :ok :read 0]]');
     const implied = await row(zero);
     assert.equal(implied.valid, true);
-    assert.match(implied.warnings.join(), /holds only if registers may start at 0 instead of nil/);
+    assert.match(implied.warnings.join(), /valid only if registers start at 0 instead of nil/);
     assert.equal((await row(zero, '--initial', 'nil')).valid, false);
     assert.deepEqual((await row(zero, '--initial', '0')).warnings, []);
     const one = file('one.edn', '[[0 :invoke :read nil] [0 :ok :read 1]]');
@@ -98,7 +98,7 @@ describe('npm run check on foreign histories', () => {
     );
     const stale = await row(both);
     assert.equal(stale.valid, false);
-    assert.match(stale.warnings.join(), /is what remains if registers may start at 0/);
+    assert.match(stale.warnings.join(), /results assume that registers start at 0/);
     const { anomalies } = await row(both, '--initial', '0');
     assert.deepEqual(stale['anomalies'], anomalies);
     // Other files mean nil by nil, and may still begin with 0.
@@ -117,7 +117,7 @@ describe('npm run check on foreign histories', () => {
     );
     const open = await row(path);
     assert.equal(open.valid, true);
-    assert.match(open.warnings.join(), /answered nil after something was written.*--nil-read value/);
+    assert.match(open.warnings.join(), /returned nil after a write.*--nil-read value/);
     assert.deepEqual((await row(path, '--nil-read', 'unknown')).warnings, []);
     assert.equal((await row(path, '--nil-read', 'value')).valid, false);
     const own = file('a.jsonl', lines(parseDrawing('p0  |- write 1 -|  |- read -> null -|').history));
@@ -156,8 +156,8 @@ describe('npm run check on foreign histories', () => {
     const second = await row(out);
     assert.equal(second['format'], 'edn');
     assert.deepEqual(second['anomalies'], first['anomalies']);
-    await assert.rejects(check(path, path, '--export-edn', out), /writes the history of one file, not of 2/);
-    await assert.rejects(check(out, '--export-edn', out), /would overwrite the history that is read/);
+    await assert.rejects(check(path, path, '--export-edn', out), /takes one input file, not 2/);
+    await assert.rejects(check(out, '--export-edn', out), /would overwrite the input file/);
     await assert.rejects(check(path, '--export-edn', folder()), /cannot be written/);
   });
 

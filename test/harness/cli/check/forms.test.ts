@@ -95,7 +95,7 @@ describe('npm run check on files as people have them', () => {
       /a\.xlsx is a zip archive or a spreadsheet; .*CSV/,
     );
     const torn = gzipSync(registers('1')['edn'] ?? '').subarray(0, 50);
-    await assert.rejects(check(file('a.edn.gz', torn)), /a\.edn\.gz is packed by gzip, and damaged/);
+    await assert.rejects(check(file('a.edn.gz', torn)), /a\.edn\.gz is a corrupt gzip file/);
   });
 
   it('skips lines of an error in history.txt, and no operation with a mistake', async () => {
@@ -104,7 +104,7 @@ describe('npm run check on files as people have them', () => {
       file('a.txt', `3\t:invoke\t:read\tnil\n3\t:info\t:read\tnil\tjava.lang.X: no\n  at y\n${txt}`),
     );
     assert.deepEqual([row.valid, row.operations], [true, 3]);
-    assert.match(row.warnings.join(), /a\.txt:3: lines that are no operation were skipped/);
+    assert.match(row.warnings.join(), /a\.txt:3: skipped lines that are not operations/);
     for (const line of [
       '0\tinvoke\t:write\t2',
       'NaN\t:invoke\t:write\t2',
@@ -126,7 +126,7 @@ describe('npm run check on files as people have them', () => {
       assert.equal((await rowOf(path)).operations, 3);
     await assert.rejects(
       check(folder()),
-      /there is no .*history\.jsonl, and no history\.edn or history\.txt/,
+      /not a run folder: it has no history\.jsonl, history\.edn or history\.txt/,
     );
   });
 
@@ -164,7 +164,7 @@ describe('npm run check on files as people have them', () => {
       const path = file('a.edn', text);
       const row = await rowOf(path);
       assert.equal(row.valid, true, text);
-      assert.match(row.warnings.join(), /does not say when operations were invoked; serializable is judged/);
+      assert.match(row.warnings.join(), /has no invocation times, so the guarantee defaults to serializable/);
       assert.equal((await rowOf(path, '--guarantee', 'serializable')).valid, true);
       assert.equal((await rowOf(path, '--guarantee', 'strict-serializable')).valid, 'unknown');
     }

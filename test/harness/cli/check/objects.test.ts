@@ -70,7 +70,10 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       ['invoke', 'ok'].map((type) => event(type, 'write', bucket, value));
     const read = [event('invoke', 'read', 'b1', null), event('ok', 'read', 'b1', 1)];
     const path = fileIn(folder(), 'a.jsonl', [...wrote('b1', 1), ...wrote('b2', 2), ...read].join('\n'));
-    assert.match((await check(path)).stdout, /undecided: bucket may say .*--columns key=bucket/);
+    assert.match(
+      (await check(path)).stdout,
+      /unknown: column 'bucket' may be part of the key.*--columns key=bucket/,
+    );
     assert.equal((await check(path, '--columns', 'key=bucket')).exitCode, 0);
   });
 
@@ -99,12 +102,12 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       verdict('client,op,output', ['A,acquire,granted', `B,acquire,${answer}`, 'A,release,ok']);
     for (const refusal of ['denied', 'busy', 'REJECTED', 'false'])
       assert.equal(await second(refusal), true, refusal);
-    await assert.rejects(second('held by A'), /acquire answers "?held by A"?; write true where/);
+    await assert.rejects(second('held by A'), /acquire returned "?held by A"?, .*record true or false/);
     for (const grant of ['granted', 'OK', 'true']) assert.equal(await second(grant), false, grant);
-    await assert.rejects(second(''), /acquire answers nothing once, .*write true where/);
+    await assert.rejects(second(''), /acquire returned null in some .*record true or false/);
     const names = 'client,op,output';
     const released = ['A,lock,true', 'B,unlock,false', 'B,lock,false', 'A,unlock,true'];
-    await assert.rejects(verdict(names, released), /release answers false .*--columns value=NAME/);
+    await assert.rejects(verdict(names, released), /release returned false .*--columns value=NAME/);
     assert.equal(await verdict(names, released, '--columns', 'value=client'), true);
     assert.equal(await verdict(names, [...released.slice(0, 2), 'B,lock,true']), false, 'it was given twice');
   });
@@ -142,7 +145,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
   it('asks for the value inside of what a store answers', async () => {
     const got = (seen: string): Promise<unknown> =>
       verdict('client,op,key,value,output', ['1,put,x,1,', `2,get,x,,"${seen}"`]);
-    await assert.rejects(got('{""value"":1}'), /get answers {value: 1} where put was asked for 1/);
+    await assert.rejects(got('{""value"":1}'), /get returned {value: 1}, .* shape from 1, the value of put/);
   });
 
   it('asks whether an addition that answered false took place', async () => {
@@ -184,19 +187,19 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       values.map((value, at) => JSON.stringify({ process: 0, type: ['invoke', 'ok'][at], f, value })),
     );
     const path = fileIn(folder(), 'a.jsonl', events.join('\n'));
-    await assert.rejects(check(path), /read asks for {key: x}.* belongs in a member 'key'/);
+    await assert.rejects(check(path), /read was invoked with {key: x}.* in a field named 'key'/);
     const cached = (seen: string): Promise<unknown> =>
       verdict('client,op,key,value,ttl', ['1,set,x,1,5', `2,get,x,${seen},`]);
     assert.equal(await cached('1'), true);
-    await assert.rejects(cached(''), /ttl says that values expire/);
+    await assert.rejects(cached(''), /'ttl' suggests that values expire/);
   });
 
   it('asks whether a counter refused what it answered with false', async () => {
     const rows = ['a,add,10,', 'a,decrement,30,false', 'b,read,,10'];
-    await assert.rejects(verdict('client,op,value,output', rows), /bounded-counter refuses/);
+    await assert.rejects(verdict('client,op,value,output', rows), /for bounded-counter it means/);
     assert.equal(await verdict('client,op,value,output', rows, '--spec', 'bounded-counter'), true);
     const taken = ['a,add,10,', 'a,decrement,3,insufficient funds', 'b,read,,7'];
-    await assert.rejects(verdict('client,op,value,output', taken), /bounded-counter refuses/);
+    await assert.rejects(verdict('client,op,value,output', taken), /for bounded-counter it means/);
   });
 
   it('puts the statements of a transaction in the order of their times', async () => {
@@ -210,7 +213,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       verdict(`client,op,${names},result`, ['a,write,,1,', 'b,cas,1,2,true', `c,read,,,${seen}`]);
     for (const names of ['expected,new', 'old,value'])
       assert.deepEqual([await cas(names, '2'), await cas(names, '1')], [true, false], names);
-    await assert.rejects(cas('from,to', '2'), /no write says of what/);
+    await assert.rejects(cas('from,to', '2'), /no write has a value/);
     const moved = (a: number): Promise<unknown> =>
       verdict('client,op,from,to,amount,result', [
         'a,read,,,,"{""A"":9,""B"":0}"',
@@ -241,7 +244,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     const rows = ['a,write,5,', 'a,read,,5'];
     await assert.rejects(
       verdict('client,op,cargo,result', rows),
-      /no write says of what.*--columns value=NAME/,
+      /no write has a value.*--columns value=NAME/,
     );
     assert.equal(await verdict('client,op,cargo,result', rows, '--columns', 'value=cargo'), true);
   });
@@ -288,7 +291,10 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
 
   it('blames no lock that was given again because its time was up', async () => {
     const rows = ['A,acquire,10,true', 'B,acquire,10,true'];
-    await assert.rejects(verdict('client,op,ttl,output', rows), /ttl says .*--spec fenced-lock/);
+    await assert.rejects(
+      verdict('client,op,ttl,output', rows),
+      /'ttl' suggests that the lock expires.*--spec fenced-lock/,
+    );
     assert.equal(await verdict('client,op,ttl,output', rows, '--spec', 'lock'), false);
     assert.equal(await verdict('client,op,size,output', rows), false);
   });
@@ -313,7 +319,10 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       (await check(fileIn(folder(), 'a.edn', text), '--nil-read', 'value')).exitCode;
     assert.equal(await exitCode(done('acquire', ':resource :x') + done('acquire', ':resource :y')), 0);
     assert.equal(await exitCode(done('acquire', ':resource :x') + done('acquire', ':resource :x')), 1);
-    await assert.rejects(exitCode(done('read', ':value nil, :result 5')), /expected what was read in :value/);
+    await assert.rejects(
+      exitCode(done('read', ':value nil, :result 5')),
+      /expected the result of the read in :value/,
+    );
     assert.equal(await exitCode(done('enqueue', ':item 5') + done('dequeue', ':item 5')), 0);
     assert.equal(await exitCode(done('enqueue', ':item 5') + done('dequeue', ':item 6')), 1);
     assert.equal(await exitCode(done('read', ':value nil, :data "x"')), 0);
@@ -338,10 +347,10 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     const read = (seen: string): Promise<unknown> =>
       verdict('client,op,value', ['1,write,"1,50"', `2,read,"${seen}"`]);
     assert.deepEqual([await read('1,50'), await read('2,50')], [true, false]);
-    await assert.rejects(read('1,5'), /may be one number; give both columns the same format/);
+    await assert.rejects(read('1,5'), /may be the same number; use the same number format/);
     const price = (seen: string): Promise<unknown> =>
       verdict('client,op,value', ['1,write,2.25', '1,write,1.50', `2,read,${seen}`]);
     assert.deepEqual([await price('1.50'), await price('2.25')], [true, false]);
-    await assert.rejects(price('1.5'), /1\.5 was read and 1\.50 written, which may be one number/);
+    await assert.rejects(price('1.5'), /1\.5 was read and 1\.50 was written, which may be the same number/);
   });
 });

@@ -2,12 +2,7 @@
 import assert from 'node:assert/strict';
 import { deadlineBudget } from '../../../../harness/checkers/budget.ts';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
-import {
-  formatsTable,
-  guaranteesTable,
-  operationsTable,
-  ownHistories,
-} from '../../../../harness/cli/check/catalogues.ts';
+import { ownHistories } from '../../../../harness/cli/check/catalogues.ts';
 import { progressPrinter } from '../../../../harness/cli/check/progress.ts';
 import { inferSpecs } from '../../../../harness/engine/check/inferSpec.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
@@ -47,20 +42,43 @@ describe('a deadline budget', () => {
 });
 
 describe('the help of check', () => {
-  const help = checkCommand().helpInformation() + formatsTable() + guaranteesTable();
+  it('fits in 65 lines of 80 columns, and gives the exit codes', () => {
+    let help = '';
+    checkCommand()
+      .configureOutput({ writeOut: (text) => (help += text), getOutHelpWidth: () => 80 })
+      .outputHelp();
+    assert(help.split('\n').length <= 65, help);
+    assert.match(help, /Exit codes: 0 valid/);
+  });
+
+  it('is needed when there is no file, or an unknown choice', async () => {
+    const parse = (...args: string[]): Promise<unknown> =>
+      checkCommand()
+        .exitOverride()
+        .configureOutput({ writeErr: () => undefined })
+        .parseAsync(args, { from: 'user' });
+    await assert.rejects(parse(), /missing required argument 'files'/);
+    await assert.rejects(parse('a.edn', '--sort', 'size'), /Allowed choices are file, time/);
+  });
+});
+
+describe('check --list', () => {
+  let list = '';
+  before(async () => {
+    list = (await check('--list')).stdout;
+  });
 
   it('lists every format with how it is read, and every level that a spec can be judged for', () => {
     for (const { name, meaning } of historyFormats)
-      assert(help.includes(`${name}: ${meaning}\n    operations: --nil-read `));
-    for (const { name } of specs) assert(new RegExp(`^  .*\\b${name}\\b.*:$`, 'm').test(help), name);
-    for (const level of guarantees) assert(help.includes(level), level);
+      assert(list.includes(`${name}: ${meaning}\n    operations: --nil-read `));
+    for (const { name } of specs) assert(new RegExp(`^  .*\\b${name}\\b.*:$`, 'm').test(list), name);
+    for (const level of guarantees) assert(list.includes(level), level);
   });
 
   it('lists all operations of all specs', () => {
-    const table = operationsTable();
     for (const { name, operations } of specs) {
-      assert(table.includes(`  ${name}: `));
-      for (const { f, invoked } of operations) assert(table.includes(`${f.padEnd(9)} value: ${invoked}`));
+      assert(list.includes(`  ${name}: `));
+      for (const { f, invoked } of operations) assert(list.includes(`${f.padEnd(9)} input: ${invoked}`));
     }
   });
 });

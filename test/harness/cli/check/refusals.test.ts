@@ -26,7 +26,7 @@ describe('npm run check', () => {
       checkCommand(streams).parseAsync([...files, '--json'], { from: 'user' }),
       (error) => {
         assert.ok(error instanceof UsageError);
-        assert.match(error.message, /^there is no .*none\.jsonl.*\n.*bad\.jsonl:1: not an event/);
+        assert.match(error.message, /^.*none\.jsonl does not exist.*\n.*bad\.jsonl:1: invalid event/);
         return true;
       },
     );
@@ -54,7 +54,7 @@ describe('npm run check', () => {
     });
 
   it('says what a file is that stands beside histories, and what to do with it', async () => {
-    const page = { kind: 'a page', text: '<!DOCTYPE html>\n<html lang="en">' };
+    const page = { kind: 'an HTML page', text: '<!DOCTYPE html>\n<html lang="en">' };
     const results = {
       kind: 'the results of a run',
       text: '{\n "valid": true,\n "reasons": [], "model": "raft"}',
@@ -64,16 +64,16 @@ describe('npm run check', () => {
       text: '{"version":1,"nodes":3,"timeLimitSeconds":2}',
     };
     const schedule = {
-      kind: 'a schedule of faults',
+      kind: 'a fault schedule',
       text: readFileSync('test/samples/primary-cut-off.json', 'utf8'),
     };
     const submission = {
-      kind: 'what a submission says of itself',
+      kind: 'a submission manifest',
       text: readFileSync('test/submissions/eventual-node/submission.json', 'utf8'),
     };
     for (const { kind, text } of [page, results, config, schedule, submission])
       await assert.rejects(check(file('a.json', text)), (error: Error) =>
-        error.message.includes(`a.json:1: this is ${kind}, and no history: `),
+        error.message.includes(`a.json:1: this is ${kind}, not a history; `),
       );
   });
 
@@ -95,7 +95,7 @@ describe('npm run check', () => {
     const path = file('a.jsonl', lines(stale));
     await assert.rejects(
       check(path, '--spec', 'queue'),
-      /a\.jsonl:1: 'write' is no operation of queue; it has enqueue, dequeue/,
+      /a\.jsonl:1: queue has no operation 'write'; its operations are enqueue, dequeue/,
     );
     const odd = file('b.jsonl', lines(parseDrawing('p0  |- add 1 -|  |- add one -|').history));
     await assert.rejects(
@@ -108,11 +108,11 @@ describe('npm run check', () => {
       /d\.jsonl:4: counter: a counter value must be a number/,
     );
     const unknown = file('c.jsonl', lines(parseDrawing('p0  |- fly -|').history));
-    await assert.rejects(check(unknown), /no spec has all the operations fly/);
+    await assert.rejects(check(unknown), /no spec has all of these operations: fly/);
     const keysOfRedis = 'op,key,value,start,end\nSET,x,1,1,2\nGET,x,1,3,4\nINCR,hits,1,5,6\n';
     await assert.rejects(
       check(file('e.csv', keysOfRedis)),
-      /all the operations .*incr.* a file for each kind/,
+      /all of these operations: .*incr.* file for each kind/,
     );
   });
 
@@ -127,7 +127,7 @@ describe('npm run check', () => {
       'a.jsonl',
       lines(parseDrawing('p0  |- write 1 -|  |- write 2 -|  |- read -> [1,2] -|').history),
     );
-    await assert.rejects(check(path), /lists of what was written one by one.*--spec/);
+    await assert.rejects(check(path), /written one at a time but read as lists.*--spec/);
     assert.equal((await check(path, '--spec', 'register')).exitCode, 1);
     const whole = file('b.jsonl', lines(parseDrawing('p0  |- write [1,2] -|  |- read -> [1,2] -|').history));
     assert.equal((await check(whole)).exitCode, 0);
@@ -170,9 +170,9 @@ describe('npm run check', () => {
       assert.match((await check(path, '--guarantee', name)).stdout, new RegExp(`^  ${level} holds`, 'm'));
     await assert.rejects(
       check(path, '--guarantee', 'mutual-exclusion', '--spec', 'register'),
-      /register histories cannot be checked for mutual-exclusion; there is: .*linearizable/,
+      /register histories cannot be checked for mutual-exclusion; supported guarantees: .*linearizable/,
     );
-    await assert.rejects(check(join(folder(), 'none.jsonl')), /there is no .*none\.jsonl/);
-    await assert.rejects(check('/dev/null'), /\/dev\/null is no file/);
+    await assert.rejects(check(join(folder(), 'none.jsonl')), /none\.jsonl does not exist/);
+    await assert.rejects(check('/dev/null'), /\/dev\/null is not a regular file/);
   });
 });

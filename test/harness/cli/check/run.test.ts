@@ -40,7 +40,7 @@ describe('npm run check of a run', () => {
     const { folder: run } = stored({ ...results, valid: 'unknown', problem });
     const { exitCode, stdout } = await check(run);
     assert.equal(exitCode, 3);
-    assert.match(stdout, /not judged:\n {4}team-7 does not answer read\n {6}read: GET \/get\/k1\n$/);
+    assert.match(stdout, /not checked:\n {4}team-7 does not answer read\n {6}read: GET \/get\/k1\n$/);
     const rows = JSON.parse((await check(run, '--json')).stdout) as readonly Partial<Results>[];
     assert.deepEqual(schemaProblems('check', rows), []);
     assert.deepEqual(

@@ -80,12 +80,12 @@ describe('npm run check understands what operations act on', () => {
     const rows = '{:val 0, :sts 17} {:val 1, :sts 18}';
     assert.deepEqual(await judged([...added, read(`[${rows}]`)]), ['set', true]);
     const path = fileIn(folder(), 'b.edn', edn([...added, read(`[${rows}]`)]));
-    assert.match((await check(path)).stderr, /rows, of which the field that was added is judged/);
+    assert.match((await check(path)).stderr, /rows; only the field that holds the added element was checked/);
     assert.deepEqual(await judged([...added, read('[{:val 1, :sts 18}]')]), ['set', false]);
     assert.deepEqual(await judged([...added, read(`[${rows} {:val 5, :sts 20}]`)]), ['set', false]);
     await asks(
       [[0, 'add', '0'], read('[[0 17]]')],
-      /read answers \[0,17\] where add was asked for 0.*--spec/,
+      /read returned \[0,17\], .* shape from 0, the value of add.*--spec/,
     );
   });
 
@@ -98,7 +98,7 @@ describe('npm run check understands what operations act on', () => {
     const read = (answer: string): Step => [1, 'read', 'nil', answer];
     assert.deepEqual(await judged([read('[10 10]'), transfer(0, 1), read('[7 13]')]), ['bank', true]);
     assert.deepEqual(await judged([read('[10 10]'), transfer(0, 1), read('[10 10]')]), ['bank', false]);
-    await asks([read('[10 10]'), transfer(1, 2)], /a\.edn:3: .*account 2 is none of the accounts 0 to 1/);
+    await asks([read('[10 10]'), transfer(1, 2)], /a\.edn:3: .*account 2 is not among accounts 0 to 1/);
   });
 
   it('banks of which nobody says whether accounts may go below zero', async () => {
@@ -107,10 +107,10 @@ describe('npm run check understands what operations act on', () => {
       [0, 'transfer', '{:from 1, :to 0, :amount 9}'],
     ];
     const overdrawn = [...transfers, [1, 'read', 'nil', '{0 19, 1 -4}'] as const];
-    await asks(overdrawn, /account 1 shows -4.*--spec.*bank and overdraft-bank/);
+    await asks(overdrawn, /account 1 has balance -4.*--spec.*bank, overdraft-bank/);
     await asks(
       [...transfers, [0, 'transfer', '{:from 0, :to 1, :amount 9}']],
-      /paid more than they had.*--spec/,
+      /exceeded the balance of its account.*--spec/,
     );
     assert.deepEqual(await judged(overdrawn, '--spec', 'bank'), ['bank', false]);
     assert.deepEqual(await judged(overdrawn, '--spec', 'overdraft-bank'), ['overdraft-bank', true]);
@@ -137,13 +137,13 @@ describe('npm run check understands what operations act on', () => {
     await asks([acquire('u1', 'a', 1), acquire('u2', 'a', 1)], /reentrant-lock/);
     assert.deepEqual(await judged([acquire('u1', 'a', 1), acquire('u2', 'b', 2)]), ['owner-lock', false]);
     const both = ['a', 'b'].map((client, at): Step => [at, 'acquire', '"u"', `{:client "${client}"}`]);
-    await asks(both, /wrong of a lock, and right of a semaphore.*--spec/);
+    await asks(both, /invalid for a lock but valid for a semaphore.*--spec/);
     await asks(
       [
         [0, 'acquire', '"u1"'],
         [0, 'release', '"u2"'],
       ],
-      /nobody acquired it as u2.*--spec/,
+      /released by u2, which never acquired it.*--spec/,
     );
   });
 
@@ -156,8 +156,8 @@ describe('npm run check understands what operations act on', () => {
       values.map((value) => [1, 'dequeue', 'nil', value]);
     const swapped = [...put, ...take('2', '1')];
     const repeated = [...put, ...take('1', '2', '2')];
-    await asks(swapped, /right of an unordered-queue/);
-    await asks(repeated, /right of an at-least-once-queue/, '--guarantee', 'no-lost-writes');
+    await asks(swapped, /but valid for unordered-queue/);
+    await asks(repeated, /but valid for at-least-once-queue/, '--guarantee', 'no-lost-writes');
     assert.deepEqual(await judged(swapped, '--guarantee', 'no-lost-writes'), ['queue', true]);
     assert.deepEqual(await judged(swapped, '--spec', 'queue'), ['queue', false]);
     assert.deepEqual(await judged(swapped, '--spec', 'unordered-queue'), ['unordered-queue', true]);
@@ -184,9 +184,9 @@ describe('npm run check understands what operations act on', () => {
     ];
     assert.deepEqual(await judged(handed('6')), ['lock', true]);
     assert.deepEqual(await judged(handed('5')), ['lock', true]);
-    await asks(handed('4'), /wrong of a fenced-lock.*--spec/);
+    await asks(handed('4'), /invalid for fenced-lock.*--spec/);
     const kept = (token: string): Step[] => handed(token).filter(([, f]) => f === 'acquire');
-    await asks(kept('6'), /wrong of a lock, and right of a fenced-lock/);
+    await asks(kept('6'), /invalid for lock but valid for fenced-lock/);
     assert.deepEqual(await judged(kept('6'), '--spec', 'fenced-lock'), ['fenced-lock', true]);
     assert.deepEqual(await judged(kept('5')), ['lock', false]);
   });
@@ -204,7 +204,7 @@ describe('npm run check understands what operations act on', () => {
       [1, 'write', '2'],
       [2, 'read', 'nil', answer],
     ];
-    await asks(seen('[1 2]'), /lists of what was written one by one.*write-order/);
+    await asks(seen('[1 2]'), /written one at a time but read as lists.*write-order/);
     assert.deepEqual(await judged(seen('[1 2]'), '--spec', 'write-order'), ['write-order', true]);
     assert.deepEqual(await judged(seen('[2]'), '--spec', 'write-order'), ['write-order', false]);
   });
@@ -259,8 +259,8 @@ describe('npm run check understands what operations act on', () => {
       [...pushed, pop('2'), pop('1')],
       [...pushed, pop('1'), pop('2')],
     ];
-    await asks(last, /wrong of a queue, and right of a stack.*--spec/);
-    await asks(first, /wrong of a stack, and right of a queue.*--spec/);
+    await asks(last, /LIFO \(stack\), not FIFO.*--spec/);
+    await asks(first, /FIFO \(queue\), not LIFO.*--spec/);
     assert.deepEqual(await judged(last, '--spec', 'stack'), ['stack', true]);
     assert.deepEqual(await judged(first, '--spec', 'stack'), ['stack', false]);
     assert.deepEqual(await judged(first, '--spec', 'queue'), ['queue', true]);
@@ -270,7 +270,7 @@ describe('npm run check understands what operations act on', () => {
     const answered = (...answers: readonly string[]): Step[] =>
       answers.map((answer) => [0, 'inc', 'nil', answer]);
     assert.deepEqual(await judged(answered('1', '2')), ['summing-counter', true]);
-    await asks(answered('1', '1'), /numbers that are wrong as the sum.*--spec.*summing-counter/);
+    await asks(answered('1', '1'), /numbers that are not the running total.*--spec.*summing-counter/);
     assert.deepEqual(await judged(answered('1', '1'), '--spec', 'summing-counter'), [
       'summing-counter',
       false,
@@ -287,7 +287,7 @@ describe('npm run check understands what operations act on', () => {
     const path = fileIn(folder(), 'a.edn', edn(steps));
     const { exitCode, stderr } = await check(path, '--spec', 'register');
     assert.equal(exitCode, 1);
-    assert.match(stderr, /read answers {value: 5, version: 1} where write was asked for 5/);
+    assert.match(stderr, /read returned {value: 5, version: 1}, .* shape from 5, the value of write/);
     assert.deepEqual(await judged(steps, '--spec', 'versioned-register'), ['versioned-register', true]);
   });
 
@@ -295,7 +295,7 @@ describe('npm run check understands what operations act on', () => {
     const path = fileIn(folder(), 'a.edn', edn([[0, 'read', 'nil', ':nil']]));
     const { exitCode, stdout } = await check(path);
     assert.equal(exitCode, 2);
-    assert.match(stdout, /answered "nil", which nothing wrote; .* --initial '"nil"'/);
+    assert.match(stdout, /returned "nil", which was never written; .* --initial '"nil"'/);
     assert.deepEqual(
       await check(path, '--initial', '"nil"').then(({ exitCode, stderr }) => [exitCode, stderr]),
       [0, ''],

@@ -175,7 +175,7 @@ describe('npm run check on tables', () => {
     const path = file('a.csv', joined(renamed(table(50), 'who,what,which,that,then,t0,t1'), ','));
     await assert.rejects(
       check(path),
-      /a\.csv:2: expected columns for the operation, .* found who, what, which, that, then, t0, t1\. .*--columns f=NAME/,
+      /a\.csv:2: no column found for the operation, .* the columns are who, what, which, that, then, t0, t1\. .*--columns f=NAME/,
     );
     const columns = 'process=who,f=what,key=which,value=that,output=then,start=t0,end=t1';
     assert.equal((await rowOf(path, '--columns', columns)).valid, false);
@@ -183,12 +183,9 @@ describe('npm run check on tables', () => {
     assert.equal((await rowOf(path, '--columns', inOtherWords)).valid, false);
     await assert.rejects(
       check(path, '--columns', 'f=action'),
-      /a\.csv has no column 'action'; it has who, what/,
+      /a\.csv has no column 'action'; its columns are who, what/,
     );
-    await assert.rejects(
-      check(path, '--columns', 'what'),
-      /expects ROLE=NAME.*'what'; the roles are process, f/,
-    );
+    await assert.rejects(check(path, '--columns', 'what'), /ROLE=NAME pairs.*'what'; roles: process, f/);
   });
 
   it('takes nothing from a column without a name, and asks which of two columns is meant', async () => {
@@ -196,7 +193,10 @@ describe('npm run check on tables', () => {
     const named = (names: string): string => file('a.csv', [names, ...rows].join('\n'));
     // There is no key, and the number of a row is none.
     assert.equal((await rowOf(named(',client,op,value,start,end'))).valid, true);
-    await assert.rejects(check(named('value,client,op,value,start,end')), /a\.csv:1: .*'value' twice/);
+    await assert.rejects(
+      check(named('value,client,op,value,start,end')),
+      /a\.csv:1: duplicate column 'value'/,
+    );
   });
 
   it('keeps the text of cells, and every digit', async () => {
@@ -221,7 +221,10 @@ describe('npm run check on tables', () => {
       assert.equal(await read(written, seen), false, written);
     const neighbours = 'op,value,start,end\nwrite,9007199254740993,1,2\nread,9007199254740992,3,4\n';
     assert.equal((await rowOf(file('a.csv', neighbours))).valid, false);
-    await assert.rejects(read('1.76543E+18', '1'), /a\.csv:2: a spreadsheet has shortened 1\.76543E\+18/);
+    await assert.rejects(
+      read('1.76543E+18', '1'),
+      /a\.csv:2: 1\.76543E\+18 in \w+ was rounded by a spreadsheet/,
+    );
   });
 
   it('claims no order that coarse times do not prove', async () => {
@@ -260,17 +263,17 @@ describe('npm run check on tables', () => {
       assert.equal(await told(names, times), 'at most 1 version and 0.501 ms', times);
     assert.equal(await told('start,end', '1 2 3 4'), 'at most 1 version');
     assert.equal(await told('start_ms,latency_us', '0 999 1.5 500'), 'at most 1 version and 0.501 ms');
-    await assert.rejects(told('start,latency', '0 9 15 5'), /a\.csv:2: expected units in start and latency/);
+    await assert.rejects(told('start,latency', '0 9 15 5'), /a\.csv:2: start and latency need units/);
     // It may be midnight.
     await assert.rejects(
       told('start,end', '23:59:58 23:59:59 00:00:01 00:00:02'),
-      /a\.csv:3: expected a time in start, found "00:00:01": write all/,
+      /a\.csv:3: expected a time in start, found "00:00:01"\. Use one form/,
     );
     // 2 ms are after 1500 µs.
     assert.equal(await told('start_us,end_ms', '0 2 1500 3'), 'linearizable holds');
     await assert.rejects(
       told('start,end', '1ms 2ms 3 4'),
-      /a\.csv:3: expected a time in start, found 3: write all/,
+      /a\.csv:3: expected a time in start, found 3\. Use one form/,
     );
   });
 
@@ -294,7 +297,7 @@ describe('npm run check on tables', () => {
     assert.deepEqual(await judged('1,a,write,x,1', '2,a,cas,x,1 2', '3,a,read,x,2'), ['cas-register', true]);
     await assert.rejects(
       judged(...written, '1,a,vacuum,,'),
-      /a\.csv:5: expected reads, writes and appends .* "vacuum"/,
+      /a\.csv:5: expected a read, write or append .* "vacuum"/,
     );
   });
 
@@ -303,10 +306,10 @@ describe('npm run check on tables', () => {
     for (const [row, problem] of [
       ['read,1,soon,2', /a\.csv:3: expected a time in start, found "soon"/],
       ['read,1,"1,234",2', /a\.csv:3: expected a time in start, found "1,234"/],
-      ['read,1,5,2', /a\.csv:3: it ends before it begins/],
-      [',1,5,6', /a\.csv:3: expected the name of an operation in op/],
+      ['read,1,5,2', /a\.csv:3: the operation ends before it starts/],
+      [',1,5,6', /a\.csv:3: expected an operation name in op/],
       ['read,1,5,6,7', /a\.csv:3: expected 4 cells as in line 1, found 5/],
-      ['read,"1,5,6', /a\.csv:3: expected a quote that ends the cell/],
+      ['read,"1,5,6', /a\.csv:3: a quoted cell has no closing quote/],
     ] as const)
       await assert.rejects(check(file('a.csv', `${head}${row}\n`)), problem);
   });

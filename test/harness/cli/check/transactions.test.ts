@@ -113,10 +113,7 @@ describe('npm run check on transactions', () => {
   it('asks for the numbers of transactions where each has the same', async () => {
     const rows = (txn: number): string =>
       `client,tx,op,key,value,start,end\na,${txn},write,x,1,0,1\na,${txn},write,x,2,2,3\nb,${txn},read,x,2,4,5\n`;
-    await assert.rejects(
-      judged(rows(0), '--format', 'csv'),
-      /number of a transaction in tx, found 0 in every row/,
-    );
+    await assert.rejects(judged(rows(0), '--format', 'csv'), /transaction ids in tx, found 0 in every row/);
     assert.deepEqual(await judged(rows(1), '--format', 'csv'), ['rw-register', true]);
     const short = rows(1).replaceAll('write', 'w').replaceAll('read', 'r');
     assert.deepEqual(await judged(short, '--format', 'csv'), ['rw-register', true]);

@@ -40,7 +40,7 @@ describe('drains of queues', () => {
       [0, 2, 4, 5].map((index) => lineOf?.(index)),
       [1, 2, 3, 4],
     );
-    assert.match(warnings.join(), /q\.edn: its drains were expanded into dequeues/);
+    assert.match(warnings.join(), /q\.edn: drains were expanded into dequeues/);
   });
 
   it('find what is there, however it is ordered, and nothing else', () => {
@@ -60,11 +60,17 @@ describe('drains of queues', () => {
 
   it('that are none are refused with their line', () => {
     for (const [line, text] of [
-      ['[1 :ok :drain 5]', /q\.edn:6: expected the elements that a drain dequeued, found 5/],
+      ['[1 :ok :drain 5]', /q\.edn:6: expected a drain to return a list of elements, found 5/],
       ['[2 :ok :drain [1]]', /q\.edn:6: process 2 completes an operation that it never invoked/],
-      ['[1 :invoke :drain nil]', /q\.edn:6: process 1 invokes an operation before its previous one completed/],
-      ['[1 :invoke :enqueue 3]', /q\.edn:6: process 1 invokes an operation before its previous one completed/],
-      ['[1 :ok :enqueue 3]', /q\.edn:6: process 1 completes 'drain' as 'enqueue'/],
+      [
+        '[1 :invoke :drain nil]',
+        /q\.edn:6: process 1 invokes an operation before its previous one completed/,
+      ],
+      [
+        '[1 :invoke :enqueue 3]',
+        /q\.edn:6: process 1 invokes an operation before its previous one completed/,
+      ],
+      ['[1 :ok :enqueue 3]', /q\.edn:6: process 1 invoked 'drain' but completed 'enqueue'/],
     ] as const)
       assert.throws(
         () => read([...enqueued, '[1 :invoke :drain nil]', line]),

@@ -164,7 +164,7 @@ describe('EDN histories', () => {
       [...history.ops()].map(({ process }) => process),
       [1, 1, 7, 8, 8, 8, 8, 9],
     );
-    assert.match(warnings.join(), /process 1 is the first/);
+    assert.match(warnings.join(), /first: process 1\)/);
     assert.equal(history.operations.length, 5);
   });
 
@@ -224,7 +224,7 @@ describe('keys inside of values', () => {
   it('must then be in every answer', () => {
     refusedSplit(
       '[0 :invoke :read [1 nil]]\n[0 :ok :read 5]',
-      /h\.edn:2: the values of this history are \[key value\]; found 5/,
+      /h\.edn:2: expected \[key value\] like the other values in this history, found 5/,
     );
   });
 
@@ -240,13 +240,13 @@ describe('malformed EDN histories are refused, with the line', () => {
       'a vector without its end',
       `[${good}\n${good}\n`,
       1,
-      "a ']' that ends the history, found the end of the file",
+      "']' to close the history, found the end of the file",
     ],
     [
       'an operation without its end',
       `[${good}\n {:process 0`,
       2,
-      'found the end of the file in the middle of it',
+      'the rest of the operation, found the end of the file',
     ],
     ['a string without its end', `${good}\n{:process 0 :f "x`, 2, 'found the end of the file'],
     ['something after the end', `[${good}]\n\n${good}`, 3, 'nothing after the end of the history'],
@@ -258,15 +258,15 @@ describe('malformed EDN histories are refused, with the line', () => {
       'an unknown type',
       `${good}\n{:process 0\n :type :done}`,
       3,
-      "a type, :invoke, :ok, :fail or :info, found ':done}'",
+      "a type (:invoke, :ok, :fail or :info), found ':done}'",
     ],
     ['a type that is another string', '{:type "done"}', 1, 'found \'"done"}\''],
-    ['a process that is a text', '{:process "zero"}', 1, 'a whole number from 0 or a keyword'],
+    ['a process that is a text', '{:process "zero"}', 1, 'a non-negative integer or a keyword'],
     ['a process below 0', '{:process -1}', 1, "found '-1}'"],
     ['a process that is no integer', '{:process 1.5}', 1, "found '1.5}'"],
-    ['an f that is a number', '{:f 3}', 1, 'the name of an operation'],
-    ['a key without a value', '{:process 0 :type}', 1, 'a value after every key'],
-    ['a tuple that is too long', '[0 :invoke :read nil 5]', 1, "found '5]' beyond it"],
+    ['an f that is a number', '{:f 3}', 1, 'an operation name in :f'],
+    ['a key without a value', '{:process 0 :type}', 1, 'a value for the last key'],
+    ['a tuple that is too long', '[0 :invoke :read nil 5]', 1, "found an extra element: '5]'"],
     ['a tuple that is too short', '[0 :invoke]', 1, /expected a value, found '\]'/],
     ['binary', '{\x00\x01', 1, 'expected'],
   ];

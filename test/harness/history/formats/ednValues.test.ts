@@ -71,7 +71,7 @@ describe('EDN values as JSON', () => {
   const malformed: readonly (readonly [edn: string, word: string])[] = [
     ['1x', "expected a number, found '1x'"],
     ['007', "found '007'"],
-    ['"\\q"', 'the escapes of EDN'],
+    ['"\\q"', 'valid escape sequences'],
     ['\\nonsense', 'expected a character'],
     ['{:a}', "a value after the key 'a'"],
     ['#:user{:id 1 :user/id 2}', "found 'user/id' twice"],
@@ -113,11 +113,7 @@ describe('values that EDN tells apart and JSON does not', () => {
     ['[[:w :x 1]]', '[[:w "x" 1]]'],
   ] as const)
     it(`refuses ${one} beside ${other}`, () => {
-      refused(
-        event(0, 'invoke', one) + event(1, 'invoke', other),
-        2,
-        'found both, and they would be one value',
-      );
+      refused(event(0, 'invoke', one) + event(1, 'invoke', other), 2, 'found both; they would be equal');
       refused(event(0, 'invoke', other) + event(0, 'ok', one), 2, 'found both');
     });
 

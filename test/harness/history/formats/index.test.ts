@@ -108,7 +108,7 @@ describe('formats of histories', () => {
       () => readHistoryFile(other, edn),
       (error: unknown) =>
         error instanceof HistoryFileError &&
-        error.message === `${other}:3: process 0 completes 'read' as 'write'`,
+        error.message === `${other}:3: process 0 invoked 'read' but completed 'write'`,
     );
     const transaction = file('b.edn', '[0 :invoke :read [[:r 1 nil]]]\n[0 :info :read nil]\n');
     assert.equal(readHistoryFile(transaction, edn).history.operations.length, 1);
@@ -129,7 +129,7 @@ describe('formats of histories', () => {
         const path = file(name, keys.map(form).join(''));
         return readHistoryFile(path, recognisedFormat(path));
       };
-      assert.throws(() => readKeys('1', '"1"'), /the key 1 is a string/, name);
+      assert.throws(() => readKeys('1', '"1"'), /key 1 is a string/, name);
       for (const keys of [
         ['1', '2', '1'],
         ['"1"', '"x"', '2'],
@@ -151,7 +151,10 @@ describe('formats of histories', () => {
   });
 
   it('send those who come with a whole test of Jepsen to its history', () => {
-    assert.throws(() => recognisedFormat(file('test.jepsen', 'JEPSEN\0\0\0\x01')), /history\.edn, beside it/);
+    assert.throws(
+      () => recognisedFormat(file('test.jepsen', 'JEPSEN\0\0\0\x01')),
+      /the history\.edn next to it/,
+    );
   });
 
   it('a file that cannot be read is refused', () => {

@@ -113,7 +113,7 @@ describe('logs of Jepsen', () => {
     [
       'an operation that is a number',
       'INFO  jepsen.util - 0 :ok 5 nil',
-      /etcd\.log:2: expected the name of an operation/,
+      /etcd\.log:2: expected an operation name/,
     ],
     [
       'a number that is none',

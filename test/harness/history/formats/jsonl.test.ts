@@ -203,9 +203,12 @@ describe('a line of history.jsonl', () => {
 
   it('that could be taken for another one is refused with the reason', () => {
     const refusals: readonly (readonly [string | Buffer, RegExp])[] = [
-      [value('{"a":1,"a":2}'), /f:1: "a" stands twice in one object/],
-      [`${line().slice(0, -1)},"value":7}`, /f:1: "value" stands twice in one object/],
-      [line({ process: '9007199254740993' }), /f:1: process 9007199254740993 cannot be told from its neigh/],
+      [value('{"a":1,"a":2}'), /f:1: duplicate field "a"/],
+      [`${line().slice(0, -1)},"value":7}`, /f:1: duplicate field "value"/],
+      [
+        line({ process: '9007199254740993' }),
+        /f:1: process number 9007199254740993 cannot be represented exactly/,
+      ],
       [Buffer.from(value('"\xff"'), 'latin1'), /f:1: expected UTF-8 text/],
     ];
     for (const [text, problem] of refusals)

@@ -99,22 +99,24 @@ function parseLine(bytes: Buffer, index: number, place: number): Op {
     throw new HistoryFileError('f', place, problem);
   };
   const line = bytes.toString();
-  if (!isJson(line)) refuse('expected one event, a JSON object, on each line');
+  if (!isJson(line)) refuse('expected one JSON object per line');
   const found = parsed(line, refuse);
   if (isNotUtf8(bytes, found)) refuse('expected UTF-8 text');
   const event = usualForm(found, index);
   const { process } = fieldsOf(event);
   if (typeof process === 'string' && /^-?\d.*[NM]$/.test(process))
-    refuse(`process ${process.slice(0, -1)} cannot be told from its neighbours; number processes from 0`);
+    refuse(
+      `process number ${process.slice(0, -1)} cannot be represented exactly; number the processes from 0`,
+    );
   const problems = schemaProblems('history', event);
-  if (problems.length > 0) refuse(`not an event of a history: ${problems.join('; ')}`);
+  if (problems.length > 0) refuse(`invalid event: ${problems.join('; ')}`);
   const op = event as Op;
   if (op.index !== index)
     refuse(
-      `expected index ${index}, found ${op.index}: lines are missing or out of order; if it counts something else, leave it out, or give it another name`,
+      `expected index ${index}, found ${op.index}: lines are missing or out of order. If 'index' is not the position of the event, remove or rename it`,
     );
   if (op.process === 'nemesis' && op.type !== 'info')
-    refuse(`the nemesis writes only info, found ${op.type}`);
+    refuse(`nemesis events must have type info, found ${op.type}`);
   if (isDeeperThan(256, op.value)) refuse('the value is nested deeper than 256 levels');
   return op;
 }

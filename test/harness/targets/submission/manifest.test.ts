@@ -154,26 +154,26 @@ describe('submission.json', () => {
   command */
 }`);
     for (const part of [
-      'line 2, column 3: JSON has no comments',
-      'line 4, column 24: JSON has no comments',
-      'line 5, column 29: no comma belongs after the last one',
-      'line 5, column 31: no comma belongs after the last one',
-      'line 5, column 33: JSON has no comments',
+      'line 2, column 3: JSON does not allow comments',
+      'line 4, column 24: JSON does not allow comments',
+      'line 5, column 29: JSON does not allow a trailing comma',
+      'line 5, column 31: JSON does not allow a trailing comma',
+      'line 5, column 33: JSON does not allow comments',
       'did you mean "eventual"?',
     ])
       assert.ok(message.includes(part), `${part} in\n${message}`);
     for (const [text, what] of [
-      [`{ 'name': "x" }`, 'line 1, column 3: names and texts stand in straight double quotes'],
-      ['{ “name”: "x" }', 'names and texts stand in straight double quotes'],
-      ['{ name: "x" }', 'column 3: name has to stand in double quotes'],
-      ['{\n"name": "x"\n"run": [] }', 'line 3, column 1: a comma or a colon is missing before this'],
-      ['{ "durable": False }', 'JSON writes true, false and null'],
-      ['{ "name": "x\n" }', 'column 11: this text has no end on its line'],
-      ['{ "name": "x" } }', 'column 17: "}" does not belong here'],
-      ['{ "name": "x\ty" }', 'column 11: this text holds a tab'],
-      ['{ "run": ["a]", "b" }', 'column 21: a ] is missing before this'],
+      [`{ 'name': "x" }`, 'line 1, column 3: field names and strings need straight double quotes'],
+      ['{ “name”: "x" }', 'field names and strings need straight double quotes'],
+      ['{ name: "x" }', 'column 3: name must be in double quotes'],
+      ['{\n"name": "x"\n"run": [] }', 'line 3, column 1: missing comma or colon before this position'],
+      ['{ "durable": False }', 'use true, false and null in JSON'],
+      ['{ "name": "x\n" }', 'column 11: this string is not closed on its line'],
+      ['{ "name": "x" } }', 'column 17: unexpected character "}"'],
+      ['{ "name": "x\ty" }', 'column 11: this string contains a tab'],
+      ['{ "run": ["a]", "b" }', 'column 21: missing ] before this position'],
       ['['.repeat(50_000), 'nested too deeply'],
-      ['{ "env": { "A": "b" ] }', 'column 21: a } is missing before this'],
+      ['{ "env": { "A": "b" ] }', 'column 21: missing } before this position'],
     ] as const)
       assert.ok(refusalOf(text).includes(what), `${what} in\n${refusalOf(text)}`);
   });
@@ -277,7 +277,7 @@ describe('submission.json', () => {
 
   it('refuses what has another form, and keeps its temper', () => {
     for (const [wrong, word] of [
-      ['{"name": ', 'line 1, column 10: the file ends too early'],
+      ['{"name": ', 'line 1, column 10: unexpected end of file'],
       ['', 'the file is empty'],
       [[], 'must be an object'],
       [null, 'must be an object'],
