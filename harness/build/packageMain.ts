@@ -59,6 +59,6 @@ async function describeLibrary(): Promise<void> {
   await fs.outputJson('dist/package.json', Object.fromEntries(entries), { spaces: 2 });
   await fs.copy('LICENSE', 'dist/LICENSE');
   // The pages that the manual links to are not in this package.
-  const manual = await fs.readFile('harness/library.md', 'utf8');
+  const manual = await fs.readFile('harness/docs/library.md', 'utf8');
   await fs.writeFile('dist/README.md', manual.replaceAll(/\[([^\]]+)\]\([^)]+\)/g, '$1'));
 }

@@ -229,7 +229,7 @@ describe('the installed package', () => {
 });
 
 /** The programs that the manual of the library shows. */
-const shown = [...readFileSync('harness/library.md', 'utf8').matchAll(/```js\n([\s\S]*?)```/g)].map(
+const shown = [...readFileSync('harness/docs/library.md', 'utf8').matchAll(/```js\n([\s\S]*?)```/g)].map(
   ([, program = '']) => program,
 );
 
