@@ -44,7 +44,7 @@ export function isRefusal(output: Output): boolean {
 export interface SequentialSpec<S = unknown> {
   readonly name: string;
   readonly meaning: string;
-  /** The operations and the forms of their values, for `check --help` and for people who record histories. */
+  /** The operations and the forms of their values, for `check --list` and for people who record histories. */
   readonly operations: readonly { readonly f: string; readonly invoked: string; readonly answered: string }[];
   /** The state before the first operation; `initial` overrides the default where the spec allows. */
   init(initial?: Json): S;

@@ -112,7 +112,7 @@ function describeLevels({ verdicts, ...found }: LevelsFound, isRequested: boolea
     byReason.set(reason, [...(byReason.get(reason) ?? []), level]);
   }
   return [
-    `  strongest guarantee that holds: ${strongestHeld.length > 0 ? strongestHeld.join(', ') : 'none'}`,
+    `  strongest that held: ${strongestHeld.length > 0 ? strongestHeld.join(', ') : 'none'}`,
     ...[...byReason].map(([reason, levels]) => `  unknown for ${listed(levels, 'and')}: ${reason}`),
   ];
 }
