@@ -118,7 +118,7 @@ export function shapeMismatch(history: History, { name }: SequentialSpec, initia
     seen.add(2 * id + Number(isShown));
     const value = events.values.get(id);
     if (isShown && flow.isList && formOf(value) !== undefined && !Array.isArray(value) && !siblingsIn(value))
-      return `${flow.show} returned ${describeValue(value)}, but ${name} expects a list such as [1,2]`;
+      return `${flow.show} returned ${describeValue(value)}, but for ${name} it must be a list such as [1,2]`;
     if (isShown) noteAll(shown, value, flow.isList ?? false);
     else noteAll(put, value, operation === 'cas');
     // The first response usually settles it.

@@ -119,7 +119,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       for (const list of ['a,b', 'a; b', '[a, b]', '{a b}', "['a', 'b']"])
         assert.equal(await read(list), true, list);
       for (const less of ['a', '{}', 'set()', "{'a'}"]) assert.equal(await read(less), false, less);
-      await assert.rejects(read('ab'), /the value of a set must be a list/);
+      await assert.rejects(read('ab'), /must be a list/);
     }
   });
 
