@@ -279,7 +279,7 @@ describe('the judge', () => {
     const noRead = parseDrawing('p0  |- x: write 1 -|  |- x: read -x').history;
     const results = judge(input({ linearizable: good }, { history: noRead }));
     assert.equal(results.valid, 'unknown');
-    assert.match(results.reasons.join(), /no read \(1 failed, 0 open\) ever succeeded/);
+    assert.match(results.reasons.join(), /no read \(1 failed, 0 unknown\) ever succeeded/);
     assert.equal(judge(input({}, { claims: [] })).valid, 'unknown');
   });
 

@@ -35,7 +35,7 @@ const anomalies: readonly Anomaly[] = [
     set: ['r=1', 'w=1'],
     guarantee: 'regular',
     profile: 'slow',
-    explanation: /answered/,
+    explanation: /returned/,
   },
   {
     what: 'without write-back a read sees the new value, and the next one the old',
@@ -64,7 +64,7 @@ const anomalies: readonly Anomaly[] = [
     guarantee: 'linearizable',
     profile: 'partition',
     nodes: 5,
-    explanation: /answered/,
+    explanation: /returned/,
   },
   {
     what: 'level ONE reads what is old',
