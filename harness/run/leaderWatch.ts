@@ -32,7 +32,7 @@ const aheadMs = 40;
 const withoutRoute: readonly number[] = [404, 405, 501];
 /** While somebody waits for an answer, nodes are asked so often. */
 const urgentPollMs = 60;
-/** This many writes, all acknowledged by one node, outweigh an assumption about the leader. */
+/** How many writes are examined to infer the leader. */
 const inferenceWrites = 8;
 
 export class LeaderWatch {
@@ -73,17 +73,18 @@ export class LeaderWatch {
   }
 
   /**
-   * Corrects the assumed leader of a program that does not report one. If the first writes of concurrent clients are all
-   * acknowledged by the same other node, that node leads. Followers that forward writes leave the assumption as it is.
+   * Corrects the assumed leader of a program that does not report one. While the first writes are all acknowledged by the
+   * same node, that node leads. If several nodes acknowledge them, followers forward writes and the assumption stands.
    */
   observe({ type, f, node }: Op): void {
     const { assumed, nodes, onChange } = this.options;
     const isWrite = type === 'ok' && f !== 'read' && f !== 'leader';
     if (assumed === undefined || this.elections > 0 || !isWrite || node === undefined) return;
-    if (this.writers.length >= inferenceWrites || this.writers.push(node) < inferenceWrites) return;
-    if (node === this.leader || !nodes().includes(node) || this.writers.some((writer) => writer !== node))
-      return;
-    this.leader = node;
+    if (this.writers.length >= inferenceWrites || this.writers.push(node) === 1) return;
+    const isOnlyWriter = nodes().includes(node) && this.writers.every((writer) => writer === node);
+    const leader = isOnlyWriter ? node : assumed;
+    if (leader === this.leader) return;
+    this.leader = leader;
     onChange?.();
   }
 

@@ -43,9 +43,10 @@ describe('the leader watch', () => {
       return leaders.leader;
     };
     assert.equal(leaderAfter([3, 3, 3, 3, 3, 3, 3, 3]), 'n3');
-    assert.equal(leaderAfter([3, 3]), 'n1');
+    assert.equal(leaderAfter([3]), 'n1');
+    assert.equal(leaderAfter([3, 3]), 'n3');
     assert.equal(
-      leaderAfter([3, 2, 3, 3, 3, 3, 3, 3, 3, 3, 3]),
+      leaderAfter([3, 3, 2, 3, 3, 3, 3, 3, 3, 3, 3]),
       'n1',
       'followers that forward also acknowledge',
     );
