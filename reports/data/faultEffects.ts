@@ -1,4 +1,4 @@
-/** What clients noticed of each fault: how many operations ended well per second while it was active, and otherwise. */
+/** The effect of each fault on clients: throughput and failure rate while it was active, and while no fault was. */
 import type { Band } from './bands.ts';
 import type { ReportView } from './view.ts';
 

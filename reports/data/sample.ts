@@ -1,6 +1,6 @@
 /**
- * A picture without script has room for some two thousand marks. When there are more operations, the ones that a reader
- * would miss stay: all that violations name, the slowest of every moment, then the rare outcomes, then an even share.
+ * Samples the operations for the static plot, which holds about 2,000 marks. It keeps, in this order, those named by
+ * violations, the slowest of each interval, rare outcomes, and an even spread of the rest.
  */
 import type { Outcome } from './describe.ts';
 import type { TimedOperation } from './view.ts';

@@ -1,7 +1,6 @@
 /**
- * Text that others wrote (values of nodes and clients, error messages) as text that can be looked at: what is invisible
- * or changes the direction of reading is spelled out, and what is too long is cut where everybody sees it. Escaping for
- * HTML is the renderer's work (preact); this is about what the reader believes to see.
+ * Sanitises untrusted text, such as values and error messages from nodes. Invisible and bidirectional characters are
+ * written as escapes, and long text is visibly truncated. HTML escaping is left to the renderer.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
@@ -23,18 +22,18 @@ export function visible(text: string, lengthMax: number = valueLengthMax): strin
   return `${shown} ${more} more characters`;
 }
 
-/** As much of it, on one line, of what stands in full beside it: in a tooltip, in a table. */
+/** The same without the count, for text that is shown in full elsewhere. */
 export function beginning(text: string, lengthMax: number): string {
   if (text.length <= lengthMax) return text.replace(hidden, spellOut);
   return `${text.slice(0, cutAt(text, lengthMax)).replace(hidden, spellOut)}…`;
 }
 
-/** No character is cut in two. */
+/** Never splits a surrogate pair. */
 function cutAt(text: string, lengthMax: number): number {
   return isHighSurrogate(text.charCodeAt(lengthMax - 1)) ? lengthMax - 1 : lengthMax;
 }
 
-/** Lines for a terminal, whole: nothing in them moves its cursor, colours it, or turns the direction of reading. */
+/** Text for a terminal, not truncated. It cannot move the cursor, set colours or change the text direction. */
 export function legible(text: string): string {
   const spelled = (character: string): string => (/[\n\t]/.test(character) ? character : spellOut(character));
   return text.replaceAll('\r\n', '\n').replace(hidden, spelled);

@@ -1,6 +1,6 @@
 /**
- * What all panels draw from: the run, and what is derived from its history once. A history that cannot be paired (it
- * was recorded elsewhere, or cut) still gets a page: the verdict stands, and the page says what is wrong.
+ * The data that all panels share: the run, and what is derived from its history. A malformed history still gets a page,
+ * with the verdict and the error.
  */
 import type { RunConfig } from '../../harness/contract/config.ts';
 import { MalformedHistory, operationsOf, type Op, type Operation } from '../../harness/contract/event.ts';
@@ -21,7 +21,7 @@ export interface ReportInput {
   readonly meanings?: Readonly<Record<string, string>>;
   /** What a node had printed by a time of the run, if that is known. */
   readonly printedBy?: (node: string, timeNs: number) => PrintedLines | undefined;
-  /** What became of messages, where the harness carried them. */
+  /** The message log, if the harness carried the messages. */
   readonly messages?: FindMessages;
 }
 

@@ -12,7 +12,7 @@ export const shownMax = 16;
 /** A client that polls a key must not fill the picture. */
 const perProcessMax = 3;
 const offendingMax = 12;
-/** What began after the violation explains little. */
+/** Operations that started after the violation explain little. */
 const laterMax = 2;
 
 export interface ViolationWindow {
@@ -72,13 +72,13 @@ function transactionsOn(key: string, { operations }: ReportView): number {
 const minimalMax = 24;
 
 /**
- * The minimal sub-history alone; `ofKey` counts all of its operations. Undefined if there is none, or if it is the long
- * list of additions behind a counter or a set, where the witness says more than a sample would.
+ * The minimal sub-history alone; `ofKey` counts all of its operations. For a counter or a set it is a long list of
+ * additions: a missing element is shown by the checker's proof instead, and a wrong sum not at all.
  */
 export function minimalWindowOf(found: FoundAnomaly): ViolationWindow | undefined {
-  const { minimal, diagnosis } = found;
-  const isBulky = diagnosis.witness.kind !== 'other' && minimal.length > offendingMax;
-  if (minimal.length === 0 || isBulky) return undefined;
+  const { witness } = found.diagnosis;
+  const minimal = witness.kind === 'stale' && witness.isElement ? found.offending : found.minimal;
+  if (minimal.length === 0 || (witness.kind !== 'other' && minimal.length > offendingMax)) return undefined;
   const [culprit] = namedIn(found);
   const shown = [...nearest(minimal, culprit, minimalMax)].sort((a, b) => a.index - b.index);
   return { shown, offending: new Set(culprit ? [culprit] : []), culprit, ofKey: minimal.length };

@@ -1,4 +1,4 @@
-/** A run cut into windows of equal length: how many operations ended in each, how, and how long the good ones took. */
+/** Splits a run into equal time windows, each with its counts by outcome and the latencies of successful operations. */
 import type { TimedOperation } from './view.ts';
 
 export interface Window {

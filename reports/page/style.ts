@@ -42,8 +42,8 @@ header.undecided{border-top-color:var(--undecided)}
 .valid h1{color:var(--good)}
 .invalid h1{color:var(--bad)}
 .undecided h1{color:var(--undecided)}
-.lead{font-size:1.05rem;margin:.35rem 0 0;overflow-wrap:anywhere;max-width:75ch}
-.advice{margin:.7rem 0 0;max-width:80ch}
+.lead{font-size:1.05rem;margin:.35rem 0 0;overflow-wrap:anywhere;max-width:95ch}
+.advice{margin:.7rem 0 0;max-width:105ch}
 .advice>div{display:grid;grid-template-columns:6.5rem 1fr;gap:0 12px;padding:2px 0}
 .advice dt{color:var(--muted)}
 .advice dd{margin:0;overflow-wrap:anywhere}
@@ -62,7 +62,7 @@ header.undecided{border-top-color:var(--undecided)}
 .outcomes small{color:var(--muted)}
 .repro{display:flex;flex-wrap:wrap;gap:8px 12px;align-items:center;margin-top:14px;padding:9px 12px;background:var(--ground);border:1px solid var(--line);border-radius:7px}
 .repro span{color:var(--muted);font-size:.85rem}
-.repro code{flex:1 1 20rem;overflow-wrap:anywhere;user-select:all}
+.repro code{flex:1 1 20rem;font-size:.85rem;overflow-wrap:anywhere;user-select:all}
 button{font:inherit;font-size:.85rem;color:var(--ink);background:var(--panel);border:1px solid var(--muted);border-radius:6px;padding:3px 12px;cursor:pointer}
 
 .violation{border-top:1px solid var(--line);margin-top:14px;padding-top:2px}
@@ -121,7 +121,7 @@ summary{cursor:pointer;color:var(--link)}
 .plot-edge{fill:none;stroke:var(--line)}
 .grid{stroke:var(--grid)}
 .tick-mark{stroke:var(--muted)}
-.band-label{font-size:11.5px;paint-order:stroke;stroke:var(--panel);stroke-width:4px;stroke-linejoin:round;pointer-events:none}
+.band-label{font-size:11.5px;paint-order:stroke;stroke:var(--panel);stroke-width:9px;stroke-linejoin:round;pointer-events:none}
 .hidden{display:none}
 .violation-line{stroke:var(--bad);stroke-width:1.5;stroke-dasharray:5 3;fill:none;vector-effect:non-scaling-stroke}
 .heal-line{stroke:var(--muted);stroke-width:1;stroke-dasharray:2 3;fill:none;vector-effect:non-scaling-stroke}

@@ -68,7 +68,12 @@ function CheckTable({
             <tr key={name}>
               <th scope="row">{visible(name, 60)}</th>
               <td>
-                <VerdictBadge valid={verdict.valid} />
+                {/* Staleness is a measurement: it never fails, however many reads were stale. */}
+                {name === 'staleness' && verdict.valid === true ? (
+                  'measured'
+                ) : (
+                  <VerdictBadge valid={verdict.valid} />
+                )}
               </td>
               <td>
                 {visible(meanings[name] ?? '', 400)}

@@ -1,4 +1,4 @@
-/** Where and how it ran: machine, versions, the whole configuration and the schedule of faults. */
+/** Where and how it ran: machine, versions, the configuration and the fault schedule. */
 import type { JSX } from 'preact';
 import { duration, plural, words } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';

@@ -10,7 +10,7 @@ import type { ReportView } from '../data/view.ts';
 
 /** In units of the picture; the page scales it to the width of the window. */
 export const width = 1160;
-/** As wide as the longest name of a fault. */
+/** Wide enough for the longest fault name. */
 export const left = 108;
 export const right = 74;
 export const plotWidth = width - left - right;
@@ -48,7 +48,7 @@ export interface FrameProps {
   readonly stage: Stage;
   readonly id: string;
   readonly title: string;
-  /** What the picture shows, in a sentence with its main figures, for those who do not see it. */
+  /** A one-sentence description with the main numbers, for screen readers. */
   readonly description: string;
   readonly height: number;
   readonly yTicks: readonly YTick[];

@@ -87,7 +87,7 @@ export function layOut(operations: readonly TimedOperation[], options: LaneOptio
   };
 }
 
-/** An unclear outcome may take effect at any later time; its completion bounds nothing. */
+/** An unknown outcome may take effect at any later time; its completion bounds nothing. */
 export function isUnending({ outcome }: TimedOperation): boolean {
   return outcome === 'info' || outcome === 'open';
 }

@@ -1,4 +1,4 @@
-/** The longest order that is still legal, through the bars of a picture of lanes. */
+/** The longest valid order, drawn through the bars of a lane diagram. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { beginning, visible } from '../data/text.ts';
@@ -8,8 +8,8 @@ import { barTop, laneHeight, type LaneLayout } from './lanes.ts';
 const stateLengthMax = 14;
 
 /**
- * The linearization points: each as far left as its operation and the point before it allow. They exist, because the
- * order is legal; where a step lies outside the picture it is passed over.
+ * Each linearization point is as far left as its operation and the previous point allow. Steps outside the diagram are
+ * skipped.
  */
 export function LegalOrder({
   layout,
@@ -40,7 +40,7 @@ export function LegalOrder({
         <g key={step} transform={`translate(${round(px)} ${round(y)})`}>
           <circle r={4} />
           <text class="step" x={7} y={-4}>
-            <tspan class="step-number">{step}</tspan> {beginning(state, stateLengthMax)}
+            <tspan class="step-number">{step}:</tspan> {beginning(state, stateLengthMax)}
           </text>
           <title>
             {said(`step ${step} of the longest valid order; the state is then ${visible(state, 200)}`)}

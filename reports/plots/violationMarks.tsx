@@ -38,7 +38,8 @@ export function ViolationMarks({
           violations
         </text>
         <rect class="plot-edge" width={plotWidth} height={34} />
-        {located.map(({ number, timeNs, ...found }) => (
+        {/* The first violation is drawn last, so that its neighbours do not cover it. */}
+        {located.toReversed().map(({ number, timeNs, ...found }) => (
           <a key={number} href={number <= detailed ? `#violation-${number}` : '#violations'}>
             <g
               class="violation-mark"

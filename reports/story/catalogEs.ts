@@ -106,8 +106,8 @@ const answering: Catalog = [
     '{a} accepts connections, but never responded (<b>)',
     '{a} acepta conexiones, pero no respondió a nadie (<b>)',
   ],
-  ['{a} returned an error for every request', '{a} no respondió con éxito a ninguna petición'],
-  ['{a} returned an error for every request (<b>)', '{a} no respondió con éxito a ninguna petición (<b>)'],
+  ['{a} returned an error for every request', '{a} no respondió con éxito a ninguna solicitud'],
+  ['{a} returned an error for every request (<b>)', '{a} no respondió con éxito a ninguna solicitud (<b>)'],
   ['connection broken: <a>', 'conexión rota: <a>'],
   ['connection refused', 'conexión rechazada'],
   [
@@ -243,14 +243,14 @@ const files: Catalog = [
   ],
   [
     "has an unknown property '{a}'; did you mean '{b}'?",
-    "tiene un miembro desconocido '{a}'; ¿querías decir '{b}'?",
+    "tiene un campo desconocido '{a}'; ¿querías decir '{b}'?",
   ],
-  ["has an unknown property '{a}'", "tiene un miembro desconocido '{a}'"],
+  ["has an unknown property '{a}'", "tiene un campo desconocido '{a}'"],
   [
     "{c} has an unknown property '{a}'; did you mean '{b}'?",
-    "{c} tiene un miembro desconocido '{a}'; ¿querías decir '{b}'?",
+    "{c} tiene un campo desconocido '{a}'; ¿querías decir '{b}'?",
   ],
-  ["{c} has an unknown property '{a}'", "{c} tiene un miembro desconocido '{a}'"],
+  ["{c} has an unknown property '{a}'", "{c} tiene un campo desconocido '{a}'"],
   ['it lacks {a}', 'falta {a}'],
   ['{a} lacks {b}', 'a {a} le falta {b}'],
   ['options: option "{a}" must be <b>, not {c}', 'options: la opción "{a}" tiene que ser <b>, no {c}'],
@@ -280,7 +280,7 @@ const files: Catalog = [
   ['more than {a}', 'más de {a}'],
   ['items', 'elementos'],
   ['characters', 'caracteres'],
-  ['properties', 'miembros'],
+  ['properties', 'campos'],
   [
     'model "{a}" is unknown; did you mean "{b}"? available models: {c}',
     'el modelo "{a}" no existe; ¿querías decir "{b}"? modelos disponibles: {c}',

@@ -6,7 +6,7 @@ import { sameValue } from '../../harness/specs/describe.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { RunContext } from './context.ts';
 import type { Proof } from './findWitness.ts';
-import { isBefore, isolationOf, isRead, missingFrom, observationOf, readNames } from './observations.ts';
+import { isBefore, isolationOf, isRead, observationOf, readNames } from './observations.ts';
 import { writesOf } from './registers.ts';
 import { crashesBetween, faultNearWrite, hits, skewDuring } from './relevantFault.ts';
 import type { Divergence, Observation, StaleRead, Witness, WrongOutcome, WrongSum } from './witness.ts';
@@ -125,8 +125,9 @@ function ofLostWrite({ read, newer, isElement }: StaleRead, context: RunContext)
 function ofDivergence({ read, other, missing, write }: Divergence, context: RunContext): Cause | undefined {
   const { bands, empty } = context;
   if (context.isUnreplicated || empty.nodes.has(read.node)) return 'no-replication';
-  // A follower with entries that the others lack has a conflicting log, which resending would not repair.
-  if (write === undefined || (hasLeader(context) && missingFrom(other.value, read.value).length > 0))
+  // After a change of leader, a follower may have a conflicting log, which resending would not repair.
+  const leaders = new Set(bands.flatMap(({ leader }) => leader ?? []));
+  if (write === undefined || context.architecture === 'raft' || (hasLeader(context) && leaders.size > 1))
     return undefined;
   const isAbsent = read.value === null || missing.length > 0;
   const fault = faultNearWrite(write, read, bands)?.band;

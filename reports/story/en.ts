@@ -195,7 +195,6 @@ export const en: Sentences = {
       cause: 'a write that a node missed is never sent again',
       fix: {
         any: 'retry until every peer confirms, or exchange state periodically (anti-entropy)',
-        raft: "retry AppendEntries from each follower's nextIndex until its log matches",
         'leader-follower': "track each follower's position in the log, and resend from there",
         quorum: 'repair stale replicas with read repair, hinted handoff or anti-entropy',
         crdt: 'send the full state periodically; merging the same state twice is harmless',

@@ -217,7 +217,6 @@ export const es: Sentences = {
       cause: 'una escritura que no llegó a un nodo nunca se reenvía',
       fix: {
         any: 'reintenta hasta que cada nodo confirme, o intercambia el estado periódicamente (anti-entropía)',
-        raft: 'reintenta AppendEntries desde el nextIndex de cada seguidor hasta que su log coincida',
         'leader-follower': 'registra la posición de cada seguidor en el log, y reenvía desde ahí',
         quorum: 'repara las réplicas atrasadas con read repair, hinted handoff o anti-entropía',
         crdt: 'envía el estado completo periódicamente; fusionar dos veces el mismo estado no hace daño',

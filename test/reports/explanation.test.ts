@@ -287,6 +287,11 @@ describe('the explanation of a lost write', () => {
       'n3 did not return 28 in the final read, although n1 had acknowledged add 28. n1 was partitioned from the majority 16 ms after add 28.',
     );
     assert.equal(cause, 'lost-in-failover');
+    assert.equal(
+      minimalWindowOf(explain(drawing, { kind }).found)?.shown.length,
+      2,
+      'the diagram shows both',
+    );
   });
 
   it('blames volatile state only if the writer crashed after the write', () => {
@@ -334,6 +339,11 @@ describe('the explanation of replicas that diverge', () => {
     );
     assert.deepEqual([cause, marked], ['no-retransmission', 'n2']);
     assert.equal(explain(drawing, scenario).cause, 'no-replication');
+    assert.equal(
+      explain(drawing, { ...scenario, bands, model: 'raft' }).cause,
+      undefined,
+      'logs may conflict',
+    );
   });
 
   it('lists the elements that a node lacks', () => {
