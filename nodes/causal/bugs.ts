@@ -9,8 +9,8 @@ import { covers, entryOf } from './vector.ts';
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'dependencies-ignored',
-    mistake: "a write is applied when it is its origin's next one, whatever it depends on",
-    revealedBy: 'causally-closed and ccv, when messages of different nodes overtake each other',
+    mistake: 'applies writes in the order of their origin, without waiting for their dependencies',
+    revealedBy: 'causally-closed and ccv, when messages from different nodes are reordered',
     // Else the cause may come by way of another node first.
     options: { syncInterval: 2000 },
     rules: {
@@ -19,36 +19,35 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'own-writes-only-as-dependencies',
-    mistake: 'a write depends on what its own node wrote before, not on what was read there',
-    revealedBy: 'writes-know-their-past and ccv, when messages of different nodes overtake each other',
+    mistake: 'a write depends only on earlier writes of its own node, not on what was read there',
+    revealedBy: 'writes-know-their-past and ccv, when messages from different nodes are reordered',
     // Else the cause may come by way of another node first.
     options: { syncInterval: 2000 },
     rules: { dependenciesOf: (applied, self) => ({ [self]: entryOf(applied, self) }) },
   },
   {
     name: 'context-ignored',
-    mistake: 'a node answers though it has not applied what the session has seen',
-    revealedBy: 'ccv with sessions=roaming, when a session comes to a node that is behind',
+    mistake: 'a node responds before it has applied what the session has seen',
+    revealedBy: 'ccv with sessions=roaming, when a session moves to a lagging node',
     options: { sessions: 'roaming' },
     rules: { mayAnswer: () => true },
   },
   {
     name: 'lamport-not-advanced-on-receive',
-    mistake:
-      'the Lamport clock counts the writes that its node takes, and heeds none that come from elsewhere',
-    revealedBy: 'writes-know-their-past and ccv: a write loses to what its client had read',
+    mistake: 'the Lamport clock advances on local writes only',
+    revealedBy: 'writes-know-their-past and ccv: a write loses to a value that its client had read',
     rules: { lamportAfter: (lamport) => lamport },
   },
   {
     name: 'applied-vector-not-journaled',
-    mistake: 'a compacted journal has the versions, not the vector that says what they stand for',
-    revealedBy: 'vector-forward and numbered-once, when nodes crash: sequence numbers are given again',
+    mistake: 'journal compaction keeps the versions but drops the vector of applied writes',
+    revealedBy: 'vector-forward and numbered-once, when a restarted node reuses sequence numbers',
     options: { keptWrites: 1 },
     rules: { vectorToJournal: () => ({}) },
   },
   {
     name: 'gap-skipped',
-    mistake: 'a write is applied though earlier ones of its origin are missing; these never are any more',
+    mistake: 'applies a write although earlier writes of its origin are missing, and never applies those',
     revealedBy: 'causally-closed, ccv and convergence, when messages are lost',
     options: { syncInterval: 2000 },
     rules: {
@@ -58,14 +57,14 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'last-arrival-wins',
-    mistake: 'of concurrent writes the one that is applied last stays',
-    revealedBy: 'same-vector-same-state and convergence, when two nodes write a key at the same time',
+    mistake: 'among concurrent writes, the last to arrive wins',
+    revealedBy: 'same-vector-same-state and convergence, when two nodes write a key concurrently',
     rules: { wins: () => true },
   },
   {
     name: 'state-overwrites',
-    mistake: 'versions of a transferred state replace those that are there, later ones too',
-    revealedBy: 'versions-forward and ccv, when a node that was cut off took writes meanwhile',
+    mistake: 'a state transfer overwrites newer local versions',
+    revealedBy: 'versions-forward and ccv, when a partitioned node has accepted writes',
     options: { keptWrites: 1 },
     rules: { winsOfState: () => true },
   },

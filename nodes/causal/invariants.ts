@@ -11,7 +11,7 @@ import { covers, entryOf, textOfVector, withEntry, type Vector } from './vector.
 const vectorForward: Invariant<CausalProtocol> = {
   name: 'vector-forward',
   source: 'Ahamad et al. 1995, §3',
-  meaning: 'what a node has applied stays applied, over restarts too',
+  meaning: 'an applied write stays applied, even after a restart',
   observer: () => {
     const shown = new Map<NodeId, Vector>();
     return ({ node, status: { applied } }) => {
@@ -26,8 +26,7 @@ const vectorForward: Invariant<CausalProtocol> = {
 const causallyClosed: Invariant<CausalProtocol> = {
   name: 'causally-closed',
   source: 'Lloyd et al. 2011, §3.1; Bailis et al. 2013, §3.1 (causal cut)',
-  meaning:
-    'whoever has applied a write has applied all that it depends on, and no write of a node before its earlier ones',
+  meaning: 'a node applies a write only after its dependencies and all earlier writes of its origin',
   observer: () => {
     const dependencies = new Map<string, Vector>();
     const shown = new Map<NodeId, Vector>();
@@ -62,7 +61,7 @@ function hasJumped(before: Vector, after: Vector, writes: readonly Write[]): boo
 const writesKnowTheirPast: Invariant<CausalProtocol> = {
   name: 'writes-know-their-past',
   source: 'Lamport 1978 (clock condition); Lloyd et al. 2011, §3.1',
-  meaning: 'a write depends on all that its node had applied, and is later than all of it',
+  meaning: 'a write depends on everything its node had applied, and has a higher Lamport timestamp',
   observer: () => {
     const shown = new Map<NodeId, { applied: Vector; lamport: number }>();
     return ({ node, status }) => {
@@ -84,7 +83,7 @@ const writesKnowTheirPast: Invariant<CausalProtocol> = {
 const numberedOnce: Invariant<CausalProtocol> = {
   name: 'numbered-once',
   source: 'Terry et al. 1994, §4 (identifiers of writes)',
-  meaning: 'a sequence number of a node stands for one write, at all nodes and over restarts',
+  meaning: 'an origin and sequence number identify one write, on all nodes and across restarts',
   observer: () => {
     const known = new Map<string, string>();
     return ({ node, status: { writes } }) => {
@@ -103,7 +102,7 @@ const numberedOnce: Invariant<CausalProtocol> = {
 const versionsForward: Invariant<CausalProtocol> = {
   name: 'versions-forward',
   source: "Lloyd et al. 2011, §3.3 (Thomas's write rule)",
-  meaning: 'what a node holds of a key is only replaced by what is later in the order of all writes',
+  meaning: 'a version is only replaced by one that is later in the total order of writes',
   observer: () => {
     const held = new Map<NodeId, Map<string, Version>>();
     return ({ node, status: { changed } }) => {
@@ -123,7 +122,7 @@ const versionsForward: Invariant<CausalProtocol> = {
 const sameVectorSameState: Invariant<CausalProtocol> = {
   name: 'same-vector-same-state',
   source: 'Lloyd et al. 2011, §3.2 (convergent conflict handling)',
-  meaning: 'nodes that have applied the same writes hold the same, in whatever order they came',
+  meaning: 'nodes that have applied the same writes have the same state',
   observer: () => {
     const digests = new Map<string, { digest: number; node: NodeId }>();
     const replicas = new Map<NodeId, { stamps: Map<string, string>; digest: number }>();

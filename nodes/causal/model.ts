@@ -18,11 +18,11 @@ function claim(values: OptionValues): Claim {
   const { sessions, syncIntervalMs } = parseOptions(values);
   const rule =
     sessions === 'sticky'
-      ? 'a session sees what its node has applied'
-      : 'a session carries what it has seen, and a node answers it when it has applied that';
+      ? 'a session stays on one node'
+      : 'a node serves a session only after applying everything the session has seen';
   return {
     guarantees: ['ccv', 'convergence', 'no-lost-writes'],
-    because: `writes are applied after all that their writers can have seen; ${rule}; the latest in a total order that extends causality stays, at every node`,
+    because: `a write is applied after all its dependencies, ${rule}, and conflicts are resolved by a total order that extends causality`,
     sessions: sessions === 'sticky' ? 'one-node' : 'roaming',
     converges: {
       intervalMs: Math.max(syncIntervalMs, intervalMsMin),
@@ -33,12 +33,13 @@ function claim(values: OptionValues): Claim {
 
 export const causal: NodeModel<CausalProtocol> = {
   name: 'causal',
-  summary: 'every node takes reads and writes, and shows nothing before what it depends on (causal+)',
+  summary:
+    'a causal+ key–value store: every node serves reads and writes, and applies writes in causal order',
   nodesDefault: 3,
   workloads: ['register', 'session'],
   unsuited: {
-    deletion: 'a deleted key reads like one that never was, so that nothing is seen of causality',
-    inventory: 'a stock shows whether nodes agree, and nothing of causality',
+    deletion: 'a deleted key looks like one that was never written, which hides causal order',
+    inventory: 'stock levels test convergence, not causality',
   },
   api: 'key-value',
   survives: () => ['partitions', 'crashes', 'pauses', 'poor-links', 'clocks', 'disks'],

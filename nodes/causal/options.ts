@@ -15,7 +15,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     type: 'choice',
     choices: ['sticky', 'roaming'],
     default: 'sticky',
-    meaning: 'a session stays at one node, or it carries what it has seen and goes to any',
+    meaning: 'sticky: a session stays on one node; roaming: it carries a session token and may use any node',
   },
   {
     name: 'syncInterval',
@@ -25,7 +25,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 600_000,
     default: 100,
     vary: [20, 300],
-    meaning: 'how often nodes tell each other what they have, and are sent what they lack',
+    meaning: 'time between anti-entropy rounds, in which nodes fetch missing writes',
   },
   {
     name: 'waitTimeout',
@@ -34,7 +34,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     min: 0,
     max: 60_000,
     default: 250,
-    meaning: 'how long a request may wait until its node has what the session has seen; then it is refused',
+    meaning: 'how long a request waits for its node to catch up with the session before it is rejected',
   },
   {
     name: 'keptWrites',
@@ -44,7 +44,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     default: 1000,
     vary: [1, 30],
     meaning:
-      'how many writes of each node are kept for others; who lacks more gets the whole state. Journals are compacted after so many',
+      'writes kept per origin for lagging nodes; a node further behind gets the whole state. Also the journal compaction threshold',
   },
 ];
 

@@ -96,13 +96,13 @@ function mergedKeepingAll(type: AnyType, local: State, remote: State): State {
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'merge-adds',
-    mistake: 'merging counters adds the entries up instead of taking the greater ones',
-    revealedBy: 'merges-invent-nothing, and counter bounds: whatever comes twice counts twice',
+    mistake: 'merging counters sums their entries instead of taking the maximum',
+    revealedBy: 'merges-invent-nothing and counter bounds, as soon as a state is merged twice',
     rules: { merge: mergedByAdding },
   },
   {
     name: 'decrements-in-same-map',
-    mistake: 'a decrement lowers the entry of the replica in the one map that is merged by the greater entry',
+    mistake: "a decrement lowers the replica's entry in a map that is merged by maximum",
     revealedBy:
       'states-inflate and no-lost-writes, with type=pn-counter: the next merge undoes the decrement',
     options: { type: 'pn-counter' },
@@ -113,13 +113,13 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'counter-not-durable',
-    mistake: 'what a replica does itself is kept in memory only; what it hears from others is journaled',
+    mistake: 'a replica journals what it receives, but not its own updates',
     revealedBy: 'states-inflate and no-lost-writes, when nodes are killed',
     rules: { journalOfOwn: () => [] },
   },
   {
     name: 'remove-unseen',
-    mistake: 'a remove takes the element away without the dots that it has observed',
+    mistake: 'a remove deletes the element without recording the dots that it observed',
     revealedBy: 'states-inflate and set-full, with type=or-set: peers bring the element back',
     options: { type: 'or-set' },
     rules: {
@@ -129,14 +129,14 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'dot-reused-after-restart',
-    mistake: 'a restarted replica begins to give dots above its own ones that are still there',
+    mistake: 'a restarted replica numbers dots from its highest surviving one, so it reuses dots',
     revealedBy: 'states-inflate, stamps-are-unique and set-full, with type=or-set, when nodes are killed',
     options: { type: 'or-set' },
     rules: { recovered: withOwnDotsForgotten },
   },
   {
     name: 'lww-by-arrival',
-    mistake: 'what arrives replaces what is there, whatever their timestamps',
+    mistake: 'an incoming value replaces the local one regardless of timestamps',
     revealedBy: 'states-inflate and convergence, with type=lww-register',
     options: { type: 'lww-register' },
     rules: {
@@ -146,21 +146,21 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'mv-keeps-dominated',
-    mistake: 'a merge keeps the values of both sides, also those that one side has replaced',
+    mistake: 'a merge keeps values that one side has already overwritten',
     revealedBy: 'states-inflate and only-concurrent, with type=mv-register',
     options: { type: 'mv-register' },
     rules: { merge: mergedKeepingAll },
   },
   {
     name: 'escrow-without-transfer-record',
-    mistake: 'rights are given away, and the giver does not note that it has them no more',
+    mistake: 'a replica transfers rights without deducting them from its own',
     revealedBy: 'never-below-zero, merges-invent-nothing and never-oversold, with type=bounded-counter',
     options: { type: 'bounded-counter' },
     rules: { recordsGifts: false },
   },
   {
     name: 'delta-dropped-on-loss',
-    mistake: 'a delta-interval is forgotten once it was sent, whether the other node has received it or not',
+    mistake: 'a delta is discarded once it is sent, without waiting for an acknowledgement',
     revealedBy: 'kept-is-there and convergence, with sync=delta, when messages are lost',
     options: { sync: 'delta' },
     rules: { keptAfter: (kept, { through }) => Math.max(kept ?? 0, through) },

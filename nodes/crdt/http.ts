@@ -163,42 +163,38 @@ function setRoute(kind: 'add' | 'remove', meaning: string): Route<CrdtProtocol> 
 
 function writeRequest(key: string, { value, context = [] }: Fields): Request {
   return isTooDeep(value)
-    ? { type: 'malformed', why: `a value is nested more than ${valueDepthMax} deep` }
+    ? { type: 'malformed', why: `a value is nested more than ${valueDepthMax} levels deep` }
     : operate('register', key, { kind: 'write', value, context });
 }
 
 export const routes: readonly Route<CrdtProtocol>[] = [
-  counterRoute(
-    '/increment',
-    'increment',
-    'adds to the counter without a name; a negative amount is taken away',
-  ),
-  readRoute('counter', '/value', 'the counter without a name, and what each replica has added to it'),
-  counterRoute('/counter/:key/increment', 'increment', 'adds to a counter; a negative amount is taken away'),
+  counterRoute('/increment', 'increment', 'adds to the default counter; a negative amount subtracts'),
+  readRoute('counter', '/value', "reads the default counter and each replica's share"),
+  counterRoute('/counter/:key/increment', 'increment', 'adds to a counter; a negative amount subtracts'),
   counterRoute(
     '/counter/:key/decrement',
     'take',
-    'takes away, if this replica counts that many; of a bounded counter, if rights to that many can be had',
+    'subtracts if the local value suffices or, for a bounded counter, if enough rights are available',
   ),
-  readRoute('counter', '/counter/:key', 'a counter, and what each replica has added to it'),
+  readRoute('counter', '/counter/:key', "reads a counter and each replica's share"),
   setRoute('add', 'adds an element, a string or a number'),
   setRoute('remove', 'removes an element, if this replica has it'),
-  readRoute('set', '/set/:key', 'the elements of a set'),
+  readRoute('set', '/set/:key', 'reads a set'),
   {
     method: 'POST',
     path: '/register/:key',
     schema: body({ value: {}, context: vectorSchema }, ['value']),
-    meaning: 'writes a register; `context` says what the client has seen, as an earlier answer told it',
+    meaning: 'writes a register; `context` comes from an earlier response',
     example: { path: '/register/k1', body: { value: 1 } },
     toRequest: ({ params, body: given }) => writeRequest(keyOf(params), fields(given)),
   },
-  readRoute('register', '/register/:key', 'a value, or the values between which nobody has decided'),
+  readRoute('register', '/register/:key', "reads a register's value, or its concurrent values"),
   {
     method: 'POST',
     path: '/sync',
     fromPeers: true,
     schema: syncSchema,
-    meaning: 'what another replica knows: joined with what this one does',
+    meaning: "merges another replica's state into this one",
     example: { path: '/sync', body: { values: [1] } },
     toRequest: ({ body: given }) => syncRequest(given),
   },

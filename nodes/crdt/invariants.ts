@@ -18,7 +18,7 @@ type Observe = (released: Released) => string | null;
 const statesInflate: Invariant<CrdtProtocol> = {
   name: 'states-inflate',
   source: 'Shapiro et al. 2011, §2.2 (monotonic semilattice)',
-  meaning: 'what a replica knows only ever grows, over restarts too',
+  meaning: "a replica's state only grows, even across restarts",
   observer: (): Observe => {
     const held = new Map<NodeId, Map<string, State>>();
     return ({ node, status: { dataType, changed, isFirst } }) => {
@@ -45,7 +45,7 @@ function shrunk(node: NodeId, key: string, old: State, now: State): string {
 const mergesInventNothing: Invariant<CrdtProtocol> = {
   name: 'merges-invent-nothing',
   source: 'Shapiro et al. 2011, §2.2 (merge is the least upper bound)',
-  meaning: 'what a replica comes to know from others is below the join of all that was ever known',
+  meaning: 'a merged state never exceeds the join of all earlier states',
   observer: (): Observe => {
     const known = new Map<string, State>();
     return ({ node, status: { dataType, changed, isFirst, isOwn } }) => {
@@ -66,7 +66,7 @@ const mergesInventNothing: Invariant<CrdtProtocol> = {
 const stampsAreUnique: Invariant<CrdtProtocol> = {
   name: 'stamps-are-unique',
   source: 'Bieniusa et al. 2012, §4 (unique identifiers); Shapiro et al. 2011, §3.2.1',
-  meaning: 'a dot or timestamp stands for one value, at all replicas',
+  meaning: 'a dot or timestamp identifies one value on all replicas',
   observer: (): Observe => {
     const values = new Map<string, string>();
     return ({ node, status: { dataType, changed } }) => {
@@ -99,7 +99,7 @@ function stampsOf({ name }: AnyType, state: State): readonly (readonly [stamp: s
 const neverBelowZero: Invariant<CrdtProtocol> = {
   name: 'never-below-zero',
   source: 'Balegas et al. 2015, §3.2',
-  meaning: 'of a bounded counter no more is taken, by all replicas together, than was added',
+  meaning: 'a bounded counter never goes below zero across all replicas',
   observer: (): Observe => {
     const known = new Map<string, State>();
     return ({ node, status: { dataType, changed } }) => {
@@ -126,7 +126,7 @@ interface Told {
 const keptIsThere: Invariant<CrdtProtocol> = {
   name: 'kept-is-there',
   source: 'Almeida et al. 2018, §6, algorithm 2 (acknowledgements)',
-  meaning: 'what a replica will not send to another one again, that one has',
+  meaning: 'a replica discards a delta only if its peer has it',
   observer: (): Observe => {
     const held = new Map<NodeId, Map<string, State>>();
     const told = new Map<NodeId, Told>();

@@ -28,8 +28,8 @@ function claim(values: OptionValues): Claim {
   return {
     guarantees: ['convergence', 'no-lost-writes', ...(isBounded ? (['never-oversold'] as const) : [])],
     because: isBounded
-      ? 'replicas join all that they know, in any order; and whoever takes uses up rights that nobody else has'
-      : 'replicas join all that they know, and a join is the same in any order, however often; an operation only ever adds to that',
+      ? 'merges are commutative, associative and idempotent, and a decrement consumes rights that only its replica holds'
+      : 'merges are commutative, associative and idempotent, and every operation only grows the state',
     converges: {
       intervalMs: Math.max(syncIntervalMs, intervalMsMin),
       deadlineMs: Math.max(intervalsMax * syncIntervalMs, deadlineMsMin),
@@ -53,7 +53,7 @@ function survives(values: OptionValues): readonly FaultKind[] {
 export const crdt: NodeModel<CrdtProtocol> = {
   name: 'crdt',
   summary:
-    'counters, sets and registers that every node changes on its own, and that merge without conflicts',
+    'CRDT counters, sets and registers: every node updates its own replica, and replicas merge without conflicts',
   nodesDefault: 3,
   workloads: ['counter', 'set'],
   api: 'crdt',

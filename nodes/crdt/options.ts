@@ -17,7 +17,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     choices: dataTypes.map(({ name }) => name),
     default: 'g-counter',
     isKept: true,
-    meaning: 'what the objects are; unless it is given, what the workload needs',
+    meaning: 'the data type; if it is not set, the workload chooses one',
   },
   {
     name: 'syncInterval',
@@ -27,7 +27,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 600_000,
     default: 500,
     vary: [50, 200],
-    meaning: 'time between two exchanges with every other node',
+    meaning: 'time between anti-entropy rounds',
   },
   {
     name: 'sync',
@@ -35,15 +35,14 @@ export const optionSpecs: readonly OptionSpec[] = [
     choices: ['state', 'delta'],
     default: 'state',
     vary: ['delta'],
-    meaning:
-      'what is exchanged: everything, or what was added since the other node has acknowledged the rest',
+    meaning: 'send the whole state, or only the deltas that the peer has not acknowledged',
   },
   {
     name: 'durable',
     type: 'choice',
     choices: ['on', 'off'],
     default: 'on',
-    meaning: 'whether states are journaled; without that, a node that was killed begins from nothing',
+    meaning: 'journal the state; with off, a killed node restarts empty',
   },
 ];
 

@@ -58,48 +58,45 @@ function withoutOwnEntry({ value, clock }: Version, self: string): Version {
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'first-key-tie-break',
-    mistake:
-      "concurrent versions are decided by comparing one's own number with the first key of the other's clock",
-    revealedBy: 'convergence and one-value-per-version, when three nodes write a key at the same time',
+    mistake: "a node breaks ties by comparing its own id with the first key of the other version's clock",
+    revealedBy: 'convergence and one-value-per-version, when three nodes write a key concurrently',
     rules: { merge: mergedByFirstKey },
   },
   {
     name: 'merge-keeps-local-clock',
-    mistake: 'the value of another node is taken, its clock is not',
+    mistake: 'a merge takes the remote value but keeps the local clock',
     revealedBy: 'nothing-forgotten and no-lost-writes, when a key is written at several nodes',
     rules: { merge: mergedUnderLocalClock },
   },
   {
     name: 'receive-ticks-clock',
     mistake:
-      'taking over a version counts as a write of its own, so a copy looks newer than what replaced it',
-    revealedBy: 'counters-grow and no-lost-writes, when a copy meets a later write',
+      'receiving a version increments the clock, so a copy looks newer than the write that replaced it',
+    revealedBy: 'counters-grow and no-lost-writes, when a copy is merged with a later write',
     rules: { merge: mergedWithTick },
   },
   {
     name: 'counter-not-durable',
-    mistake: "a node's own entries are kept in memory only",
-    revealedBy: 'nothing-forgotten and counters-grow, when nodes crash: new writes look old, and are lost',
+    mistake: "a node's own clock entries are kept in memory only",
+    revealedBy: 'nothing-forgotten and counters-grow, when nodes crash: new writes look old and are lost',
     rules: { journal: (versions, self) => versions.map((version) => withoutOwnEntry(version, self)) },
   },
   {
     name: 'tombstone-dropped',
-    mistake: 'a deleted key is removed, and nothing remembers that it was',
-    revealedBy:
-      'nothing-forgotten and no-lost-writes, when keys are deleted: they come back from other nodes',
+    mistake: 'a delete removes the key without leaving a tombstone',
+    revealedBy: 'nothing-forgotten and no-lost-writes, when other nodes bring deleted keys back',
     rules: { keep: (versions) => versions.filter(({ value }) => value !== null) },
   },
   {
     name: 'missing-entry-as-equal',
-    mistake: 'clocks are compared by the entries that both have; one that is missing counts as equal',
-    revealedBy: 'convergence, when two nodes write a key at the same time',
+    mistake: 'clock comparison ignores entries that only one clock has',
+    revealedBy: 'convergence, when two nodes write a key concurrently',
     rules: { merge: mergedBySharedEntries },
   },
   {
     name: 'put-ignores-context',
-    mistake: 'what the client has seen is left out of the clock of its write',
-    revealedBy:
-      'clock-covers-context, and with resolve=siblings only-concurrent: what was seen and replaced stays there',
+    mistake: "a write's clock omits the context that the client sent",
+    revealedBy: 'clock-covers-context, and only-concurrent with resolve=siblings: overwritten values remain',
     options: { resolve: 'siblings' },
     rules: {
       contextOfWrite: (_client, local, resolve) => (resolve === 'lww' ? clockOf(local) : {}),
@@ -107,8 +104,8 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'unreachable-peer-given-up',
-    mistake: 'a node that could not be reached once is never synced with again',
-    revealedBy: 'convergence, when links are cut',
+    mistake: 'a node stops syncing with a peer after one failed attempt',
+    revealedBy: 'convergence, during partitions',
     rules: { retriesPeers: false },
   },
 ];

@@ -61,7 +61,10 @@ function isTooDeep(value: Json, depthLeft = valueDepthMax): boolean {
   return depthLeft === 0 || Object.values(value).some((item: Json) => isTooDeep(item, depthLeft - 1));
 }
 
-const tooDeep: Request = { type: 'malformed', why: `a value is nested more than ${valueDepthMax} deep` };
+const tooDeep: Request = {
+  type: 'malformed',
+  why: `a value is nested more than ${valueDepthMax} levels deep`,
+};
 const tooManyEntries: Request = {
   type: 'malformed',
   why: `the clock of a version has more than ${entriesMax.synced} entries`,
@@ -124,8 +127,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
   {
     method: 'GET',
     path: '/get/:key',
-    meaning:
-      'what this node holds: the value, or values that nobody has decided between; 404 when there is none',
+    meaning: "reads a key's value or siblings on this node; 404 if absent",
     example: { path: '/get/k1' },
     toRequest: ({ params }) => ({ type: 'get', key: params['key'] ?? '' }),
   },
@@ -138,8 +140,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
       required: ['key', 'value'],
       additionalProperties: false,
     },
-    meaning:
-      'sets a key at this node; the value null deletes it; `vector_clock` says what the client has seen',
+    meaning: 'writes a key on this node; null deletes it; `vector_clock` comes from an earlier response',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => putRequest(fields(body)),
   },
@@ -152,7 +153,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
       required: ['key'],
       additionalProperties: false,
     },
-    meaning: 'deletes a key at this node, present or not',
+    meaning: 'deletes a key on this node',
     example: { path: '/delete', body: { key: 'k1' } },
     toRequest: ({ body }) => putRequest({ ...fields(body), value: null }),
   },
@@ -161,7 +162,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
     path: '/sync',
     fromPeers: true,
     schema: { type: 'object', propertyNames: { minLength: 1 }, additionalProperties: entry },
-    meaning: 'what another node holds: merged into what this one has',
+    meaning: "merges another node's state into this one",
     example: { path: '/sync', body: { k1: { value: 2, vector_clock: { '2': 1 } } } },
     toRequest: ({ body }) => syncRequest(body),
   },

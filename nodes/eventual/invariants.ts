@@ -40,7 +40,7 @@ function ofEachChange(
 const nothingForgotten: Invariant<EventualProtocol> = {
   name: 'nothing-forgotten',
   source: 'Shapiro et al. 2011, §2.2 (monotonic semilattice)',
-  meaning: 'what a node held it holds still, or something whose writer knew of it, over restarts too',
+  meaning: 'a node keeps each version until a causally later one replaces it, even across restarts',
   observer: ofEachChange((node, key, now, before) => {
     const forgotten = before.find(
       (old) => !now.some((version) => isCopy(version, old) || obsoletes(version, old)),
@@ -53,8 +53,7 @@ const nothingForgotten: Invariant<EventualProtocol> = {
 const countersGrow: Invariant<EventualProtocol> = {
   name: 'counters-grow',
   source: 'Parker et al. 1983, §3; Preguiça et al. 2012, §4 (dots are unique)',
-  meaning:
-    'a node never gives a counter twice for a key: its own entry grows with its writes, and with nothing else',
+  meaning: 'a node never reuses a counter for a key, and only its own writes increment it',
   observer: () => {
     const given = new Map<string, number>();
     return ({ node, status: { write, changed, isFirst } }) => {
@@ -80,7 +79,7 @@ const countersGrow: Invariant<EventualProtocol> = {
 const clockCoversContext: Invariant<EventualProtocol> = {
   name: 'clock-covers-context',
   source: 'DeCandia et al. 2007, §4.4',
-  meaning: 'a write replaces all that its client has seen, at whatever node',
+  meaning: "a write's clock dominates the context that its client sent",
   observer:
     () =>
     ({ node, status: { write } }) => {

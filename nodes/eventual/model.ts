@@ -19,7 +19,7 @@ function claim(values: OptionValues): Claim {
   return {
     guarantees: ['convergence', 'no-lost-writes'],
     because:
-      'replicas exchange all that they have, and what is left when versions meet does not depend on who met whom first; a write is replaced only by one that knew of it, or by a concurrent one that wins at every node',
+      'replicas exchange all versions and merge them in an order-independent way; a write is replaced only by a causally later write, or by a concurrent one that wins on every node',
     converges: {
       intervalMs: Math.max(syncIntervalMs, intervalMsMin),
       deadlineMs: Math.max(intervalsMax * syncIntervalMs, deadlineMsMin),
@@ -31,7 +31,7 @@ function claim(values: OptionValues): Claim {
 export const eventual: NodeModel<EventualProtocol> = {
   name: 'eventual',
   summary:
-    'every node takes reads and writes; version vectors and anti-entropy make the nodes agree in the end',
+    'an eventually consistent key–value store with version vectors and anti-entropy; every node serves reads and writes',
   nodesDefault: 3,
   workloads: ['register', 'deletion', 'session'],
   api: 'key-value',

@@ -15,7 +15,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     choices: ['lww', 'siblings'],
     default: 'lww',
     meaning:
-      'concurrent writes: the last one in a total order wins, or all are kept until a client that has seen them writes',
+      'concurrent writes: the last writer wins (lww), or all are kept as siblings until a client overwrites them',
   },
   {
     name: 'sync',
@@ -23,7 +23,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     choices: ['full', 'digest'],
     default: 'full',
     vary: ['digest'],
-    meaning: 'what replicas send each other: everything, as in the course, or only what differs',
+    meaning: 'send the whole state (full), or compare hashes and send only the differences (digest)',
   },
   {
     name: 'syncInterval',
@@ -33,7 +33,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 600_000,
     default: 500,
     vary: [50, 200],
-    meaning: 'time between two exchanges with every other node',
+    meaning: 'time between anti-entropy rounds',
   },
 ];
 

@@ -84,7 +84,7 @@ export function wrongMethod(method: string, path: string, allow: readonly string
 /** A 404 that no client can take for "no such key": its code says that the route is not supported. */
 export function unknownPath(path: string, routes: readonly { method: string; path: string }[]): WireAnswer {
   const there = routes.map((route) => `${route.method} ${route.path}`).join(', ');
-  const { body } = errorAnswer('not-supported', `there is no route ${path}; there are ${there}`);
+  const { body } = errorAnswer('not-supported', `unknown route ${path}; available routes: ${there}`);
   return { status: 404, body };
 }
 

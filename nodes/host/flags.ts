@@ -50,7 +50,7 @@ export function parseFlags(args: readonly string[], models: readonly NodeModel[]
   const port = integerFlag('port', values.port, { min: 0, max: 65535 }, problems);
   const peers = peersOf(values.peers, id, problems);
   const folder = values.data ?? '';
-  if (folder === '') problems.push('--data is missing: the folder of the journal');
+  if (folder === '') problems.push('--data is missing: specify a folder for the journal');
   const options = model === undefined ? {} : optionsOf(values.options, model, problems);
   if (model !== undefined && values.bug !== undefined) checkBug(values.bug, model, problems);
   const clockOffsetMs = clockOffsetOf(values['clock-offset'], problems);
@@ -103,7 +103,7 @@ function modelNamed(
   const names = models.map((model) => model.name);
   const found = models.find((model) => model.name === name);
   if (name === undefined) problems.push(`--model is missing: one of ${names.join(', ')}`);
-  else if (found === undefined) problems.push(`unknown model "${name}"; there are ${names.join(', ')}`);
+  else if (found === undefined) problems.push(`unknown model "${name}"; choose from ${names.join(', ')}`);
   return found;
 }
 

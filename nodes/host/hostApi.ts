@@ -67,8 +67,8 @@ function onPeer({ self, messageCheck }: HostView<Protocol>, { body }: Incoming):
   const { from, messages, ...others } = (batch ?? {}) as { [name: string]: Json };
   const unknown = Object.keys(others);
   if (!isNodeName(from) || !Array.isArray(messages) || unknown.length > 0)
-    return malformed(['a batch of messages is {"from": "n2", "messages": [{…}, …]}']);
-  if (from === self) return malformed([`${from} is this node, and no node writes to itself`]);
+    return malformed(['the body must have the form {"from": "n2", "messages": [{…}, …]}']);
+  if (from === self) return malformed([`the sender ${from} is this node itself`]);
   const problems = messageCheck(messages);
   return problems.length > 0 ? malformed(problems) : { batch: { from, messages } };
 }
@@ -105,10 +105,11 @@ function onPeers(view: HostView<Protocol>, { body }: Incoming): Refusal {
   if (given === undefined) return malformed([bodyProblem(body)]);
   const entries = Object.entries(given ?? {});
   const problems = entries.flatMap(([number, url]) => [
-    ...(/^[1-9]\d*$/.test(number) ? [] : [`"${number}" is not the number of a node`]),
+    ...(/^[1-9]\d*$/.test(number) ? [] : [`"${number}" is not a node number`]),
     ...(typeof url === 'string' && isHttpUrl(url) ? [] : [`the address of ${number} must be an http:// URL`]),
   ]);
-  if (entries.length === 0 || Array.isArray(given)) problems.push('the body is {"4": "http://host:port", …}');
+  if (entries.length === 0 || Array.isArray(given))
+    problems.push('the body must have the form {"4": "http://host:port", …}');
   if (problems.length > 0) return malformed(problems);
   for (const [number, url] of entries) view.setAddress(nodeId(Number(number)), String(url));
   return { answer: { status: 200, body: { peers: view.addresses() } } };
@@ -120,7 +121,7 @@ function onClock(view: HostView<Protocol>, { body }: Incoming): Refusal {
   if (given === undefined) return malformed([bodyProblem(body)]);
   const offsetMs: unknown = (given as { offsetMs?: unknown } | null)?.offsetMs;
   if (!isClockOffset(offsetMs))
-    return malformed(['the body is {"offsetMs": 2500}, in whole milliseconds of at most 30 years']);
+    return malformed(['the body must have the form {"offsetMs": 2500}, an integer of at most 30 years']);
   view.setClock(offsetMs);
   return { answer: { status: 200, body: { offsetMs } } };
 }
@@ -142,8 +143,8 @@ function onAbout(view: HostView<Protocol>): Refusal {
     peers: view.addresses(),
     routes: [
       ...model.routes.map((route) => `${route.method} ${route.path}: ${route.meaning}`),
-      'GET /status: the last released status, and counters of the host',
-      'GET /leader: who leads, as this node last released it',
+      "GET /status: the node's durable state and counters",
+      'GET /leader: the leader known to this node',
     ],
   };
   return { answer: { status: 200, body } };

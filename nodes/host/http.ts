@@ -70,7 +70,7 @@ function readBody(
   });
   request.on('end', () => {
     if (bytes > bytesMax) {
-      respond(response, malformed([`the body has ${bytes} bytes; at most ${bytesMax} are taken`], 413));
+      respond(response, malformed([`the body has ${bytes} bytes; the limit is ${bytesMax}`], 413));
       return;
     }
     const [first] = chunks;

@@ -65,7 +65,7 @@ export class Journal<Record> {
     const bytes = disk.read(journalFile);
     // A length is only ever published for a journal that has its name for good.
     if (bytes === null && (disk.read(syncedFile)?.length ?? 0) > 0)
-      throw new JournalCorrupt(`it is missing, although ${syncedFile} shows that there was one`);
+      throw new JournalCorrupt(`it is missing, although ${syncedFile} shows that it existed`);
     const published = bytes === null ? undefined : publishedBytes(disk, bytes);
     const found = bytes === null ? null : decodeJournal(bytes, published);
     if (found !== null) mustBelongTo(owner, found);

@@ -71,7 +71,7 @@ function checksum(content: string | Uint8Array): string {
  */
 export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined): DecodedJournal {
   const first = frameAt(bytes, 0);
-  if (first === null) throw new JournalCorrupt('its header is damaged or missing, so it is no journal');
+  if (first === null) throw new JournalCorrupt('its header is damaged or missing');
   const header = headerOf(first.frame);
   const records: unknown[] = [];
   let { incarnation } = header;
@@ -85,7 +85,7 @@ export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined)
   }
   if (records.length < header.records) {
     throw new JournalCorrupt(
-      `${damageAt(bytes, at)}, inside the base, which was durable before the file had its name`,
+      `${damageAt(bytes, at)}, inside the base records, which were durable when the file was created`,
     );
   }
   if (publishedBytes !== undefined && publishedBytes > at) {
@@ -103,7 +103,8 @@ export function generationOf(bytes: Buffer): number | undefined {
 
 function headerOf(frame: Frame): JournalHeader {
   const header = frame.payload as JournalHeader;
-  if (frame.tag !== 'h' || header.format !== 'ordeal-journal') throw new JournalCorrupt('it is no journal');
+  if (frame.tag !== 'h' || header.format !== 'ordeal-journal')
+    throw new JournalCorrupt('it is not a journal');
   if (header.version !== 1)
     throw new JournalCorrupt(`its format version is ${String(header.version)}, not 1`);
   return header;
@@ -136,7 +137,7 @@ function mustBeTail(bytes: Buffer, at: number, isKnown: boolean): void {
 }
 
 function damageAt(bytes: Buffer, at: number): string {
-  return `a checksum does not hold (or the file ends too early) at byte ${at} of ${bytes.length}`;
+  return `checksum mismatch or truncation at byte ${at} of ${bytes.length}`;
 }
 
 const newline = 0x0a;

@@ -267,7 +267,7 @@ function listen(server: Server, port: number): Promise<number> {
 
 function portInUse(port: number): string {
   return (
-    `port ${port} is in use by another process; choose another with --port, or end that process ` +
-    `(ss -ltnp "sport = :${port}" names it)`
+    `port ${port} is in use by another process; choose another with --port, or stop that process ` +
+    `(ss -ltnp "sport = :${port}" shows it)`
   );
 }

@@ -33,7 +33,7 @@ async function run({ folder, exitWithStdin, ...flags }: NodeFlags): Promise<void
   const node = await startNode({
     ...flags,
     disk: folderDisk(folder),
-    onFatal: (error) => leave(exitFailed, `the node cannot go on: ${reasonOf(error)}`),
+    onFatal: (error) => leave(exitFailed, `fatal error: ${reasonOf(error)}`),
   }).catch((error: unknown) => {
     if (error instanceof JournalCorrupt) throw new Error(refusal(folder, error));
     throw error;
@@ -47,9 +47,7 @@ async function run({ folder, exitWithStdin, ...flags }: NodeFlags): Promise<void
   process.on('SIGINT', end);
   if (exitWithStdin) process.stdin.on('end', end).on('error', end).resume();
   if (node.tornBytes > 0) {
-    process.stderr.write(
-      `cut off a torn last write of ${node.tornBytes} bytes from ${folder}/${journalFile}\n`,
-    );
+    process.stderr.write(`truncated a torn write of ${node.tornBytes} bytes from ${folder}/${journalFile}\n`);
   }
   const { self, port } = { ...flags, port: node.port };
   process.stdout.write(
@@ -59,8 +57,8 @@ async function run({ folder, exitWithStdin, ...flags }: NodeFlags): Promise<void
 
 function refusal(folder: string, error: JournalCorrupt): string {
   return (
-    `refusing to start: the journal ${folder}/${journalFile} is corrupt: ${error.message}. Starting without what it ` +
-    `held could break promises made to others. Restore the file, or replace this node by a new one with an empty folder.`
+    `refusing to start: the journal ${folder}/${journalFile} is corrupt: ${error.message}. Starting without this ` +
+    `data could lose acknowledged writes. Restore the file, or replace this node with a new one that has an empty folder.`
   );
 }
 

@@ -18,16 +18,22 @@ export const errorKinds = [
     name: 'timeout',
     definite: false,
     status: 504,
-    meaning: 'the outcome is not known; it may still happen',
+    meaning: 'the outcome is unknown; the operation may still take effect',
   },
   { code: 1, name: 'node-not-found', definite: true, status: 404, meaning: 'no such node' },
-  { code: 10, name: 'not-supported', definite: true, status: 405, meaning: 'this node does not do that' },
+  {
+    code: 10,
+    name: 'not-supported',
+    definite: true,
+    status: 405,
+    meaning: 'this node does not support the operation',
+  },
   {
     code: 11,
     name: 'temporarily-unavailable',
     definite: true,
     status: 503,
-    meaning: 'not now; nothing was started',
+    meaning: 'temporarily unavailable; the operation had no effect',
   },
   { code: 12, name: 'malformed-request', definite: true, status: 400, meaning: 'the request is invalid' },
   {
@@ -37,7 +43,7 @@ export const errorKinds = [
     status: 500,
     meaning: 'the node failed while it handled the request',
   },
-  { code: 14, name: 'abort', definite: true, status: 409, meaning: 'given up, without effect' },
+  { code: 14, name: 'abort', definite: true, status: 409, meaning: 'aborted, with no effect' },
   { code: 20, name: 'key-does-not-exist', definite: true, status: 404, meaning: 'no such key' },
   { code: 21, name: 'key-already-exists', definite: true, status: 409, meaning: 'the key exists already' },
   {
@@ -45,14 +51,14 @@ export const errorKinds = [
     name: 'precondition-failed',
     definite: true,
     status: 409,
-    meaning: 'the expected value was not there',
+    meaning: 'the key did not have the expected value',
   },
   {
     code: 30,
     name: 'txn-conflict',
     definite: true,
     status: 409,
-    meaning: 'the transaction left nothing behind',
+    meaning: 'the transaction aborted, with no effect',
   },
 ] as const satisfies readonly ErrorKind[];
 

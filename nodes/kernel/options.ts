@@ -88,7 +88,7 @@ function expected(option: OptionSpec): string {
 
 function unknownOption(model: Declared, name: string): string {
   const names = model.options.map((option) => option.name);
-  if (names.length === 0) return `model ${model.name} has no options, so none named "${name}"`;
+  if (names.length === 0) return `model ${model.name} has no options, but "${name}" was given`;
   const meant = closest(name, names);
   const hint = meant === null ? `it has ${names.join(', ')}` : `did you mean "${meant}"?`;
   return `model ${model.name} has no option "${name}"; ${hint}`;

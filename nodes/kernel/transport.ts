@@ -12,7 +12,7 @@ export const transportOption: OptionSpec = {
   choices: ['http', 'grpc'],
   default: 'http',
   meaning:
-    'how clients speak to nodes: JSON over HTTP, or gRPC by nodes/host/kv.proto (no matter in a simulation)',
+    'the client protocol: JSON over HTTP, or gRPC as defined in nodes/host/kv.proto (no effect in the simulator)',
 };
 
 export function transportOf(options: OptionValues): Transport {

@@ -8,9 +8,9 @@ import { correctRules, type Rules } from './rules.ts';
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'no-fencing',
-    mistake: 'a new leader takes over the epoch of the old one, which therefore goes on leading, too',
+    mistake: "a new leader reuses the old leader's epoch, so both keep leading",
     revealedBy:
-      'one-leader-per-epoch, the workload leader, and lost writes, when a leader is cut off (failover=highest-log)',
+      'one-leader-per-epoch, the leader workload and lost writes, when a leader is partitioned (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: {
       nextEpoch: (epoch) => epoch,
@@ -20,31 +20,30 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'promise-not-persisted',
-    mistake: 'an epoch that was promised is kept in memory only',
-    revealedBy: 'epochs-never-decrease, when nodes restart during a takeover (failover=highest-log)',
+    mistake: 'a promised epoch is kept in memory only',
+    revealedBy: 'epochs-never-decrease, when nodes restart during a failover (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { epochRecord: () => null },
   },
   {
     name: 'ack-before-replication',
-    mistake: 'a write is answered when the leader has appended it, whatever `ack` says',
-    revealedBy: 'linearizable: lost writes, when a leader is cut off or killed (failover=highest-log)',
+    mistake: 'the leader acknowledges a write as soon as it has appended it, ignoring ack',
+    revealedBy: 'linearizable (lost writes), when a leader is partitioned or killed (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { copies: (copies) => ({ ...copies, toAnswer: 1, toShow: 1 }) },
   },
   {
     name: 'counts-same-follower-twice',
-    mistake: 'every confirmation counts, also the second one of the same follower',
+    mistake: "the leader counts a follower's acknowledgement twice",
     revealedBy:
-      'safe-entries-survive and lost writes, when a leader is cut off with one follower of four (failover=highest-log)',
+      'safe-entries-survive and lost writes, when a leader is partitioned with one of four followers (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { copiesThatCount: (own, matches) => [own, ...matches, ...matches] },
   },
   {
     name: 'ack-received-not-persisted',
-    mistake: 'a follower confirms entries that it holds in memory only',
-    revealedBy:
-      'durable-log, safe-entries-stay, and journals that no node can start from, when followers are killed',
+    mistake: 'a follower acknowledges entries without writing them to disk',
+    revealedBy: 'durable-log, safe-entries-stay and unrecoverable journals, when followers are killed',
     options: { failover: 'highest-log' },
     rules: {
       entriesRecord: (entries, role) => (role === 'leader' ? { type: 'entries', entries } : null),
@@ -52,9 +51,8 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'rejoin-keeps-suffix',
-    mistake: 'a leader that comes back as a follower keeps what it wrote and nobody confirmed',
-    revealedBy:
-      'log-matching and safe-entries-agree, when an isolated leader comes back (failover=highest-log)',
+    mistake: 'a former leader keeps its unconfirmed entries when it rejoins as a follower',
+    revealedBy: 'log-matching and safe-entries-agree, when an isolated leader rejoins (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: {
       newEntries: (log, { previousIndex, entries }) =>
@@ -63,16 +61,16 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'promotes-any-follower',
-    mistake: 'whoever asks first leads, without a look at the logs of the others',
+    mistake: 'the first node to start a failover becomes leader, without comparing logs',
     revealedBy:
-      'safe-entries-survive and lost writes, when a follower that lags takes over (failover=highest-log)',
+      'safe-entries-survive and lost writes, when a lagging follower takes over (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { mostAdvanced: (_ends, self) => self },
   },
   {
     name: 'gap-skipped',
-    mistake: 'a follower takes the next entries blindly, though it lacks some before them',
-    revealedBy: 'log-matching, when messages are lost or a follower was away',
+    mistake: 'a follower appends entries although earlier ones are missing',
+    revealedBy: 'log-matching, when messages are lost or a follower was down',
     options: { failover: 'highest-log' },
     rules: {
       newEntries: (log, { entries }) =>
@@ -83,37 +81,36 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'snapshot-without-sessions',
-    mistake: 'the table of applied requests is not part of snapshots',
-    revealedBy:
-      'linearizable (append), when a request is sent again after a restart or an installed snapshot',
+    mistake: 'snapshots omit the deduplication table',
+    revealedBy: 'linearizable (append), when a request is retried after a restart or a snapshot installation',
     options: { snapshotEntries: 4 },
     rules: { snapshotSessions: () => [] },
   },
   {
     name: 'statements-split',
-    mistake: 'each statement of a request is a transaction of its own (machine=sql)',
-    revealedBy: 'snapshot-isolation (bank), as soon as a transfer is refused after half of it',
+    mistake: 'each statement of a request runs in its own transaction (machine=sql)',
+    revealedBy: 'snapshot-isolation (bank), as soon as a transfer fails halfway',
     options: { machine: 'sql' },
     rules: { appliesWhole: false },
   },
   {
     name: 'stale-leader-read',
-    mistake: 'a leader answers reads without making sure that nobody has followed it',
-    revealedBy: 'linearizable, when a leader is cut off or paused (failover=highest-log)',
+    mistake: 'a leader serves reads without confirming that it is still the leader',
+    revealedBy: 'linearizable, when a leader is partitioned or paused (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { confirmsReads: false },
   },
   {
     name: 'shows-unconfirmed',
-    mistake: 'reads show entries that are not confirmed yet, and may be lost with their leader',
+    mistake: 'reads see unconfirmed entries, which a failover may lose',
     revealedBy:
-      'monotonic-reads and writes-follow-reads, when a leader is cut off (failover=highest-log, reads=any)',
+      'monotonic-reads and writes-follow-reads, when a leader is partitioned (failover=highest-log, reads=any)',
     options: { failover: 'highest-log', reads: 'any' },
     rules: { copies: (copies) => ({ ...copies, toShow: 1 }) },
   },
   {
     name: 'follower-read-without-index',
-    mistake: 'a follower answers a read without asking its leader what is shown (proxy=on)',
+    mistake: 'a follower serves a read without getting a read index from the leader (proxy=on)',
     revealedBy: 'linearizable, as soon as a follower lags',
     options: { proxy: 'on' },
     rules: { followersAskForIndex: false },

@@ -29,7 +29,7 @@ const courseRoutes: readonly Route<LeaderFollowerProtocol>[] = [
     method: 'POST',
     path: '/escribir',
     schema: keysWithValues,
-    meaning: 'writes all keys of the body; 403 unless this node leads, 500 when too few followers confirm it',
+    meaning: 'writes all keys in the body; 403 on a follower, 500 if too few followers confirm',
     example: { path: '/escribir', body: { k1: 1 } },
     toRequest: ({ body, requestId }) => writeAllRequest(valuesOf(body), requestId),
   },
@@ -37,21 +37,21 @@ const courseRoutes: readonly Route<LeaderFollowerProtocol>[] = [
     method: 'POST',
     path: '/replicar',
     schema: keysWithValues,
-    meaning: 'what a leader without epochs sends its followers; 403 on a leader',
+    meaning: 'replicates keys from a leader that has no epochs; 403 on the leader',
     example: { path: '/replicar', body: { k1: 1 } },
     toRequest: ({ body }) => ({ type: 'replicate', values: valuesOf(body) }),
   },
   {
     method: 'GET',
     path: '/heartbeat',
-    meaning: 'whether this node is alive',
+    meaning: 'liveness check',
     example: { path: '/heartbeat' },
     toRequest: () => ({ type: 'heartbeat' }),
   },
   {
     method: 'GET',
     path: '/',
-    meaning: 'who this node is, whom it follows, and whom it hears',
+    meaning: "shows this node's role, its leader and the live nodes",
     example: { path: '/' },
     toRequest: () => ({ type: 'about' }),
   },
@@ -72,9 +72,9 @@ export function toAnswer(response: Response): WireAnswer {
     case 'course':
       return courseAnswer(response.outcome);
     case 'replicated':
-      return { status: 200, body: { success: 'kept in the log of this follower' } };
+      return { status: 200, body: { success: 'stored on this follower' } };
     case 'leads-itself':
-      return forbidden('this node leads, and copies nobody');
+      return forbidden('this node is the leader and does not accept replicated writes');
     case 'about':
       return { status: 200, body: response.about };
     case 'not-leader':
@@ -87,7 +87,7 @@ export function toAnswer(response: Response): WireAnswer {
 function courseAnswer(outcome: Outcome): WireAnswer {
   switch (outcome.type) {
     case 'not-leader':
-      return forbidden('this node does not lead', { leader: outcome.leader });
+      return forbidden('this node is not the leader', { leader: outcome.leader });
     case 'refused': {
       if (outcome.error !== 'timeout') return answerOfResult(outcome);
       // The write is in the leader's log and may still be kept: nothing definite may be said.

@@ -40,7 +40,7 @@ const leaderAppendsOnly: Invariant<LeaderFollowerProtocol> = {
 const logMatching: Invariant<LeaderFollowerProtocol> = {
   name: 'log-matching',
   source: 'Ongaro 2014, §3.2, §3.5',
-  meaning: 'logs that have an entry with the same index and epoch are the same up to that entry',
+  meaning: 'if two logs have an entry with the same index and epoch, they are identical up to that entry',
   observer: () => ofLog(safety.logMatching(words)),
 };
 
@@ -54,22 +54,21 @@ const safeEntriesSurvive: Invariant<LeaderFollowerProtocol> = {
 const safeEntriesAgree: Invariant<LeaderFollowerProtocol> = {
   name: 'safe-entries-agree',
   source: 'Ongaro 2014, §3.2 (state machine safety)',
-  meaning: 'no two nodes hold different entries to be safe at the same index',
+  meaning: 'no two nodes consider different entries safe at the same index',
   observer: () => ofLog(safety.committedAgree(words)),
 };
 
 const durableLog: Invariant<LeaderFollowerProtocol> = {
   name: 'durable-log',
   source: 'what is confirmed is on disk',
-  meaning:
-    'a restart loses no entry that was released; what a later leader put in its place may be on the disk already',
+  meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
   observer: () => ofLog(safety.durableLog()),
 };
 
 const epochsNeverDecrease: Invariant<LeaderFollowerProtocol> = {
   name: 'epochs-never-decrease',
   source: 'fencing',
-  meaning: 'a node that has promised an epoch follows no earlier leader, a restart included',
+  meaning: 'a node that has promised an epoch never follows an earlier leader, even after a restart',
   observer: () =>
     safety.sinceBefore<Released>(({ node, status: now }, { status: before }) =>
       now.epoch < before.epoch ? `${node} went back from epoch ${before.epoch} to ${now.epoch}` : null,
@@ -79,7 +78,7 @@ const epochsNeverDecrease: Invariant<LeaderFollowerProtocol> = {
 const safeEntriesStay: Invariant<LeaderFollowerProtocol> = {
   name: 'safe-entries-stay',
   source: 'nothing that is safe is taken back',
-  meaning: 'what a node knows to be safe stays in its log, and what is shown is in the log',
+  meaning: "a node's log keeps every entry that is safe or visible to reads",
   observer: () => {
     const compare = safety.sinceBefore<Released>(({ node, status: now }, { status: before }) => {
       const { safeIndex } = before;

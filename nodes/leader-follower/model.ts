@@ -31,12 +31,12 @@ function claim(values: OptionValues): Claim {
   const reads = readersOf(options);
   const converges = logSettling(heartbeatTimeout, heartbeatInterval);
   if (mayLose(values)) {
-    const because = 'a leader that is lost takes with it what it had answered and no majority had';
+    const because = 'a failover loses acknowledged writes that had not reached a majority';
     // Where the leader alone answers reads, there is nobody else whose answers could agree with its own.
     if (reads === 'leader') return { guarantees: [], because };
     return {
       guarantees: ['convergence'],
-      because: `${because}; in the end all nodes have the log of the last leader`,
+      because: `${because}; all nodes eventually adopt the log of the last leader`,
       converges,
     };
   }
@@ -44,16 +44,16 @@ function claim(values: OptionValues): Claim {
   return {
     guarantees: ['linearizable', 'strict-serializable'],
     because: options.proxy
-      ? 'nothing that was answered is lost, and whoever answers a read shows all that was answered when it came'
+      ? 'no acknowledged write is lost, and a read sees every write that was acknowledged before it arrived'
       : failover === 'none'
-        ? 'one node takes all reads and writes for ever, and answers from a log that is on its disk'
-        : 'what was answered is on the disks of a majority, of which the next leader is the most advanced, and a leader confirms by a round of heartbeats that nobody has followed it before it answers a read',
+        ? 'one fixed leader serves all reads and writes from a durable log'
+        : 'acknowledged writes are durable on a majority, failover promotes the most up-to-date node of a majority, and the leader confirms its leadership before it serves a read',
   };
 }
 
 export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   name: 'leader-follower',
-  summary: 'a leader writes a log, followers copy it; confirmations, failover and reads are options',
+  summary: 'a leader replicates its log to followers, with configurable acknowledgements, failover and reads',
   nodesDefault: 3,
   ...logModel,
   survives: () => ['partitions', 'crashes', 'pauses', 'poor-links', 'clocks', 'disks'],

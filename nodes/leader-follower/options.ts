@@ -31,22 +31,21 @@ export const optionSpecs: readonly OptionSpec[] = [
     type: 'choice',
     choices: ['none', ...confirmations, 'majority', 'all'],
     default: 'majority',
-    meaning:
-      'how many followers confirm a write before it is answered: so many, as make a majority with the leader, or all',
+    meaning: 'followers that must confirm a write before it is acknowledged; majority counts the leader too',
   },
   {
     name: 'failover',
     type: 'choice',
     choices: ['none', 'highest-log'],
     default: 'none',
-    meaning: 'what follows a dead leader: nobody, or the node with the most advanced log among a majority',
+    meaning: 'when the leader dies: wait for it (none), or promote the most up-to-date node of a majority',
   },
   {
     name: 'reads',
     type: 'choice',
     choices: ['leader', 'any'],
     default: 'leader',
-    meaning: 'who answers reads: the leader, or any node as it is',
+    meaning: 'which nodes serve reads: the leader, or any node from local state',
   },
   ...proxyOptions('any'),
   {
@@ -56,7 +55,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 60_000,
     default: 50,
     vary: [20, 100],
-    meaning: 'milliseconds between two heartbeats of the leader',
+    meaning: 'milliseconds between heartbeats',
   },
   {
     name: 'heartbeatTimeout',
@@ -65,7 +64,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 600_000,
     default: 300,
     vary: [150, 600],
-    meaning: 'milliseconds of silence after which a node counts as dead',
+    meaning: 'milliseconds of silence after which a node is considered dead',
   },
   snapshotEntriesOption,
   sessionLimitOption,

@@ -29,15 +29,14 @@ export function localReadsClaim(isProxied: boolean, converges: Settling): Claim 
   if (isProxied) {
     return {
       guarantees: ['convergence', ...keptByOneLog],
-      because:
-        'a proxy takes reads from node to node, each of which may be behind, and none of which loses anything',
+      because: 'proxies spread reads over nodes that may lag, but no node loses a committed write',
       converges,
     };
   }
   return {
     guarantees: ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', ...keptByOneLog],
     because:
-      'a node answers from a prefix of the one log that only grows, a restart included, but may be behind what its client wrote',
+      "each node serves reads from a prefix of the log that only grows, even across restarts, but it may lag behind the client's own writes",
     sessions: 'reads-at-one-node',
     converges,
   };

@@ -11,22 +11,22 @@ export interface LogOptions {
   readonly sessionLimit: number;
 }
 
-/** Whether proxies stand in front, and where they take reads; `asTheyAre` is the `reads` of nodes that ask nobody. */
-export function proxyOptions(asTheyAre: string): readonly OptionSpec[] {
+/** `localReads` is the model's value of `reads` with which any node reads local state. */
+export function proxyOptions(localReads: string): readonly OptionSpec[] {
   return [
     {
       name: 'proxy',
       type: 'choice',
       choices: ['off', 'on'],
       default: 'off',
-      meaning: 'two proxies stand in front of the nodes, and clients talk to these alone',
+      meaning: 'put two proxies in front of the nodes; clients talk only to the proxies',
     },
     {
       name: 'proxyReads',
       type: 'choice',
       choices: ['follower', 'leader', 'quorum'],
       default: 'follower',
-      meaning: `where proxies take reads to: a follower, which asks the leader up to where it has to see (unless reads=${asTheyAre}), the leader, or any node, which asks a majority how far its logs reach`,
+      meaning: `where proxies send reads: to a follower, which gets a read index from the leader (unless reads=${localReads}); to the leader; or to any node, which queries a quorum`,
     },
   ];
 }
@@ -38,7 +38,7 @@ export const snapshotEntriesOption: OptionSpec = {
   max: 10_000_000,
   default: 1000,
   vary: [4, 20, 100],
-  meaning: 'a snapshot is taken every so many entries; half as many are kept for followers that lag',
+  meaning: 'entries between snapshots; half as many stay in the log for lagging followers',
 };
 
 export const sessionLimitOption: OptionSpec = {
@@ -49,7 +49,7 @@ export const sessionLimitOption: OptionSpec = {
   min: 1000,
   max: 1_000_000,
   default: 4096,
-  meaning: 'how many clients are remembered for deduplication; the longest unused is forgotten first',
+  meaning: 'clients in the deduplication table; the least recently used is evicted',
 };
 
 /** Types the values; all must be there. */

@@ -67,7 +67,8 @@ const cas = ({ key, from, to }: Fields): Operation => ({ type: 'cas', key, from,
 export function operationRequest(operation: Operation, requestId: string | undefined): KeyValueRequest {
   if (requestId === undefined) return { type: 'operation', operation };
   const serial = parseSerial(requestId);
-  if (serial === null) return { type: 'malformed', why: 'Request-Id must be <client>/<n>, n a whole number' };
+  if (serial === null)
+    return { type: 'malformed', why: 'Request-Id must be <client>/<n>, where n is an integer' };
   return { type: 'operation', operation, serial };
 }
 
@@ -81,7 +82,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
   {
     method: 'GET',
     path: '/get/:key',
-    meaning: 'reads a key; 404 when it is absent',
+    meaning: 'reads a key; 404 if absent',
     example: { path: '/get/k1' },
     toRequest: ({ params }) => ({ type: 'query', query: { type: 'get', key: params['key'] ?? '' } }),
   },
@@ -89,7 +90,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
     method: 'POST',
     path: '/put',
     schema: body({ key, value: anyJson }),
-    meaning: 'sets a key; the value null deletes it',
+    meaning: 'writes a key; null deletes it',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body, requestId }) => operationRequest(put(fields(body)), requestId),
   },
@@ -97,7 +98,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
     method: 'POST',
     path: '/delete',
     schema: body({ key }),
-    meaning: 'deletes a key, present or not',
+    meaning: 'deletes a key',
     example: { path: '/delete', body: { key: 'k1' } },
     toRequest: (input) => operationRequest({ type: 'delete', key: fields(input.body).key }, input.requestId),
   },
@@ -105,7 +106,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
     method: 'POST',
     path: '/cas',
     schema: body({ key, from: anyJson, to: anyJson }),
-    meaning: 'sets a key if it holds `from` (null: if it is absent); 409 otherwise',
+    meaning: 'compare-and-set; `from` null means absent; 409 on a mismatch',
     example: { path: '/cas', body: { key: 'k1', from: 1, to: 2 } },
     toRequest: ({ body, requestId }) => operationRequest(cas(fields(body)), requestId),
   },
@@ -113,7 +114,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
     method: 'POST',
     path: '/txn',
     schema: body({ txn: { type: 'array', items: microOperation } }),
-    meaning: 'all micro-operations at one moment, or, with 409, none of them',
+    meaning: 'runs micro-operations atomically; 409 if the transaction aborts',
     example: {
       path: '/txn',
       body: {

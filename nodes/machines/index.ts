@@ -36,7 +36,7 @@ export const machineOption: OptionSpec = {
   default: 'kv',
   isKept: true,
   meaning:
-    'what is replicated: keys with values, or a database of SQLite (POST /sql; workloads register, bank, session, leader)',
+    'the replicated state machine: a key–value store, or SQLite (POST /sql; workloads register, bank, session, leader)',
 };
 
 /** The machine that a node with these options has; only of models with a log. */
@@ -47,7 +47,9 @@ export function machineOf(options: OptionValues): MachineName {
 /** The options, unless they ask for what there is not. Throws `OptionsError`. */
 export function checkedMachine(options: OptionValues): OptionValues {
   if (machineOf(options) === 'sql' && options['proxy'] === 'on')
-    throw new OptionsError(['proxies know keys with values alone: machine=sql goes without proxy=on']);
+    throw new OptionsError([
+      'proxies support only the key–value store: machine=sql cannot be combined with proxy=on',
+    ]);
   return options;
 }
 

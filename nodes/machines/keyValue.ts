@@ -120,7 +120,11 @@ export class KeyValueMachine implements StateMachine<Operation, Query, KeyValues
 
   refusal({ type }: Operation | Query): MachineResult | null {
     if (knownTypes.has(type)) return null;
-    return { type: 'refused', error: 'not-supported', why: 'this node has keys with values, and no tables' };
+    return {
+      type: 'refused',
+      error: 'not-supported',
+      why: 'this node is a key–value store and does not support SQL',
+    };
   }
 
   query(query: Query): MachineResult {

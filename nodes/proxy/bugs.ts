@@ -10,22 +10,21 @@ function withoutId({ method, path, body }: WireRequest): WireRequest {
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'retries-unsafe',
-    mistake: 'a write travels without its Request-Id, and is sent again after an unclear outcome (proxy=on)',
-    revealedBy: 'linearizable (append), when an answer is lost: the write is there twice',
+    mistake: 'retries a write with an unknown outcome without its Request-Id (proxy=on)',
+    revealedBy: 'linearizable (append), when a response is lost and the write is applied twice',
     options: { proxy: 'on' },
     rules: { passedOn: withoutId, mayResend: () => true },
   },
   {
     name: 'definite-error-after-send',
-    mistake:
-      'a write that was sent and never answered is reported as failed, though it may take effect (proxy=on)',
-    revealedBy: 'linearizable, when a leader is cut off or dies with a write in its log',
+    mistake: 'reports a write that timed out as failed, although it may take effect (proxy=on)',
+    revealedBy: 'linearizable, when a leader is partitioned or dies with the write in its log',
     options: { proxy: 'on' },
     rules: { mayResend: () => false, errorOfWrite: () => 'temporarily-unavailable' },
   },
   {
     name: 'stale-leader-cached',
-    mistake: 'the first leader that is found is asked for ever, whoever is elected later (proxy=on)',
+    mistake: 'keeps using the first leader it found after another one is elected (proxy=on)',
     revealedBy: 'latest-leader, when leaders change',
     options: { proxy: 'on' },
     rules: { isNews: (_said, known) => known === null },

@@ -6,7 +6,7 @@ export const invariants: readonly Invariant<ProxyProtocol>[] = [
   {
     name: 'latest-leader',
     source: 'Ongaro §6.2',
-    meaning: 'a proxy goes to no leader after it has heard of a later one',
+    meaning: 'a proxy stops using a leader once it learns of one with a later term',
     observer:
       () =>
       ({ node, status: { leader, term, latestTerm } }) =>

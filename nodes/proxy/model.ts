@@ -11,8 +11,7 @@ import { optionSpecs } from './options.ts';
 
 export const proxy: NodeModel<ProxyProtocol> = {
   name: 'proxy',
-  summary:
-    'takes the requests of clients to the nodes of a cluster: writes to the leader, reads where they are wanted',
+  summary: 'a stateless proxy that forwards writes to the leader and distributes reads',
   nodesDefault: 2,
   workloads: [],
   api: 'key-value',
@@ -23,7 +22,7 @@ export const proxy: NodeModel<ProxyProtocol> = {
   invariants,
   routes,
   messageSchemas: { 'pass-on': null, answered: null, 'who-leads': null, leads: null },
-  claim: () => ({ guarantees: [], because: 'what holds is what the nodes behind it claim' }),
+  claim: () => ({ guarantees: [], because: 'a proxy adds no guarantee to those of the nodes behind it' }),
   carried: (message) => {
     if (message.type === 'pass-on') return message.request;
     return message.type === 'who-leads' ? { method: 'GET', path: '/leader' } : null;

@@ -19,7 +19,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     type: 'choice',
     choices: ['follower', 'leader', 'any'],
     default: 'follower',
-    meaning: 'where reads are taken to: to followers in turn, to the leader, or to all nodes in turn',
+    meaning: 'where reads go: round-robin over the followers, to the leader, or round-robin over all nodes',
   },
   {
     name: 'resend',
@@ -27,7 +27,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     choices: ['on', 'off'],
     default: 'on',
     meaning:
-      'a write whose outcome is not known is sent again under its Request-Id; only nodes that deduplicate allow that',
+      'retry a write with an unknown outcome under the same Request-Id; safe only if the nodes deduplicate',
   },
   {
     name: 'pollMs',
@@ -35,7 +35,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     min: 1,
     max: 60_000,
     default: 200,
-    meaning: 'milliseconds after which all nodes are asked who leads; sooner when something went wrong',
+    meaning: 'milliseconds between polls for the leader; errors trigger a poll sooner',
   },
   {
     name: 'attemptMs',
@@ -43,7 +43,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     min: 1,
     max: 60_000,
     default: 250,
-    meaning: 'milliseconds after which the outcome of an attempt counts as unknown',
+    meaning: 'timeout of one attempt, in milliseconds',
   },
   {
     name: 'patienceMs',
@@ -51,7 +51,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     min: 1,
     max: 600_000,
     default: 800,
-    meaning: 'milliseconds after which a request is answered, whatever is known by then',
+    meaning: 'timeout of a request including retries, in milliseconds',
   },
 ];
 

@@ -9,8 +9,8 @@ import { correctRules, type Rules } from './rules.ts';
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'ack-before-write',
-    mistake: 'a write is acknowledged while it is in memory only, and never written to the journal',
-    revealedBy: 'replica-forward, and linearizable, when replicas crash',
+    mistake: 'a replica acknowledges writes without journaling them',
+    revealedBy: 'replica-forward and linearizable, when replicas crash',
     rules: { versionRecord: () => null },
   },
   {
@@ -22,8 +22,8 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'hint-overwrites-newer',
-    mistake: 'a hint that is handed over replaces whatever is there, without a look at its timestamp',
-    revealedBy: 'replica-forward, and linearizable, when a node is down or cut off for a while',
+    mistake: "a delivered hint overwrites the replica's value regardless of timestamps",
+    revealedBy: 'replica-forward and linearizable, when a node is down or partitioned for a while',
     options: { antiEntropyInterval: 0 },
     nodes: 3,
     rules: {
@@ -32,8 +32,8 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'hints-count-as-writes',
-    mistake: 'a hint for a replica that does not answer counts towards the quorum as if the replica had it',
-    revealedBy: 'promise-kept, and linearizable, when a coordinator is cut off',
+    mistake: 'a hint for an unreachable replica counts towards the write quorum',
+    revealedBy: 'promise-kept and linearizable, when a coordinator is partitioned',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: {
@@ -42,47 +42,46 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'no-write-back',
-    mistake: 'a read answers at once, and its repair comes when it comes',
-    revealedBy: 'promise-kept, and linearizable: two reads see a write and then not, on slow links',
+    mistake: 'a read returns before its write-back completes',
+    revealedBy: 'promise-kept and linearizable, on slow links: one read sees a write and the next does not',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: { awaitsRepair: false },
   },
   {
     name: 'no-timestamp-query',
-    mistake: 'a write takes the counter after the one that its coordinator knows, without asking others',
+    mistake: "a coordinator picks a write's timestamp from local state, without querying a quorum",
     revealedBy:
-      'linearizable: a write is acknowledged and never seen, when its coordinator was cut off or down',
+      'linearizable, when a coordinator was partitioned or down: its acknowledged write is never read',
     rules: { asksHighest: false },
   },
   {
     name: 'quorum-of-live-nodes',
-    mistake: 'a majority of the replicas that answer counts as a quorum',
-    revealedBy: 'promise-kept, and linearizable, when the cluster is split',
+    mistake: 'a majority of the reachable replicas counts as a quorum',
+    revealedBy: 'promise-kept and linearizable, during partitions',
     rules: {
       needed: (quorum, { replicas, silent }) => Math.min(quorum, majority(replicas - silent)),
     },
   },
   {
     name: 'definite-error-after-write',
-    mistake:
-      'a write that missed its quorum is refused as if it had never begun, though some replica may have it',
-    revealedBy: 'linearizable and only-written: a value is read whose write was refused, when links are cut',
+    mistake: 'a write that missed its quorum is reported as failed, although some replicas may have it',
+    revealedBy: 'linearizable and only-written, during partitions: a read returns the failed write',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: { outcomeOfIssued: 'temporarily-unavailable' },
   },
   {
     name: 'counts-same-replica-twice',
-    mistake: 'two answers of one replica count as two',
-    revealedBy: 'promise-kept, and linearizable, when messages are lost, late or doubled',
+    mistake: 'two responses from one replica count as two replicas',
+    revealedBy: 'promise-kept and linearizable, when messages are lost, delayed or duplicated',
     options: { requestTimeoutMs: 2000 },
     rules: { count: ({ answered }) => answered.length },
   },
   {
     name: 'last-range-skipped',
-    mistake: 'anti-entropy forgets the last of the ranges that differ',
-    revealedBy: 'convergence, without hinted handoff, when nodes were cut off',
+    mistake: 'anti-entropy skips the last range that differs',
+    revealedBy: 'convergence, after a partition (handoff=off, readRepair=off, r=1, w=1)',
     options: { level: 'ONE', readRepair: 'off', handoff: 'off' },
     rules: { differing: (places) => places.slice(0, -1) },
   },

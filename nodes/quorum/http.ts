@@ -48,7 +48,7 @@ const quorumRoutes: readonly Route<QuorumProtocol>[] = [
     method: 'GET',
     path: '/client_read/:key',
     schema: body({}, { level }),
-    meaning: 'reads a key from r replicas, or as many as ?level= says; 404 when it is absent',
+    meaning: 'quorum read; ?level= overrides r; 404 if absent',
     example: { path: '/client_read/k1?level=QUORUM' },
     toRequest: ({ params }) => {
       const { key = '', level } = params as { readonly key?: string; readonly level?: Level };
@@ -59,7 +59,7 @@ const quorumRoutes: readonly Route<QuorumProtocol>[] = [
     method: 'POST',
     path: '/client_write',
     schema: body({ key, value: anyJson }, { level }),
-    meaning: 'writes a key to w replicas, or as many as `level` says; the value null deletes it',
+    meaning: 'quorum write; `level` overrides w; null deletes the key',
     example: { path: '/client_write', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => {
       const { key, value, level } = fields(body);
@@ -72,7 +72,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'GET',
     path: '/read_request/:key',
-    meaning: 'what this replica holds; 404 when it holds nothing',
+    meaning: "reads this replica's version; 404 if absent",
     example: { path: '/read_request/k1' },
     toRequest: ({ params }) => ({ type: 'local-read', key: params['key'] ?? '' }),
   },
@@ -80,7 +80,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
     method: 'POST',
     path: '/write_request',
     schema: body({ key, value: anyJson, timestamp }),
-    meaning: 'has this replica hold a version, unless it holds a newer one ("outdated")',
+    meaning: 'stores a version, or responds "outdated" if this replica has a newer one',
     example: { path: '/write_request', body: { key: 'k1', value: 1, timestamp: [1, 1] } },
     toRequest: ({ body }) => {
       const { key, value, timestamp = 0 } = fields(body);
@@ -90,7 +90,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'GET',
     path: '/get/:key',
-    meaning: 'reads a key at this node alone; 404 when it is absent there',
+    meaning: 'reads a key on this node only; 404 if absent',
     example: { path: '/get/k1' },
     toRequest: ({ params }) => ({ type: 'local-read', key: params['key'] ?? '' }),
   },
@@ -98,7 +98,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
     method: 'POST',
     path: '/put',
     schema: body({ key, value: anyJson }, { timestamp }),
-    meaning: 'writes a key at this node alone, which keeps the newer; without a timestamp it is the newest',
+    meaning: 'writes a key on this node only; the newer timestamp wins, and the default is the newest',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => {
       const { key, value, timestamp } = fields(body);

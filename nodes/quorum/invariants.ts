@@ -67,7 +67,7 @@ function lostOver(
 const replicaForward: Invariant<QuorumProtocol> = {
   name: 'replica-forward',
   source: 'ABD 1995, §3: a server adopts larger timestamps only',
-  meaning: 'the timestamp that a node holds for a key never goes back, nor is it lost in a restart',
+  meaning: "a replica's timestamp for a key never decreases, even across restarts",
   observer: () => {
     const known = new Known();
     return (released) => {
@@ -88,7 +88,7 @@ const replicaForward: Invariant<QuorumProtocol> = {
 const uniqueTimestamps: Invariant<QuorumProtocol> = {
   name: 'unique-timestamps',
   source: 'Lynch & Shvartsman 1997: tags are unique, and those of a writer increase',
-  meaning: 'a coordinator issues increasing logical timestamps for a key, all of which bear its own number',
+  meaning: "a coordinator's logical timestamps for a key increase, and carry its node number",
   observer: () => {
     const latest = new Map<string, Timestamp>();
     return (released) =>
@@ -110,7 +110,7 @@ const promiseKept: Invariant<QuorumProtocol> = {
   name: 'promise-kept',
   source: 'ABD 1995, §3: an operation ends when its timestamp is at a quorum',
   meaning:
-    'what a client was told of is on the disks of as many replicas as the level asks (strict quorums; reads with readRepair=sync)',
+    'a version returned to a client is durable on a write quorum (strict quorums; reads with readRepair=sync)',
   observer: () => {
     const held = new Map<NodeId, Map<string, Timestamp>>();
     const incarnations = new Map<NodeId, number>();
@@ -137,7 +137,7 @@ const promiseKept: Invariant<QuorumProtocol> = {
 const hintsDurable: Invariant<QuorumProtocol> = {
   name: 'hints-durable',
   source: 'DeCandia et al. 2007, §4.6: hints are kept in a local database',
-  meaning: 'a hint that was released is there after a restart, unless it was delivered',
+  meaning: 'an undelivered hint survives a restart',
   observer: () => {
     const known = new Known();
     return (released) => {

@@ -27,20 +27,20 @@ function claim(values: OptionValues): Claim {
   if (readRepair === 'sync') {
     return {
       guarantees: ['linearizable'],
-      because: `any ${r} replicas that are asked and any ${w} that hold a write share one, and a read answers only when ${w} hold what it returns`,
+      because: `every read quorum (${r}) intersects every write quorum (${w}), and a read returns only once a write quorum holds its value`,
     };
   }
-  const because = `any ${r} replicas that are asked and any ${w} that hold a write share one; but a read does not make sure that later ones see what it returns`;
+  const because = `every read quorum (${r}) intersects every write quorum (${w}), but reads do not wait for write-back, so a later read may return an older value`;
   const { guarantees, ...settling } = eventual(options, because);
   return { ...settling, guarantees: ['regular', ...guarantees] };
 }
 
 function whyEventual({ timestamps, sloppy, level, r, w, n }: QuorumOptions, intersects: boolean): string {
-  if (timestamps === 'wall') return 'clocks differ, so that the latest write may have an earlier timestamp';
-  if (sloppy) return 'nodes that stand in for others are not among those that the next operation asks';
+  if (timestamps === 'wall') return 'with clock skew, a later write may get an earlier timestamp';
+  if (sloppy) return 'sloppy quorums need not intersect, so a read may miss an acknowledged write';
   if (!intersects && level !== 'QUORUM')
-    return `with level ${level} a read may ask none of those that a write has reached`;
-  return `with r = ${r} and w = ${w} of ${n} a read may ask none of those that a write has reached`;
+    return `with level ${level}, a read may miss every replica that has the latest write`;
+  return `with r = ${r}, w = ${w} and n = ${n}, a read may miss every replica that has the latest write`;
 }
 
 /** A message may be lost, so an interval in which something reaches its node for sure has room for several. */
@@ -54,7 +54,10 @@ function eventual(options: QuorumOptions, because: string): Claim {
   const { handoff, sloppy, antiEntropyInterval, handoffInterval } = options;
   const compares = antiEntropyInterval > 0 && !sloppy;
   if (!handoff && !compares) {
-    return { guarantees: [], because: `${because}; and nothing brings what a replica missed to it` };
+    return {
+      guarantees: [],
+      because: `${because}; neither hinted handoff nor anti-entropy delivers missed writes`,
+    };
   }
   const intervalMs = Math.max(500, attempts * (handoff ? handoffInterval : antiEntropyInterval));
   const deadlineMs = Math.max(10 * intervalMs, 10_000);
@@ -70,7 +73,7 @@ function survives(values: OptionValues): readonly FaultKind[] {
 
 export const quorum: NodeModel<QuorumProtocol> = {
   name: 'quorum',
-  summary: 'registers read and written by quorums: ABD with many writers, and what Dynamo makes of it',
+  summary: 'quorum-replicated registers: multi-writer ABD by default, with Dynamo-style options',
   nodesDefault,
   workloads: ['register', 'session'],
   api: 'quorum',

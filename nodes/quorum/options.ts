@@ -32,7 +32,7 @@ const quorumSizes: readonly OptionSpec[] = [
     min: 0,
     max: nodesMax,
     default: 0,
-    meaning: 'replicas of a key, chosen by consistent hashing; 0 for all nodes',
+    meaning: 'replicas per key, chosen by consistent hashing; 0 for all nodes',
   },
   {
     name: 'r',
@@ -40,7 +40,7 @@ const quorumSizes: readonly OptionSpec[] = [
     min: 0,
     max: nodesMax,
     default: 0,
-    meaning: 'how many replicas a read asks; 0 for a majority of n',
+    meaning: 'read quorum; 0 for a majority of n',
   },
   {
     name: 'w',
@@ -48,14 +48,14 @@ const quorumSizes: readonly OptionSpec[] = [
     min: 0,
     max: nodesMax,
     default: 0,
-    meaning: 'how many replicas hold a write before it is acknowledged; 0 for a majority of n',
+    meaning: 'write quorum; 0 for a majority of n',
   },
   {
     name: 'level',
     type: 'choice',
     choices: ['ONE', 'QUORUM', 'ALL'],
     default: 'QUORUM',
-    meaning: 'the level of requests that give none: one replica, r or w of them, or all n',
+    meaning: 'default consistency level: ONE replica, a QUORUM (r or w), or ALL n',
   },
 ];
 
@@ -66,28 +66,28 @@ export const optionSpecs: readonly OptionSpec[] = [
     type: 'choice',
     choices: ['on', 'off'],
     default: 'off',
-    meaning: 'nodes that are no replicas of a key stand in for those that do not answer',
+    meaning: 'sloppy quorums: other nodes stand in for unreachable replicas',
   },
   {
     name: 'handoff',
     type: 'choice',
     choices: ['on', 'off'],
     default: 'on',
-    meaning: 'what a replica has missed is kept as a hint, and handed over later',
+    meaning: 'hinted handoff: store the writes that a replica missed, and deliver them later',
   },
   {
     name: 'readRepair',
     type: 'choice',
     choices: ['sync', 'async', 'off'],
     default: 'sync',
-    meaning: 'a read writes what it returns back to replicas that lag: before it answers, afterwards, never',
+    meaning: 'when a read repairs lagging replicas: before it returns (sync), afterwards (async), or never',
   },
   {
     name: 'timestamps',
     type: 'choice',
     choices: ['logical', 'wall'],
     default: 'logical',
-    meaning: 'a counter above all that r replicas know, or the time of day of the coordinator',
+    meaning: "logical: a counter above those of a read quorum; wall: the coordinator's wall clock",
   },
   {
     name: 'antiEntropyInterval',
@@ -97,7 +97,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 3_600_000,
     default: 1000,
     vary: [100, 300],
-    meaning: 'time between two comparisons of Merkle trees with a peer; 0 for never',
+    meaning: 'time between Merkle tree comparisons with a peer; 0 disables them',
   },
   {
     name: 'handoffInterval',
@@ -107,7 +107,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 3_600_000,
     default: 250,
     vary: [50, 1000],
-    meaning: 'time between two attempts to hand hints over',
+    meaning: 'time between attempts to deliver hints',
   },
   {
     name: 'requestTimeoutMs',
@@ -157,9 +157,9 @@ export function sizedOptions(values: OptionValues, nodes: number): OptionValues 
   const problems = Object.entries({ n, r, w })
     .filter(([, size]) => !Number.isInteger(size))
     .map(([name, size]) => `option "${name}" must be a whole number, not ${size}`);
-  if (n > nodes) problems.push(`n is ${n}, but the cluster has ${nodes} nodes: a key has no more replicas`);
-  if (r > n) problems.push(`r is ${r}, but a key has ${n} replicas: no read would ever be answered`);
-  if (w > n) problems.push(`w is ${w}, but a key has ${n} replicas: no write would ever be acknowledged`);
+  if (n > nodes) problems.push(`n is ${n}, but the cluster has only ${nodes} nodes`);
+  if (r > n) problems.push(`r is ${r}, but a key has ${n} replicas, so no read could succeed`);
+  if (w > n) problems.push(`w is ${w}, but a key has ${n} replicas, so no write could succeed`);
   if (problems.length > 0) throw new OptionsError(problems);
   return { ...values, n, r, w };
 }

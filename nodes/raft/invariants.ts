@@ -32,14 +32,14 @@ const electionSafety: Invariant<RaftProtocol> = {
 const leaderAppendOnly: Invariant<RaftProtocol> = {
   name: 'leader-append-only',
   source: 'Ongaro §3.2, §3.5',
-  meaning: 'a leader never overwrites or deletes entries in its log, it only appends',
+  meaning: 'a leader never overwrites or deletes entries in its log',
   observer: () => ofLog(safety.leaderAppendsOnly(words)),
 };
 
 const logMatching: Invariant<RaftProtocol> = {
   name: 'log-matching',
   source: 'Ongaro §3.2, §3.5',
-  meaning: 'logs that have an entry with the same index and term are the same up to that entry',
+  meaning: 'if two logs have an entry with the same index and term, they are identical up to that entry',
   observer: () => ofLog(safety.logMatching(words)),
 };
 
@@ -53,22 +53,21 @@ const leaderCompleteness: Invariant<RaftProtocol> = {
 const stateMachineSafety: Invariant<RaftProtocol> = {
   name: 'state-machine-safety',
   source: 'Ongaro §3.2, §3.6.3',
-  meaning: 'no two nodes commit, and so apply, different entries at the same index',
+  meaning: 'no two nodes commit different entries at the same index',
   observer: () => ofLog(safety.committedAgree(words)),
 };
 
 const durableLog: Invariant<RaftProtocol> = {
   name: 'durable-log',
   source: 'Ongaro §3.8',
-  meaning:
-    'a restart loses no entry that was released, unless the entry of a later leader stands in its place',
+  meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
   observer: () => ofLog(safety.durableLog()),
 };
 
 const onePerTerm: Invariant<RaftProtocol> = {
   name: 'one-vote-per-term',
   source: 'Ongaro §3.4, §3.8',
-  meaning: 'a node votes once in a term, and neither term nor vote is lost in a restart',
+  meaning: 'a node votes at most once per term, and its term and vote survive a restart',
   observer: () =>
     safety.sinceBefore<Released>(({ node, status: now }, { status: before }) => {
       if (now.term < before.term) return `${node} went back from term ${before.term} to ${now.term}`;
@@ -82,7 +81,7 @@ const monotonicCommit: Invariant<RaftProtocol> = {
   name: 'monotonic-commit',
   source: 'Ongaro §3.5, §3.6',
   meaning:
-    'the commit index of a node never goes back in its life, nor in a restart below what it has journaled; it lies within the log',
+    'the commit index stays within the log and never decreases, except to its journaled value on restart',
   observer: () => {
     const compare = safety.sinceBefore<Released>((current, previous) => {
       const [now, before] = [current.status, previous.status];

@@ -20,14 +20,14 @@ function claimBehindProxies(options: RaftOptions): Claim {
     return {
       guarantees: ['linearizable', 'strict-serializable'],
       because:
-        'every write goes through the log, and a node answers a read when it has applied all that the logs of a majority held after the read came',
+        'every write goes through the log, and a node serves a read only after applying everything that a majority had logged when the read arrived',
     };
   }
   if (reads === 'read-index' || reads === 'lease') {
     return {
       guarantees: ['linearizable', 'strict-serializable'],
       because:
-        'every write goes through the log, and whoever answers a read has applied all that was committed when the leader confirmed that it still led',
+        'every write goes through the log, and a node serves a read only after applying up to a read index confirmed by the leader',
     };
   }
   return localReadsClaim(true, logSettling(options.electionTimeoutMs, options.heartbeatMs));
@@ -41,18 +41,18 @@ function claim(values: OptionValues): Claim {
       return {
         guarantees: ['linearizable', 'strict-serializable'],
         because:
-          'every write goes through the log, and a leader confirms that it still leads before it answers a read',
+          'every write goes through the log, and the leader confirms its leadership with a majority before it serves a read',
       };
     case 'lease':
       return {
         guarantees: ['linearizable', 'strict-serializable'],
-        because: `no other leader can be elected while a leader answers from its lease, as long as monotonic clocks drift apart by less than ${clockDriftRatio * 100} %`,
+        because: `no other leader can be elected during a lease, provided that monotonic clocks drift apart by less than ${clockDriftRatio * 100} %`,
       };
     case 'leader':
       return {
         guarantees: ['sequential', 'ccv', ...keptByOneLog],
         because:
-          'a deposed leader may still answer reads from the past, but a process that is answered by one node alone moves forward along one log',
+          'a deposed leader may serve stale reads, but a client that stays on one node sees the log in order',
         sessions: 'one-node',
       };
     case 'follower':
@@ -68,7 +68,7 @@ function survives(values: OptionValues): readonly FaultKind[] {
 
 export const raft: NodeModel<RaftProtocol> = {
   name: 'raft',
-  summary: "Raft, complete, as in Ongaro's thesis: a replicated log, and a key–value store on it",
+  summary: "Raft as in Ongaro's thesis, replicating a key–value store",
   nodesDefault: 5,
   ...logModel,
   survives,

@@ -33,14 +33,14 @@ export const optionSpecs: readonly OptionSpec[] = [
     choices: ['read-index', 'lease', 'leader', 'follower'],
     default: 'read-index',
     meaning:
-      'how a read is made current: a heartbeat round (read-index), a lease, the leader as it is, or any node as it is',
+      'read-index: confirm leadership with a heartbeat round; lease: rely on a leader lease; leader, follower: read local state at the leader, or at any node',
   },
   {
     name: 'checkQuorum',
     type: 'choice',
     choices: ['on', 'off'],
     default: 'on',
-    meaning: 'a leader that hears no majority for two election timeouts steps down',
+    meaning: 'a leader steps down after two election timeouts without contact with a majority',
   },
   ...proxyOptions('follower'),
   {
@@ -50,7 +50,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 60_000,
     default: 50,
     vary: [20, 100],
-    meaning: 'time between two heartbeats of a leader',
+    meaning: 'milliseconds between heartbeats',
   },
   {
     name: 'electionTimeoutMs',
@@ -59,7 +59,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 600_000,
     default: 300,
     vary: [150, 600],
-    meaning: 'shortest election timeout; each is drawn between this and twice this',
+    meaning: 'minimum election timeout; each timeout is random, up to twice this value',
   },
   snapshotEntriesOption,
   {
@@ -69,7 +69,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     max: 16_000_000,
     default: 65_536,
     vary: [100, 1000],
-    meaning: 'a snapshot travels in chunks of this size',
+    meaning: 'size of the chunks in which a snapshot is sent',
   },
   sessionLimitOption,
 ];

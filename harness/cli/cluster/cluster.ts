@@ -6,7 +6,6 @@ import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { rosterOf, seatOf } from '../../../nodes/kernel/roster.ts';
 import { transportOf } from '../../../nodes/kernel/transport.ts';
 import { legible } from '../../../reports/data/text.ts';
-import { networkForms } from '../../latency/networks.ts';
 import { helpText } from '../../runtime/process/consoleLine.ts';
 import { exampleRequests } from '../../targets/reference/exampleRequests.ts';
 import {
@@ -28,19 +27,20 @@ interface Flags extends ModelSettings {
 }
 
 export function clusterCommand(): Command {
-  return addModelFlags(new Command('cluster'))
-    .description('starts a cluster and a small console, to try things by hand')
-    .option('--nodes <n>', "size of the cluster (default: the model's)", wholeNumber(1, 25))
+  const command = new Command('cluster').description('start a reference cluster with an interactive console');
+  return addModelFlags(command.optionsGroup('Model:'))
+    .optionsGroup('Cluster:')
+    .option('--nodes <n>', "cluster size (default: the model's)", wholeNumber(1, 25))
     .option(
       '--base-port <port>',
-      'node i listens on this port + i − 1 (default: free ports)',
+      'port of n1; the other nodes use the following ones (default: any free ports)',
       wholeNumber(1, 65_511),
     )
-    .option(
-      '--latency <network>',
-      `how long messages travel between nodes: ${networkForms} (default: no delay)`,
+    .option('--latency <network>', 'latency between nodes, such as 5ms or wan (default: none)')
+    .addHelpText(
+      'after',
+      `\nExample:\n  npm run cluster -- --model raft --nodes 3\n\nConsole commands:\n${helpText}`,
     )
-    .addHelpText('after', `\nExample:\n  npm run cluster -- --model raft --nodes 3\n\nConsole:\n${helpText}`)
     .action((flags: Flags) => runCluster(flags));
 }
 
@@ -103,18 +103,18 @@ function introduction(
   const { fronts, entrances } = roster;
   const [entrance = nodeId(1)] = entrances;
   const seat = seatOf(model, { options, bug: null }, roster, entrance);
-  const proxies = fronts.length === 0 ? '' : ` behind the proxies ${fronts.join(' and ')}`;
-  const sentAway = transportOf(options) === 'grpc' ? 'UNAVAILABLE or 421' : '421';
-  const hint = model.leaderless ? '' : ` (a node that answers ${sentAway} names the one to ask instead)`;
+  const proxies = fronts.length === 0 ? '' : ` behind proxies ${fronts.join(' and ')}`;
+  const redirect = transportOf(options) === 'grpc' ? 'UNAVAILABLE or 421' : '421';
+  const hint = model.leaderless ? '' : ` (a follower responds with ${redirect} and names the leader)`;
   return [
     `${model.name}, ${nodes} nodes${proxies}:`,
     ...cluster.nodes.map((node) => `  ${node}  ${cluster.url(node)}`),
-    `what they print: ${join(folder, 'nodes')}/<node>/stderr.log (removed at the end)`,
-    `try, in another terminal${hint}:`,
+    `logs: ${join(folder, 'nodes')}/<node>/stderr.log (deleted on exit)`,
+    `example requests for another terminal${hint}:`,
     ...exampleRequests(seat.model, seat.options, cluster.endpoint(entrance).port).map(
       (line) => `  ${spelled(line)}`,
     ),
-    "or here; 'help' lists the commands, 'quit' ends the cluster:",
+    "'help' lists the console commands, and 'quit' stops the cluster.",
   ].join('\n');
 }
 

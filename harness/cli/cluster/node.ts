@@ -19,34 +19,37 @@ interface NodeFlags extends PlacementOptions {
 }
 
 const examples = `
-Examples:
+A Raft cluster, one terminal per node (npm run cluster starts all nodes at once):
   npm run node -- --model raft --id 1 --port 5001 --peers 5002,5003
   npm run node -- --model raft --id 2 --port 5002 --peers 5001,5003
   npm run node -- --model raft --id 3 --port 5003 --peers 5001,5002
-These three, each in a terminal of its own, are a cluster. Peers are given by their ports, in the order of their ids;
-\`npm run cluster\` starts all of them at once. Of a model with quorums:
-  npm run node -- --model quorum --id 1 --port 5001 --peers 5002,5003 --num-nodes 3 --read-quorum 2 --write-quorum 2
 
-Counters may count their nodes from 0. Which is meant is told by --id 0, and by where a port stands among its peers':
+A quorum node:
+  npm run node -- --model quorum --id 1 --port 5001 --peers 5002,5003 --read-quorum 2 --write-quorum 2
+
+A crdt node. Its ids may start at 0, which is detected from --id 0 or from the order of the ports:
   npm run node -- --model crdt --id 0 --port 5001 --num-nodes 3 --peers 5002,5003
 
-A proxy in front of three nodes that run with --set proxy=on:
+A proxy for three nodes that run with --set proxy=on:
   npm run node -- --model proxy --id 4 --port 5004 --peers 5001,5002,5003
 
-A node of leader-follower also reads NODE_ID, ES_LIDER, SEGUIDORES, URL_LIDER, PUERTO, MIN_CONFIRMACIONES_REQUERIDAS,
-HEARTBEAT_INTERVAL, HEARTBEAT_TIMEOUT and ARCHIVO_LOG from the environment, where flags say nothing.`;
+A leader-follower node also reads NODE_ID, ES_LIDER, SEGUIDORES, URL_LIDER, PUERTO, MIN_CONFIRMACIONES_REQUERIDAS,
+HEARTBEAT_INTERVAL, HEARTBEAT_TIMEOUT and ARCHIVO_LOG from the environment. Flags take precedence.
+
+Manual: harness/docs/models.md`;
 
 export function nodeCommand(): Command {
-  return addModelFlags(new Command('node'))
-    .description('runs one node in the foreground; Ctrl-C ends it')
-    .option('--id <number>', 'the id of this node, from 1; of crdt also from 0', wholeNumber(0, 1000))
-    .option('--port <port>', 'the port to listen on (127.0.0.1)', wholeNumber(0, 65535))
-    .option('--peers <ports>', 'the ports of the other nodes, in the order of their ids', portList)
-    .option('--data <folder>', 'where the journal is kept; a new temporary folder without it')
-    .option('--seed <seed>', 'the seed of all random choices', '0')
-    .option('--num-nodes <n>', 'how many nodes there are: must be one more than peers', wholeNumber(1, 1000))
-    .option('--read-quorum <n>', 'the same as --set r=<n>', wholeNumber(1, 1000))
-    .option('--write-quorum <n>', 'the same as --set w=<n>', wholeNumber(1, 1000))
+  const command = new Command('node').description('run one reference node in the foreground');
+  return addModelFlags(command.optionsGroup('Model:'))
+    .option('--read-quorum <n>', 'same as --set r=<n>', wholeNumber(1, 1000))
+    .option('--write-quorum <n>', 'same as --set w=<n>', wholeNumber(1, 1000))
+    .optionsGroup('Node:')
+    .option('--id <number>', 'node id, starting at 1', wholeNumber(0, 1000))
+    .option('--port <port>', 'port to listen on, at 127.0.0.1', wholeNumber(0, 65535))
+    .option('--peers <ports>', 'comma-separated ports of the other nodes, in id order', portList)
+    .option('--num-nodes <n>', 'cluster size; must equal the number of peers plus one', wholeNumber(1, 1000))
+    .option('--data <folder>', 'folder for the journal (default: a temporary one)')
+    .option('--seed <seed>', 'random seed', '0')
     .addHelpText('after', examples)
     .action((flags: NodeFlags) => runForeground(flags));
 }
@@ -76,13 +79,13 @@ function introduction(
   const known = Object.entries(peers).map(([node, url]) => `${node} at ${url}`);
   return [
     `${name} listens on http://127.0.0.1:${port}; incarnation ${incarnation}, data in ${folder}`,
-    known.length === 0 ? 'it has no peers' : `its peers: ${known.join(', ')}`,
+    known.length === 0 ? 'no peers' : `peers: ${known.join(', ')}`,
     ...(note === undefined ? [] : [note]),
-    ...(tornBytes === 0 ? [] : [`a torn last write of ${tornBytes} bytes was cut off the journal`]),
+    ...(tornBytes === 0 ? [] : [`truncated a torn write of ${tornBytes} bytes from the journal`]),
     '',
     ...requests,
     '',
-    'Ctrl-C ends it.',
+    'Press Ctrl-C to stop.',
     '',
   ].join('\n');
 }

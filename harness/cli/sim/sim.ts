@@ -5,7 +5,6 @@ import { exitCodes } from '../../contract/exit.ts';
 import { simDefaults } from '../../engine/sim/campaign.ts';
 import { mergeShards, readShard } from '../../engine/sim/shards.ts';
 import { simBounds, simSecondsMax, simulate, type SimOptions } from '../../engine/sim/simulate.ts';
-import { networkForms } from '../../latency/networks.ts';
 import { simProfiles } from '../../runtime/sim/profiles.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
 import { addModelFlags } from '../modelFlags.ts';
@@ -19,39 +18,48 @@ interface Flags extends SimOptions {
 }
 
 export function simCommand(): Command {
-  const command = addModelFlags(new Command('sim'))
-    .description('simulates many runs in virtual time: same seed, same run')
-    .option('--seeds <n>', 'how many seeds to run', wholeNumber(...simBounds.seeds), simDefaults.seeds)
-    .option('--seed <n>', 'the first one (default: random, printed)', wholeNumber(...simBounds.seed))
-    .option('--profile <name>', `the kind of run: ${namesOf(simProfiles)} (default: in turns)`)
-    .option('--jobs <n>', 'processes (default: one a core)', wholeNumber(...simBounds.jobs))
-    .addOption(shardOption('simulate the i-th of n parts of the seeds; merge combines them'))
-    .option('--workload <name>', "what clients do (default: the model's first)")
-    .option('--nodes <n>', 'size of the cluster (default: drawn)', wholeNumber(...simBounds.nodes))
-    .option('--concurrency <n>', 'clients at a time (default: drawn)', wholeNumber(...simBounds.concurrency))
+  const command = new Command('sim').description(
+    'simulate many runs in virtual time; each seed is exactly reproducible',
+  );
+  addModelFlags(command.optionsGroup('System under test:'))
+    .option('--nodes <n>', 'cluster size (default: random)', wholeNumber(...simBounds.nodes))
+    .option('--guarantee <level>', 'check this guarantee instead of the claimed ones')
+    .optionsGroup('Seeds:')
+    .option('--seeds <n>', 'number of seeds to run', wholeNumber(...simBounds.seeds), simDefaults.seeds)
+    .option('--seed <n>', 'first seed (default: random)', wholeNumber(...simBounds.seed))
+    .option('--profile <name>', `${namesOf(simProfiles)} (default: all, in rotation)`)
+    .option('--jobs <n>', 'worker processes (default: one per core)', wholeNumber(...simBounds.jobs))
+    .addOption(shardOption('run only part i of n; combine the parts with merge'))
+    .optionsGroup('Workload:')
+    .option('--workload <name>', "client workload (default: the model's)")
+    .option(
+      '--concurrency <n>',
+      'concurrent clients (default: random)',
+      wholeNumber(...simBounds.concurrency),
+    )
     .option(
       '--rate <n>',
-      'operations per virtual second, 0 for no limit (default: drawn)',
+      'operations per virtual second; 0 for no limit (default: random)',
       wholeNumber(...simBounds.rate),
     )
+    .option('--time-limit <seconds>', 'virtual time per run', seconds(simSecondsMax), simDefaults.timeLimit)
+    .optionsGroup('Faults and network:')
     .option(
-      '--time-limit <seconds>',
-      'virtual time of each run',
+      '--faults <names>',
+      'comma-separated list, none, or all that the model tolerates (default: random)',
+    )
+    .option(
+      '--fault-interval <seconds>',
+      'mean time between faults (default: random)',
       seconds(simSecondsMax),
-      simDefaults.timeLimit,
     )
-    .option('--faults <names>', 'comma-separated; all: all that the model survives; or none (default: drawn)')
-    .option('--fault-interval <seconds>', 'mean time between faults (default: drawn)', seconds(simSecondsMax))
-    .option('--schedule <file>', 'the faults of this file instead of drawn ones, as of jepsen')
-    .option(
-      '--latency <network>',
-      `how long messages travel between nodes, whatever faults add: ${networkForms} (default: drawn)`,
-    )
-    .option('--guarantee <level>', 'judge against this level instead of the claimed one')
-    .option('--json', 'print the summary as JSON on stdout')
+    .option('--schedule <file>', 'load the fault schedule from a file')
+    .option('--latency <network>', 'latency between nodes, such as 5ms or wan (default: random)')
+    .optionsGroup('Output:')
+    .option('--json', 'print the summary as JSON')
     .addHelpText('after', `\n${examples}`)
     .action(simulateCampaign);
-  // Flags behind the name of a command below are its own.
+  // Flags after `merge` belong to that subcommand.
   return command.enablePositionalOptions().addCommand(mergeCommand());
 }
 
@@ -60,7 +68,11 @@ const examples = `Examples:
   npm run sim -- --model raft --seeds 300 --bug ack-before-commit
   npm run sim -- --model raft --seeds 1 --seed 123 --profile crash
   npm run -s sim -- --model raft --seeds 9000 --seed 1 --shard 1/3 --json >1.json
-  npm run sim -- merge 1.json 2.json 3.json                   the hash of all, as of one machine`;
+  npm run sim -- merge 1.json 2.json 3.json
+
+Exit codes: 0 no violation, 1 violation, 2 unknown, 130 interrupted, 254 usage error, 255 internal error.
+Models, options and bugs: npm run jepsen -- list
+Manual: harness/docs/simulation.md`;
 
 async function simulateCampaign({ json = false, ...options }: Flags): Promise<void> {
   const stop = stopOnSignals(clearProgress);
@@ -75,9 +87,9 @@ async function simulateCampaign({ json = false, ...options }: Flags): Promise<vo
 
 function mergeCommand(): Command {
   return new Command('merge')
-    .description('combines the shards of a campaign')
-    .argument('<files...>', 'what each shard has printed with --json')
-    .option('--json', 'print the summary as JSON on stdout')
+    .description('combine the shards of a campaign')
+    .argument('<files...>', 'the --json output of each shard')
+    .option('--json', 'print the summary as JSON')
     .action((files: readonly string[], { json = false }: Flags) =>
       printCampaign(mergeShards(files.map(readShard)), json),
     );

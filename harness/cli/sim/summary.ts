@@ -1,6 +1,5 @@
 /** Prints the result of a campaign, as text or as JSON. */
 import { plural } from '../../../reports/data/format.ts';
-import { en } from '../../../reports/story/en.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { SimResult } from '../../engine/sim/result.ts';
 import { spelled } from '../spelling.ts';
@@ -32,20 +31,20 @@ export function campaignSummary(result: SimResult): string {
         `    ${failure.repro}`,
       ]),
     ...(failures.length > failuresShown ? [`  … and ${failures.length - failuresShown} more`] : []),
-    ...(firstUnknown === null ? [] : [`  seed ${firstUnknown.seed} is undecided: ${firstUnknown.reason}`]),
+    ...(firstUnknown === null ? [] : [`  seed ${firstUnknown.seed} is unknown: ${firstUnknown.reason}`]),
   ];
   const counts = [
     plural(seeds, 'seed'),
     plural(operations, 'operation'),
     `${seedsPerMinute} seeds/min`,
-    ...(unknown > 0 ? [`${unknown} undecided`] : []),
-    ...(vacuous > 0 ? [`${vacuous} with nothing to judge`] : []),
+    ...(unknown > 0 ? [`${unknown} unknown`] : []),
+    ...(vacuous > 0 ? [`${vacuous} with nothing to check`] : []),
   ];
   return [...lines, `  ${counts.join(', ')}`, `hash ${hash}`, ''].join('\n');
 }
 
 function headline({ valid, failures, seeds, vacuous }: SimResult): string {
-  if (valid === 'unknown') return marked(valid, en.headline.unknown());
+  if (valid === 'unknown') return marked(valid, 'verdict unknown');
   return valid
     ? marked(valid, `no violation found in ${plural(seeds - vacuous, 'seed')}`)
     : marked(valid, `${failures.length} of ${plural(seeds, 'seed')} failed`);

@@ -2,6 +2,7 @@
 import { simProfiles } from '../../runtime/sim/profiles.ts';
 import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
 import { choose } from '../../contract/choice.ts';
+import { shellQuote } from '../../contract/shellQuote.ts';
 import { planRun } from '../plan.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 import { optionName } from '../../targets/modelOptions.ts';
@@ -65,7 +66,7 @@ export function simReproLine(
 ): string {
   const words = [`--model ${flags.model ?? ''}`, `--seeds 1 --seed ${seed} --profile ${profile}`];
   const add = (name: string, value: string | number | undefined, byDefault?: number): void => {
-    if (value !== undefined && value !== byDefault) words.push(`--${name} ${value}`);
+    if (value !== undefined && value !== byDefault) words.push(`--${name} ${shellQuote(String(value))}`);
   };
   add('workload', flags.workload);
   add('nodes', flags.nodes);

@@ -85,6 +85,6 @@ function feed(
 function simulatorFailure(options: CampaignOptions, seed: number, stack: string): HarnessError {
   const profile = profileOf(campaignOf(options), seed).name;
   return new HarnessError(
-    `the simulator itself failed at seed ${seed}; repeat it with\n  ${simReproLine(options, { seed, profile })}\n${stack}`,
+    `the simulator itself failed at seed ${seed}; reproduce it with\n  ${simReproLine(options, { seed, profile })}\n${stack}`,
   );
 }

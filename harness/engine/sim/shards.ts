@@ -22,12 +22,12 @@ export function readShard(file: string): ShardResult {
   try {
     result = JSON.parse(readFileSync(file, 'utf8'));
   } catch (error) {
-    throw new UsageError(`${file} cannot be read: ${messageOf(error)}`);
+    throw new UsageError(`cannot read ${file}: ${messageOf(error)}`);
   }
   const [problem] = schemaProblems('sim', result);
   if (problem === undefined && (result as SimResult).shard !== undefined) return result as ShardResult;
   throw new UsageError(
-    `${file} is not what sim prints with --shard and --json${problem === undefined ? '' : `: ${problem}`}`,
+    `${file} is not the output of sim --shard --json${problem === undefined ? '' : `: ${problem}`}`,
   );
 }
 
@@ -35,22 +35,22 @@ export function readShard(file: string): ShardResult {
 export function mergeShards(results: readonly ShardResult[]): SimResult {
   const shards = results.map(({ shard }) => shard);
   const [first] = shards;
-  if (first === undefined) throw new UsageError('there is nothing to merge');
+  if (first === undefined) throw new UsageError('no shards to merge');
   const { flags, of } = first;
   if (new Set(shards.map(campaignKey)).size > 1)
     throw new UsageError(
-      'these are not parts of one campaign: flags, seeds and releases have to be the same',
+      'the shards are from different campaigns: their flags, seeds and Ordeal versions must match',
     );
   const numbers = Array.from({ length: of }, (_, at) => at + 1);
   const missing = numbers.filter((number) => !shards.some((shard) => shard.number === number));
   if (missing.length > 0)
     throw new UsageError(`shards are missing: ${missing.map((number) => `${number}/${of}`).join(', ')}`);
-  if (shards.length > of) throw new UsageError('some shard is given twice');
+  if (shards.length > of) throw new UsageError('a shard is given twice');
   const tally = new Tally();
   for (const trial of shards.flatMap(({ trials }) => trials)) tally.add(trial);
   if (tally.seeds < first.seeds.count)
     throw new UsageError(
-      `${first.seeds.count - tally.seeds} seeds are missing: a shard was interrupted. Run it again`,
+      `${first.seeds.count - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,
     );
   const seedsPerMinute = results.reduce((sum, result) => sum + result.seedsPerMinute, 0);
   return simResultOf(tally.summary(), seedsPerMinute, flags);

@@ -55,7 +55,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   const flags = { ...given, set: given.set ?? [], timeLimit: given.timeLimit ?? simDefaults.timeLimit };
   if (shard !== undefined && (seed === undefined || shard.of > seeds))
     throw new UsageError(
-      '--shard needs --seed, the same for all shards, and --seeds, at least one for each of them',
+      '--shard needs --seed (the same for all shards) and at least as many seeds as shards',
     );
   const { model, workload } = campaignOf(flags);
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };

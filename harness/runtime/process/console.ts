@@ -1,4 +1,4 @@
-/** Carries the commands of the console out on a cluster, and says in a line what came of each. */
+/** Executes console commands against a cluster and formats their results. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { MembershipRequests } from '../../../nodes/kernel/model.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
@@ -13,21 +13,21 @@ import type { ApiProfile } from '../../contract/apiProfile.ts';
 
 const askMs = 3_000;
 const statusMs = 500;
-/** An election may be going on: how often a leader is looked for, and how long is waited in between. */
+/** An election may be in progress, so the search for a leader is retried. */
 const leaderAttempts = 20;
 const leaderPauseMs = 100;
 
-interface Answered {
+interface NodeOutcome {
   readonly node: NodeId;
   readonly outcome: WireOutcome;
 }
 
-/** How keys are read and written, and members changed. */
+/** The client API of the cluster. */
 export interface ConsoleService {
   readonly profile: ApiProfile;
-  /** Absent where members cannot be changed. */
+  /** Absent if the membership is fixed. */
   readonly membership?: MembershipRequests | undefined;
-  /** Whom clients ask, where that is not any node: proxies. */
+  /** The proxies, if clients must use them. */
   readonly entrances?: readonly NodeId[];
   /** Closed with the console. */
   readonly client: NodeClient;
@@ -36,12 +36,12 @@ export interface ConsoleService {
 export class ClusterConsole {
   private readonly cluster: ProcessCluster;
   private readonly service: ConsoleService;
-  /** For what is asked of the cluster itself. */
+  /** For admin requests, which always use HTTP. */
   private readonly http = new HttpClient();
   private leader: NodeId | null = null;
-  /** What was asked last, and not answered yet. */
+  /** The command that is waiting for an argument. */
   private prompt: Prompt | null = null;
-  /** By link, which has one rule at a time: how it is cut. */
+  /** The mode of each cut link. */
   private readonly cuts = new Map<string, LinkRule['mode']>();
 
   constructor(cluster: ProcessCluster, service: ConsoleService) {
@@ -49,7 +49,7 @@ export class ClusterConsole {
     this.service = service;
   }
 
-  /** Carries out one line; answers with what to print, or null to quit. */
+  /** Executes one line. Returns the text to print, or null to quit. */
   async run(line: string): Promise<string | null> {
     const command = this.prompt === null ? parseLine(line) : continuePrompt(this.prompt, line);
     this.prompt = command.kind === 'prompt' ? command : null;
@@ -71,7 +71,7 @@ export class ClusterConsole {
       case 'ask': {
         const { profile, client, entrances = [] } = this.service;
         const { kind } = command.action;
-        if (profile.operations[kind] === undefined) return `nodes of this model have no ${kind}`;
+        if (profile.operations[kind] === undefined) return `this model does not support ${kind}`;
         const among = command.asClient === true && entrances.length > 0 ? entrances : undefined;
         return this.ask(toWire(profile, command.action), command.at, client, among);
       }
@@ -104,7 +104,7 @@ export class ClusterConsole {
     }
   }
 
-  /** `done` is asked afterwards: to resume a node that is down, or to start a paused one, changes nothing. */
+  /** `done` runs afterwards and reports the actual state, because resuming a dead node or starting a paused one does nothing. */
   private async act(actions: readonly ClusterAction[], done: () => string): Promise<string> {
     const problems = await this.cluster.perform(actions);
     return problems.length === 0 ? done() : problems.join('\n');
@@ -171,19 +171,19 @@ export class ClusterConsole {
     return `${node}: ${describeOutcome(outcome)}`;
   }
 
-  /** Goes where it is sent (421 names the leader), and around nodes that certainly did nothing. */
+  /** Follows redirects (421 names the leader), and tries the next node after a definite failure. */
   private async askLeader(
     request: WireRequest,
     client: NodeClient,
     among: readonly NodeId[] | undefined,
-  ): Promise<Answered> {
+  ): Promise<NodeOutcome> {
     const up = (among ?? this.cluster.nodes).filter((node) => this.cluster.state(node) === 'up');
     let node = this.leader !== null && up.includes(this.leader) ? this.leader : up[0];
     for (let attempt = 1; ; attempt++) {
       if (node === undefined) throw new Error('no node is up');
       const outcome = await this.send(node, request, askMs, client);
-      const mayGoOn = isElsewhere(outcome) && attempt < leaderAttempts;
-      if (!mayGoOn) {
+      const shouldRetry = isRetryable(outcome) && attempt < leaderAttempts;
+      if (!shouldRetry) {
         if (among === undefined) this.leader = node;
         return { node, outcome };
       }
@@ -206,8 +206,8 @@ export class ClusterConsole {
 
 const leaderRequest: WireRequest = { method: 'GET', path: '/leader' };
 
-/** A refusal that says that nothing was started, and that another node may do better. */
-function isElsewhere(outcome: WireOutcome): boolean {
+/** The request had no effect, and another node may accept it. */
+function isRetryable(outcome: WireOutcome): boolean {
   if (outcome.kind === 'refused') return true;
   return outcome.kind === 'answer' && (outcome.status === 421 || field(outcome, 'code') === 11);
 }
@@ -217,17 +217,15 @@ function leaderOf(outcome: WireOutcome): NodeId | null {
   return typeof leader === 'string' ? (leader as NodeId) : null;
 }
 
-/** A node of a model in which nobody leads has nothing to say. */
+/** Leaderless models respond to GET /leader with 404. */
 function isLeaderless(outcome: WireOutcome): boolean {
   return outcome.kind === 'answer' && outcome.status === 404;
 }
 
 function describeLeader(outcome: WireOutcome): string {
-  const leader = leaderOf(outcome) ?? 'nobody';
+  const leader = leaderOf(outcome) ?? 'unknown';
   const term = field(outcome, 'term');
-  return term === undefined
-    ? describeOutcome(outcome)
-    : `says ${leader} leads in term ${JSON.stringify(term)}`;
+  return term === undefined ? describeOutcome(outcome) : `leader ${leader}, term ${JSON.stringify(term)}`;
 }
 
 function field(outcome: WireOutcome, name: string): Json | undefined {

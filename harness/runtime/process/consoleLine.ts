@@ -1,4 +1,4 @@
-/** The language of the console of `npm run cluster`: one command a line, parsed here without doing anything. */
+/** Parses the console commands of `ordeal cluster`, one per line. */
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { closest } from '../../../nodes/kernel/options.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -6,7 +6,7 @@ import type { LinkRule } from '../../contract/world.ts';
 import type { Action } from '../../contract/action.ts';
 
 export type ConsoleCommand =
-  /** `at`: the node that is asked; the leader when absent, or whomever clients ask. */
+  /** `at`: the target node. If it is null, the request goes to the leader, or to a proxy if `asClient` is set. */
   | { readonly kind: 'ask'; readonly action: Action; readonly at: NodeId | null; readonly asClient?: true }
   | Prompt
   | { readonly kind: 'kill' | 'stop' | 'start' | 'pause' | 'resume'; readonly node: NodeId }
@@ -22,7 +22,7 @@ export type ConsoleCommand =
   | { readonly kind: 'quit' }
   | { readonly kind: 'problem'; readonly why: string };
 
-/** The next line is the word that is missing. */
+/** An incomplete command; the next line supplies the missing argument. */
 export interface Prompt {
   readonly kind: 'prompt';
   readonly choice: MenuChoice;
@@ -30,7 +30,7 @@ export interface Prompt {
   readonly missing: string;
 }
 
-/** A menu of two, as clients of courses have it. */
+/** The two-item menu that course clients use. */
 type MenuChoice = 'write' | 'read';
 const menuWords: Readonly<Record<MenuChoice, readonly string[]>> = { write: ['key', 'value'], read: ['key'] };
 
@@ -41,7 +41,7 @@ interface Verb {
   parse(words: readonly string[]): ConsoleCommand | null;
 }
 
-/** Where counters have names. */
+/** The key for models with named counters. */
 const counterKey = 'counter';
 
 const cutModes = ['hold', 'drop', 'reset', 'refuse'] as const;
@@ -49,23 +49,23 @@ const cutModes = ['hold', 'drop', 'reset', 'refuse'] as const;
 const verbs: Readonly<Record<string, Verb>> = {
   1: {
     usage: '1 [KEY VALUE]',
-    meaning: 'writes as clients do, through a proxy where there is one; asks for what is missing',
+    meaning: 'write as a client would, through a proxy if any; prompts for missing arguments',
     parse: (words) => chosen('write', words),
   },
-  2: { usage: '2 [KEY]', meaning: 'reads as clients do', parse: (words) => chosen('read', words) },
+  2: { usage: '2 [KEY]', meaning: 'read as a client would', parse: (words) => chosen('read', words) },
   read: {
     usage: 'read KEY [@NODE]',
-    meaning: 'reads a key; @2 asks node 2 instead of the leader',
+    meaning: 'read a key from the leader, or from NODE',
     parse: (words) => ask(words, 1, ([key = '']) => ({ kind: 'read', key })),
   },
   write: {
     usage: 'write KEY VALUE [@NODE]',
-    meaning: 'sets a key; the value is JSON, or text',
+    meaning: 'write a key; VALUE is JSON or plain text',
     parse: (words) => ask(words, 2, ([key = '', value = '']) => ({ kind: 'write', key, value: json(value) })),
   },
   cas: {
     usage: 'cas KEY FROM TO [@NODE]',
-    meaning: 'sets a key to TO if it holds FROM',
+    meaning: 'compare-and-set',
     parse: (words) =>
       ask(words, 3, ([key = '', from = '', to = '']) => ({
         kind: 'cas',
@@ -76,18 +76,18 @@ const verbs: Readonly<Record<string, Verb>> = {
   },
   append: {
     usage: 'append KEY VALUE [@NODE]',
-    meaning: 'appends to a list',
+    meaning: 'append to a list',
     parse: (words) =>
       ask(words, 2, ([key = '', value = '']) => ({ kind: 'txn', txn: [['append', key, json(value)]] })),
   },
   delete: {
     usage: 'delete KEY [@NODE]',
-    meaning: 'deletes a key',
+    meaning: 'delete a key',
     parse: (words) => ask(words, 1, ([key = '']) => ({ kind: 'delete', key })),
   },
   increment: {
     usage: 'increment AMOUNT [@NODE]',
-    meaning: 'adds to a counter; a negative amount is taken away',
+    meaning: 'add to the counter; a negative amount subtracts',
     parse: (words) => {
       const amount = Number(words[0]);
       if (!Number.isSafeInteger(amount)) return null;
@@ -96,37 +96,40 @@ const verbs: Readonly<Record<string, Verb>> = {
   },
   count: {
     usage: 'count [@NODE]',
-    meaning: 'reads that counter',
+    meaning: 'read the counter',
     parse: (words) => ask(words, 0, () => ({ kind: 'count', key: counterKey })),
   },
-  kill: { usage: 'kill NODE', meaning: 'SIGKILL', parse: onNode('kill') },
-  stop: { usage: 'stop NODE', meaning: 'SIGTERM, then SIGKILL', parse: onNode('stop') },
-  start: { usage: 'start NODE', meaning: 'starts it again on its data', parse: onNode('start') },
-  pause: { usage: 'pause NODE', meaning: 'SIGSTOP', parse: onNode('pause') },
-  resume: { usage: 'resume NODE', meaning: 'SIGCONT', parse: onNode('resume') },
+  kill: { usage: 'kill NODE', meaning: 'send SIGKILL', parse: onNode('kill') },
+  stop: { usage: 'stop NODE', meaning: 'send SIGTERM, then SIGKILL', parse: onNode('stop') },
+  start: { usage: 'start NODE', meaning: 'restart a node with its data', parse: onNode('start') },
+  pause: { usage: 'pause NODE', meaning: 'send SIGSTOP', parse: onNode('pause') },
+  resume: { usage: 'resume NODE', meaning: 'send SIGCONT', parse: onNode('resume') },
   cut: {
     usage: 'cut NODES NODES [hold|drop|reset|refuse] [oneway]',
-    meaning: 'cuts the links between two groups (cut 1 2,3); oneway: only what the first says to the second',
+    meaning: 'partition two groups (cut 1 2,3); oneway blocks only the first to the second',
     parse: parseCut,
   },
-  heal: { usage: 'heal', meaning: 'opens all links', parse: alone('heal') },
-  add: { usage: 'add', meaning: 'starts a new node and makes it a member', parse: alone('add') },
-  remove: { usage: 'remove NODE', meaning: 'takes a node out of the membership', parse: onNode('remove') },
-  transfer: { usage: 'transfer NODE', meaning: 'hands the leadership to a node', parse: onNode('transfer') },
+  heal: { usage: 'heal', meaning: 'remove all partitions', parse: alone('heal') },
+  add: { usage: 'add', meaning: 'start a new node and add it to the cluster', parse: alone('add') },
+  remove: { usage: 'remove NODE', meaning: 'remove a node from the cluster', parse: onNode('remove') },
+  transfer: { usage: 'transfer NODE', meaning: 'transfer leadership to a node', parse: onNode('transfer') },
   status: {
     usage: 'status',
-    meaning: 'nodes, who leads as each of them says, cut links',
+    meaning: "show each node's state and leader, and the cut links",
     parse: alone('status'),
   },
-  help: { usage: 'help', meaning: 'this list', parse: alone('help') },
-  quit: { usage: 'quit', meaning: 'ends the cluster; so do Ctrl-D and Ctrl-C', parse: alone('quit') },
+  help: { usage: 'help', meaning: 'show this list', parse: alone('help') },
+  quit: { usage: 'quit', meaning: 'stop the cluster (or press Ctrl-D or Ctrl-C)', parse: alone('quit') },
 };
 
 export const helpText: string = Object.values(verbs)
-  .map(({ usage, meaning }) => `  ${usage.padEnd(52)}${meaning}`)
+  .map(
+    ({ usage, meaning }) =>
+      `  ${usage.length < 28 ? usage.padEnd(28) : `${usage}\n${' '.repeat(30)}`}${meaning}`,
+  )
   .join('\n');
 
-/** What people are used to from the routes, and from shells. */
+/** Familiar names from the HTTP routes and from shells. */
 const synonyms = new Map([
   ['get', 'read'],
   ['put', 'write'],
@@ -144,10 +147,10 @@ export function parseLine(line: string): ConsoleCommand {
   if (verb !== undefined) return verb.parse(words) ?? { kind: 'problem', why: `expected: ${verb.usage}` };
   const meant = closest(name, Object.keys(verbs));
   const hint = meant === null ? '' : ` Did you mean '${meant}'?`;
-  return { kind: 'problem', why: `unknown command '${typed}'.${hint} 'help' lists all.` };
+  return { kind: 'problem', why: `unknown command '${typed}'.${hint} 'help' lists the commands.` };
 }
 
-/** What the answer to a question makes of it; an empty one gives it up. */
+/** Adds a line to an incomplete command. An empty line cancels it. */
 export function continuePrompt({ choice, words }: Prompt, line: string): ConsoleCommand {
   const word = line.trim();
   return (word === '' ? null : chosen(choice, [...words, word])) ?? { kind: 'nothing' };

@@ -47,7 +47,7 @@ export interface TuneOptions {
 /** A little of everything: a random subset of the faults in a random place. */
 const swarm: SimProfile = {
   name: 'swarm',
-  meaning: 'a random subset of all faults, on a network of random character',
+  meaning: 'a random subset of all faults, on a random network',
   draw: (prng) => ({
     nodes: prng.chance(0.4) ? 3 : 5,
     faults: [...someFaults(prng, simulated('often')), ...seldomFaults(prng.fork('seldom'))],
@@ -83,7 +83,7 @@ const crash: SimProfile = {
 /** Cuts of every shape, on a network that otherwise does what it should. */
 const partition: SimProfile = {
   name: 'partition',
-  meaning: 'links are cut and healed, nothing else happens',
+  meaning: 'network partitions only',
   draw: (prng) => ({
     nodes: prng.chance(0.3) ? 3 : 5,
     faults: ['partition'],
@@ -97,7 +97,7 @@ const partition: SimProfile = {
 /** A bad network: messages are lost, doubled, overtaken, and sometimes very late. */
 const slow: SimProfile = {
   name: 'slow',
-  meaning: 'messages are lost, duplicated, reordered and late; nodes pause',
+  meaning: 'lost, duplicated, reordered and delayed messages, and paused nodes',
   draw: (prng) => ({
     nodes: prng.chance(0.5) ? 3 : 5,
     faults: someFaults(prng, ['slow', 'flaky', 'pause']),
@@ -111,7 +111,7 @@ const slow: SimProfile = {
 /** Leaders fall as soon as they are found, so that logs diverge as far as they can (Figure 8 of the Raft paper). */
 const leaders: SimProfile = {
   name: 'leaders',
-  meaning: 'one leader after the other is killed or cut off soon after its election',
+  meaning: 'each leader is killed or partitioned soon after its election',
   draw: (prng) => ({
     nodes: 5,
     faults: ['kill', 'partition'],
@@ -127,7 +127,7 @@ const leaders: SimProfile = {
 /** Members change while the cluster is split or its leader falls: several changes are asked for at the same moment. */
 const members: SimProfile = {
   name: 'members',
-  meaning: 'members are added, removed and replaced in bursts, while the cluster is split and nodes crash',
+  meaning: 'bursts of membership changes, during partitions and crashes',
   changesMembers: true,
   draw: (prng) => ({
     nodes: prng.chance(0.3) ? 3 : 5,

@@ -68,10 +68,10 @@ export function simulate(setup: SimulationSetup): Simulated {
   const limitUs = setup.limitMs * 1000;
   const plannedMax = setup.limitMs * plannedPerMsMax;
   while (!world.isFinished && monitor.failure === null) {
-    if (!scheduler.step()) throw new StuckRun('nothing is left to happen, and the run is not over');
+    if (!scheduler.step()) throw new StuckRun('the run has not finished, but no events are scheduled');
     if (scheduler.count > plannedMax)
-      throw new StuckRun(`more than ${plannedMax} things happened, and the run is not over`);
-    if (scheduler.nowUs > limitUs) throw new StuckRun(`the run is not over after ${setup.limitMs} ms`);
+      throw new StuckRun(`the run has not finished after ${plannedMax} events`);
+    if (scheduler.nowUs > limitUs) throw new StuckRun(`the run has not finished after ${setup.limitMs} ms`);
   }
   return {
     history: world.history,

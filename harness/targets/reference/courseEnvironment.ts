@@ -1,13 +1,13 @@
 /**
- * The environment variables of the course's leader–follower program, as flags of `npm run node`. What is given as a flag
- * goes first. All that is wrong is said at once.
+ * Reads the environment variables of the course's leader–follower program as settings for `ordeal node`. All problems are
+ * reported together.
  */
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { UsageError } from '../../contract/exit.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What the variables say; absent where they say nothing. */
+/** A field is absent if its variable is unset. */
 export interface CourseSettings {
   readonly id?: number;
   readonly port?: number;
@@ -17,10 +17,10 @@ export interface CourseSettings {
   readonly data?: string;
 }
 
-/** The leader is the first node: there is nobody to ask. */
+/** The course protocol has no election: node 1 is the leader. */
 const leaderNumber = 1;
 
-/** `knowsPeers`: flags have said where the other nodes are. Throws UsageError. */
+/** `knowsPeers`: the peers were given as flags. Throws UsageError. */
 export function courseSettings(environment: Environment, knowsPeers = false): CourseSettings {
   const problems: string[] = [];
   const read = new Reader(environment, problems);
@@ -29,7 +29,7 @@ export function courseSettings(environment: Environment, knowsPeers = false): Co
   const isLeader = saysLeader ?? id === leaderNumber;
   const number = id ?? (isLeader ? leaderNumber : undefined);
   if (id !== undefined && isLeader !== (id === leaderNumber))
-    problems.push('the leader (ES_LIDER=1) is node 1, and no other: NODE_ID=node_1');
+    problems.push('the leader must be node 1: set ES_LIDER=1 if and only if NODE_ID=node_1');
   const peers = isLeader ? read.followers() : read.leaderAlone();
   if (saysLeader === false && environment['URL_LIDER'] === undefined && !knowsPeers)
     problems.push('a follower (ES_LIDER=0) needs URL_LIDER, the http:// URL of its leader, or --peers');
@@ -55,7 +55,7 @@ class Reader {
     this.problems = problems;
   }
 
-  /** Null and nothing alike: a variable that is empty says nothing. */
+  /** An empty variable counts as unset. */
   private text(name: string): string | undefined {
     const text = this.environment[name]?.trim();
     return text === '' ? undefined : text;
@@ -70,7 +70,7 @@ class Reader {
     const text = this.text(name);
     if (text === undefined) return undefined;
     const value = /^\d+$/.test(text) ? Number(text) : NaN;
-    return value <= max ? value : this.expected(name, `a whole number up to ${max}`);
+    return value <= max ? value : this.expected(name, `an integer from 0 to ${max}`);
   }
 
   /** `node_2`, `2`. */
@@ -80,7 +80,7 @@ class Reader {
     const value = Number(/(\d+)$/.exec(text)?.[1] ?? 0);
     return value >= 1 && value <= 1000
       ? value
-      : this.expected('NODE_ID', 'a name that ends in a number from 1');
+      : this.expected('NODE_ID', 'a name that ends in a positive number');
   }
 
   isLeader(): boolean | undefined {
@@ -96,7 +96,7 @@ class Reader {
     return Object.fromEntries(urls.map((url, at) => [nodeId(leaderNumber + 1 + at), url]));
   }
 
-  /** A follower of the course knows its leader and nobody else. */
+  /** A follower of the course knows only its leader. */
   leaderAlone(): Record<NodeId, string> | undefined {
     if ((this.urls('SEGUIDORES') ?? []).length > 0) this.expected('SEGUIDORES', '[] on a follower');
     const text = this.text('URL_LIDER');
@@ -146,7 +146,7 @@ function jsonOf(text: string): unknown {
   }
 }
 
-/** Nodes listen on 127.0.0.1, which is what `localhost` is meant to be, whatever a resolver says first. */
+/** Nodes listen on 127.0.0.1, but `localhost` may resolve to ::1 first. */
 function addressOf(text: unknown): string | null {
   if (typeof text !== 'string' || !URL.canParse(text)) return null;
   const url = new URL(text);

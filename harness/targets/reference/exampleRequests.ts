@@ -39,7 +39,10 @@ export function curlLines(model: NodeModel, options: OptionValues, port: number)
     const body = example.body === undefined ? '' : ` -d '${JSON.stringify(example.body)}'`;
     return { command: method === 'GET' ? `curl '${url}'` : `curl -X POST '${url}'${body}`, meaning };
   });
-  lines.push({ command: `curl 'http://127.0.0.1:${port}/status'`, meaning: 'what the node shows of itself' });
+  lines.push({
+    command: `curl 'http://127.0.0.1:${port}/status'`,
+    meaning: "shows the node's state and counters",
+  });
   const width = Math.min(100, Math.max(...lines.map(({ command }) => command.length)));
   return lines.map(({ command, meaning }) => `${command.padEnd(width)}  # ${meaning}`);
 }

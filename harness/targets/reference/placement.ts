@@ -40,19 +40,17 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
       : { set: [] };
   const given = flags.id ?? fromEnv.id;
   const port = flags.port ?? fromEnv.port;
-  if (given === undefined) throw new UsageError('--id is missing: the number of this node, from 1');
-  if (port === undefined) throw new UsageError('--port is missing: where this node listens');
+  if (given === undefined) throw new UsageError('--id is missing: give this node a number, starting at 1');
+  if (port === undefined) throw new UsageError('--port is missing: give the port to listen on');
   const isFromZero = countsFromZero({ ...flags, id: given, port });
   const id = isFromZero ? given + 1 : given;
   const peers =
     flags.peers === undefined ? (fromEnv.peers ?? {}) : peersOf({ ...flags, id, port, peers: flags.peers });
   const nodes = Object.keys(peers).length + 1;
   if (isProxyModel(flags.model) && nodes === 1)
-    throw new UsageError(
-      `--peers is missing: a ${flags.model} takes requests to the nodes behind it, whose ports these are`,
-    );
+    throw new UsageError(`--peers is missing: a ${flags.model} needs the ports of the nodes behind it`);
   if (flags.numNodes !== undefined && flags.numNodes !== nodes)
-    throw new UsageError(`--num-nodes is ${flags.numNodes}, but this node and its peers are ${nodes}`);
+    throw new UsageError(`--num-nodes is ${flags.numNodes}, but this node and its peers add up to ${nodes}`);
   const data = flags.data ?? fromEnv.data;
   const chosen = new Set(set.map((pair) => pair.split('=', 1)[0]));
   return {
@@ -61,7 +59,7 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
     port,
     peers,
     ...(data !== undefined && { data }),
-    ...(isFromZero && { note: `ids begin at 0 here, names at 1: --id ${given} is ${nodeId(id)}` }),
+    ...(isFromZero && { note: `ids start at 0 here, so --id ${given} is named ${nodeId(id)}` }),
   };
 }
 
@@ -77,7 +75,7 @@ function countsFromZero({
 }: Pick<PlacementOptions, 'model' | 'peers'> & { readonly id: number; readonly port: number }): boolean {
   if (model !== modelFromZero) {
     if (id > 0) return false;
-    throw new UsageError(`--id 0: nodes are counted from 1; only those of ${modelFromZero} may begin at 0`);
+    throw new UsageError(`--id 0 is only allowed for ${modelFromZero}; other ids start at 1`);
   }
   const isInOrder = peers.every((peer, at) => at === 0 || (peers[at - 1] ?? 0) < peer);
   return id === 0 || (isInOrder && port > 0 && peers.filter((peer) => peer < port).length === id);
@@ -110,12 +108,11 @@ function peersOf({
   readonly port: number;
   readonly peers: readonly number[];
 }): Record<NodeId, string> {
-  if (peers.includes(port))
-    throw new UsageError(`--peers has ${port}, which is the port of this node itself`);
+  if (peers.includes(port)) throw new UsageError(`--peers includes this node's own port, ${port}`);
   const isProxy = isProxyModel(model);
   if (isProxy && id <= peers.length) {
     throw new UsageError(
-      `--id ${id} is that of a node: with ${peers.length} nodes behind it a ${model} has a higher one`,
+      `--id ${id} belongs to a node: a ${model} for ${peers.length} nodes needs a higher id`,
     );
   }
   if (!isProxy && id > peers.length + 1) {

@@ -43,7 +43,7 @@ function createFolder(name: string): string {
   const folder = resolve(name);
   makeFolder(
     folder,
-    (where, why) => `the data folder cannot be made: ${where}: ${why}; give another one with --data`,
+    (where, why) => `cannot create the data folder: ${where}: ${why}; choose another one with --data`,
   );
   return folder;
 }
@@ -52,11 +52,11 @@ function explained(error: Error, folder: string): Error {
   if (error instanceof PortInUse) return new HarnessError(error.message);
   if ('syscall' in error) {
     return new HarnessError(
-      `the data cannot be kept in ${folder}: ${error.message}; give another one with --data`,
+      `cannot store data in ${folder}: ${error.message}; choose another folder with --data`,
     );
   }
   if (!(error instanceof JournalCorrupt)) return error;
   return new HarnessError(
-    `the journal in ${folder} is corrupt, so the node refuses to start: ${error.message}; give another folder with --data`,
+    `the journal in ${folder} is corrupt: ${error.message}; choose another folder with --data`,
   );
 }

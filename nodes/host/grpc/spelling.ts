@@ -80,11 +80,11 @@ function problemsOf({ path, members }: Spelling, fields: Fields): string[] {
   for (const [field, value] of Object.entries(fields)) {
     const isTaken = Object.hasOwn(members, field) || (field === 'key' && takesKey);
     // Checked before it is written as JSON again: what is nested too deeply could not be.
-    const reason = isTaken ? unkeepable(value) : 'this model does not have that';
+    const reason = isTaken ? unkeepable(value) : 'this model does not support it';
     if (reason !== null) problems.push(`"${field}": ${reason}`);
   }
   if (fields['context'] !== undefined && !isJson(textOf(fields['context'])))
-    problems.push('"context" is not what an answer held');
+    problems.push('"context" must come from an earlier response');
   return problems;
 }
 

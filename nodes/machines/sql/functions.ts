@@ -19,50 +19,50 @@ export const allowedFunctions: ReadonlySet<string> = new Set(
 
 const refusals: readonly { readonly why: string; readonly functions: string }[] = [
   {
-    why: 'draws by chance, and every node would draw something else; give the value as a parameter',
+    why: 'is random, so replicas would diverge; pass the value as a parameter',
     functions: 'random randomblob',
   },
   {
-    why: 'may read the clock of the node, and every node has another one; give the moment as a parameter',
+    why: "may read the node's clock, so replicas would diverge; pass the time as a parameter",
     functions: `date time datetime julianday unixepoch strftime timediff current_date current_time current_timestamp`,
   },
   {
-    why: 'tells what this connection did before, and a node that restarted has another one; RETURNING tells what a statement did',
+    why: 'depends on connection state, which a restart loses; use RETURNING',
     functions: 'last_insert_rowid changes total_changes',
   },
   {
-    why: 'tells how this node was built, or acts on it',
+    why: "inspects or changes this node's SQLite build",
     functions: `sqlite_version sqlite_source_id sqlite_compileoption_get sqlite_compileoption_used sqlite_log load_extension
       fts3_tokenizer subtype`,
   },
   {
-    why: 'makes values of any size from small ones',
+    why: 'can produce arbitrarily large values',
     functions: 'zeroblob replace printf format unistr_quote',
   },
   {
-    why: 'makes JSON, whose length cannot be bounded closely; whoever reads the rows can put them together',
+    why: 'produces JSON of a length that cannot be bounded; assemble it in the client',
     functions: `json json_array json_array_insert json_group_array json_group_object json_insert json_object json_patch
       json_pretty json_quote json_remove json_replace json_set`,
   },
   {
-    why: 'can take exponential time with some patterns; instr and substr do not',
+    why: 'can take exponential time with some patterns; use instr or substr',
     functions: 'like glob regexp',
   },
   {
-    why: 'belongs to full-text search, which is not offered',
+    why: 'belongs to full-text search, which is not supported',
     functions: 'match matchinfo offsets optimize snippet',
   },
   {
-    why: 'answers bytes in a format of this version of SQLite',
+    why: 'returns bytes in a format specific to this SQLite version',
     functions: `jsonb jsonb_array jsonb_array_insert jsonb_extract jsonb_group_array jsonb_group_object jsonb_insert
       jsonb_object jsonb_patch jsonb_remove jsonb_replace jsonb_set`,
   },
   {
-    why: 'is a window function, whose work cannot be bounded beforehand',
+    why: 'is a window function, whose cost cannot be bounded in advance',
     functions: `cume_dist dense_rank first_value lag last_value lead nth_value ntile percent_rank rank row_number`,
   },
   {
-    why: 'makes a table of its argument, whose work cannot be bounded beforehand',
+    why: 'is a table-valued function, whose cost cannot be bounded in advance',
     functions: 'json_each json_tree jsonb_each jsonb_tree generate_series',
   },
 ];

@@ -61,7 +61,7 @@ export const sqlRoute: Route<SqlProtocol> = {
   method: 'POST',
   path: '/sql',
   schema,
-  meaning: 'a statement of SQL, or several in "statements": all of them at one moment, or none',
+  meaning: 'runs one SQL statement, or several in "statements", as one transaction',
   example: {
     path: '/sql',
     body: { sql: 'SELECT name FROM sqlite_schema WHERE type = ?', params: ['table'] },
@@ -72,11 +72,12 @@ export const sqlRoute: Route<SqlProtocol> = {
 function requestOf({ statements, ...single }: Body, requestId: string | undefined): SqlRouteRequest {
   const isSingle = statements === undefined;
   if (!isSingle && Object.keys(single).length > 0)
-    return { type: 'malformed', why: '"params" and "changes" stand beside the "sql" that they belong to' };
+    return { type: 'malformed', why: '"params" and "changes" must be in the same object as their "sql"' };
   const request: SqlRequest = { type: 'sql', statements: statements ?? [single], isSingle };
   if (isReadOnly(request.statements)) return { type: 'query', query: request };
   if (requestId === undefined) return { type: 'operation', operation: request };
   const serial = parseSerial(requestId);
-  if (serial === null) return { type: 'malformed', why: 'Request-Id must be <client>/<n>, n a whole number' };
+  if (serial === null)
+    return { type: 'malformed', why: 'Request-Id must be <client>/<n>, where n is an integer' };
   return { type: 'operation', operation: request, serial };
 }

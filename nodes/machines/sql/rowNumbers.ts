@@ -32,13 +32,12 @@ export function rowNumbersOf(
     if (!acts('Insert', cursor)) continue;
     if (isOfManyRows && acts('NewRowid', cursor) && acts('MustBeInt') && acts('Delete', cursor))
       return {
-        refusal:
-          'rows that are numbered by the statement and may replace one another are written one at a time',
+        refusal: 'rows with an explicit rowid that may replace each other must be written one at a time',
         searches: [],
       };
     const name = nameOfNumber(connection, table);
     if (name === undefined)
-      return { refusal: `the columns of ${table} take all names of rowid`, searches: [] };
+      return { refusal: `the columns of ${table} shadow every alias of rowid`, searches: [] };
     searches.add(`SELECT 1 FROM ${quoted(table)} WHERE ${name} >= ${highest} LIMIT 1`);
   }
   return { refusal: null, searches: [...searches] };
@@ -47,7 +46,7 @@ export function rowNumbersOf(
 /** Why the rows must not stay as they are now; null when they may. O(log n) for each table. */
 export function refusalOfRows(connection: Connection, searches: readonly string[]): string | null {
   const isTooHigh = searches.some((search) => rowsOf(connection, search).length > 0);
-  return isTooHigh ? 'the number of a row (rowid) would be 2^62 or more' : null;
+  return isTooHigh ? 'a rowid would be 2^62 or more' : null;
 }
 
 /** A column may have taken one of the names for itself. */

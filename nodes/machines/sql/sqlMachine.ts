@@ -74,7 +74,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
 
   refusal({ type, statements }: SqlRequest): MachineResult | null {
     if (type !== 'sql')
-      return { type: 'refused', error: 'not-supported', why: 'this node takes statements of SQL: POST /sql' };
+      return { type: 'refused', error: 'not-supported', why: 'this node only accepts SQL: use POST /sql' };
     for (const [at, statement] of statements.entries()) {
       const why = this.refusalOfStatement(statement.sql) ?? refusalOfNames(statement);
       const where = statements.length === 1 ? '' : `statement ${at + 1}: `;
@@ -142,7 +142,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
       const effect = effectOf(statement.sql);
       const program = this.knownProgram(connection, statement.sql);
       passed += checkedRows(connection, program, statement);
-      if (passed > rowsPassedMax) throw tooMuch('rows would be passed over', passed, rowsPassedMax);
+      if (passed > rowsPassedMax) throw tooMuch('rows could be visited', passed, rowsPassedMax);
       const rows = runStatement(connection, statement);
       const problem =
         refusalOfRows(connection, program?.searches ?? []) ??
@@ -150,7 +150,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
       if (problem !== null) throw new SqlRefusal('txn-conflict', problem);
       length += JSON.stringify(rows).length;
       if (length > answerLengthMax)
-        throw new SqlRefusal('txn-conflict', `the answer is longer than ${answerLengthMax} characters`);
+        throw new SqlRefusal('txn-conflict', `the response is longer than ${answerLengthMax} characters`);
       const changes = effect === 'changes' ? connection.getRowsModified() : 0;
       if (statement.changes !== undefined && statement.changes !== changes)
         throw new SqlRefusal(
@@ -193,7 +193,7 @@ function refusalOfNames({ sql, params = [] }: SqlStatement): string | null {
   const known = parametersIn(sql);
   const unknown = Object.keys(params).find((name) => !known.has(name));
   if (unknown === undefined) return null;
-  return `it has no parameter ${JSON.stringify(unknown)}; names begin as in the statement: ":name"`;
+  return `it has no parameter ${JSON.stringify(unknown)}; include the prefix used in the statement, as in ":name"`;
 }
 
 /** How many rows a statement passes over at most, where no other limit stands against it. */
@@ -209,12 +209,12 @@ function checkedRows(
   const { rows, valueBytes, gatheredBytes } = workOf(connection, program, given);
   if (valueBytes > valueBytesMax) throw tooMuch('bytes could be in one value', valueBytes, valueBytesMax);
   if (gatheredBytes > gatheredBytesMax)
-    throw tooMuch('bytes could be gathered', gatheredBytes, gatheredBytesMax);
+    throw tooMuch('bytes could be buffered', gatheredBytes, gatheredBytesMax);
   return rows;
 }
 
 function tooMuch(what: string, most: number, allowed: number): SqlRefusal {
-  return new SqlRefusal('txn-conflict', `too much work: up to ${most} ${what}, and ${allowed} may be`);
+  return new SqlRefusal('txn-conflict', `too much work: up to ${most} ${what}; the limit is ${allowed}`);
 }
 
 /** Whether a request changes nothing, whatever it finds. */
@@ -228,7 +228,8 @@ function runStatement(connection: Connection, { sql, params }: SqlStatement): Om
     if (params !== undefined) statement.bind(params);
     const rows: Json[][] = [];
     while (statement.step()) {
-      if (rows.length >= rowsMax) throw new SqlRefusal('txn-conflict', `there are more than ${rowsMax} rows`);
+      if (rows.length >= rowsMax)
+        throw new SqlRefusal('txn-conflict', `the result has more than ${rowsMax} rows`);
       rows.push(statement.get().map(jsonOf));
     }
     return { columns: statement.getColumnNames(), rows };
@@ -271,7 +272,7 @@ function refusedBy(error: unknown): MachineResult {
   if (error instanceof SqlRefusal) return { type: 'refused', error: error.error, why: error.message };
   // A trap of WebAssembly is a RuntimeError, and what sql.js finds wrong with its own use a string.
   if (!(error instanceof Error) || error.constructor !== Error || nodeProblem.test(error.message)) {
-    throw new Error(`SQLite cannot go on: ${String(error)}`, { cause: error });
+    throw new Error(`SQLite failed: ${String(error)}`, { cause: error });
   }
   return { type: 'refused', error: errorNameOf(error.message), why: error.message };
 }

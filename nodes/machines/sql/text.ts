@@ -73,24 +73,24 @@ export function effectOf(sql: string): Effect {
   return effects.get(first?.text ?? '') ?? 'defines';
 }
 
-const ownTransaction = 'the statements of a request are one transaction already';
+const ownTransaction = 'each request already runs as one transaction';
 
 /** Why a statement must not begin like this. */
 const refusedBeginnings: ReadonlyMap<string, string> = new Map([
   ...['begin', 'commit', 'end', 'rollback', 'savepoint', 'release'].map(
     (word) => [word, ownTransaction] as const,
   ),
-  ['pragma', 'it changes the connection of one node, or tells of it'],
-  ['attach', 'no other file is part of a snapshot'],
-  ['detach', 'no other file is part of a snapshot'],
+  ['pragma', 'it reads or changes the connection state of one node'],
+  ['attach', 'snapshots contain only the main database'],
+  ['detach', 'snapshots contain only the main database'],
   ['vacuum', 'it cannot be part of a transaction'],
-  ['analyze', 'a node that restarts would plan queries otherwise than one that goes on'],
-  ['reindex', 'there is nothing to make anew'],
-  ['explain', 'it tells of one node'],
+  ['analyze', 'a restarted node would plan queries differently from the others'],
+  ['reindex', 'indexes never need rebuilding'],
+  ['explain', 'its output is specific to one node'],
 ]);
 
-const recursion = 'it may call itself, and never end; write a subquery or a view';
-const patternTime = 'it can take exponential time with some patterns; instr and substr do not';
+const recursion = 'it can recurse without end; use a subquery or a view';
+const patternTime = 'it can take exponential time with some patterns; use instr or substr';
 
 /** Why this word must not stand anywhere in a statement. */
 const refusedWords: ReadonlyMap<string, string> = new Map([
@@ -106,43 +106,43 @@ const refusedWords: ReadonlyMap<string, string> = new Map([
 const refusedKinds: ReadonlyMap<string, string> = new Map([
   ['temp', 'it would belong to the connection of one node'],
   ['temporary', 'it would belong to the connection of one node'],
-  ['trigger', 'what a statement does stands in the statement'],
-  ['virtual', 'only plain tables are offered'],
+  ['trigger', 'triggers hide the cost of a statement'],
+  ['virtual', 'only ordinary tables are supported'],
 ]);
 
 export const sqlLengthMax = 20_000;
 
 /** Why a statement must not be carried out, in a sentence; null when its text says nothing against it. */
 export function refusalOfText(sql: string): string | null {
-  if (sql.length > sqlLengthMax) return `a statement has at most ${sqlLengthMax} characters`;
-  if (sql.includes('\0')) return 'a statement has no character 0';
+  if (sql.length > sqlLengthMax) return `a statement may have at most ${sqlLengthMax} characters`;
+  if (sql.includes('\0')) return 'a statement must not contain a NUL character';
   const tokens = [...tokensOf(sql)];
   const [first] = tokens;
-  if (first === undefined) return 'there is no statement';
+  if (first === undefined) return 'the statement is empty';
   return refusalOfBeginning(first) ?? refusalOfPlaces(tokens);
 }
 
 function refusalOfBeginning({ kind, text }: Token): string | null {
   if (kind === 'word' && effects.has(text)) return null;
   const why = refusedBeginnings.get(text) ?? refusedWords.get(text);
-  const begins = `a statement begins with ${[...effects.keys()].join(', ').toUpperCase()}`;
-  return why === undefined ? begins : `${text.toUpperCase()} is refused: ${why}`;
+  const begins = `a statement must start with ${[...effects.keys()].join(', ').toUpperCase()}`;
+  return why === undefined ? begins : `${text.toUpperCase()} is not allowed: ${why}`;
 }
 
 function refusalOfPlaces(tokens: readonly Token[]): string | null {
   const isCreate = tokens[0]?.text === 'create';
   for (const [at, { kind, text }] of tokens.entries()) {
     const [before, next] = [tokens[at - 1]?.text, tokens[at + 1]?.text];
-    const refused = (why: string | undefined): string => `${text.toUpperCase()} is refused: ${why}`;
+    const refused = (why: string | undefined): string => `${text.toUpperCase()} is not allowed: ${why}`;
     if (text === ';' && kind === 'other' && at < tokens.length - 1)
-      return 'one statement at a time: a request may have several in "statements"';
+      return '"sql" takes one statement at a time; use "statements" for several';
     if (kind === 'word' && refusedWords.has(text)) return refused(refusedWords.get(text));
     if (kind === 'word' && isCreate && at === 1 && refusedKinds.has(text))
       return refused(refusedKinds.get(text));
     if (kind === 'word' && text === 'as' && next === '(')
-      return 'AS (…) is refused: generated columns may be made of each other, and take exponential time';
+      return 'AS (…) is not allowed: generated columns can depend on each other and take exponential time';
     if (kind === 'word' && text === 'over' && before === ')')
-      return 'OVER is refused: the work of window functions cannot be bounded beforehand';
+      return 'OVER is not allowed: the cost of window functions cannot be bounded in advance';
     // A name of a database, table or column may also stand in the quotes of a text.
     if (kind === 'literal' && text.toLowerCase() === "'temp'" && next === '.')
       return refused(refusedKinds.get('temp'));
@@ -150,7 +150,7 @@ function refusalOfPlaces(tokens: readonly Token[]): string | null {
     if (text === 'temp' && next === '.') return refused(refusedKinds.get('temp'));
     if (text.startsWith('pragma_')) return refused(refusedBeginnings.get('pragma'));
     const why = next === '(' ? refusedFunctions.get(text) : undefined;
-    if (why !== undefined) return `${text}() is refused: it ${why}`;
+    if (why !== undefined) return `${text}() is not allowed: it ${why}`;
   }
   return null;
 }

@@ -32,7 +32,7 @@ export function refusalOfViews(connection: Connection): string | null {
 
 function refusalOf(length: number): string | null {
   return length > writtenOutMax
-    ? `with views written out it is longer than ${writtenOutMax} characters`
+    ? `with its views expanded, it is longer than ${writtenOutMax} characters`
     : null;
 }
 

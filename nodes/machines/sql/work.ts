@@ -75,14 +75,14 @@ export function programOf(connection: Connection, sql: string): Program {
   for (const { opcode, p1, p4 } of instructions) {
     if (calling.has(opcode)) {
       const called = p4.replace(/\(.*/, '').toLowerCase();
-      if (!allowedFunctions.has(called)) refusal = `${called}() is not among the functions that are offered`;
+      if (!allowedFunctions.has(called)) refusal = `${called}() is not a supported function`;
       growth *= growthOf(called, instructions.length);
     }
     if (opcode === 'Concat') growth *= 2;
     // Only the first database of a connection is the file.
     if (opcode === 'Transaction' && p1 !== 0)
       refusal = 'temporary tables belong to the connection of one node';
-    if (opcode === 'VOpen') refusal = 'virtual tables are not offered';
+    if (opcode === 'VOpen') refusal = 'virtual tables are not supported';
     if (opcode === 'OpenDup') copies++;
     if (opcode === 'InitCoroutine') writtenOut *= count(p1, yielding);
     if (!looping.has(opcode)) continue;

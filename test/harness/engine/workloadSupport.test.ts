@@ -56,7 +56,7 @@ describe('the table of models and workloads', () => {
       'it cannot check anything that quorum claims',
     );
     const causal = models.find(({ name }) => name === 'causal') as NodeModel;
-    assert.match(whyNot(causal, { ...mine, name: 'deletion' }) ?? '', /nothing is seen of causality/);
+    assert.match(whyNot(causal, { ...mine, name: 'deletion' }) ?? '', /which hides causal order/);
   });
 
   it('leaves out what would blame a right model: registers cannot sell at one stroke', () => {

@@ -57,7 +57,7 @@ describe('the flags of a node', () => {
       '--port must be a whole number from 0 to 65535, not "70000"',
       'peer "2=ftp://x" is not of the form 2=http://host:port',
       'peer "5002" is not of the form 2=http://host:port',
-      '--data is missing: the folder of the journal',
+      '--data is missing: specify a folder for the journal',
       'option "pace" must be a number from 1 to 9, not 99',
       'model law has no option "pice"; did you mean "pace"?',
       'model law has no bug "lazy"; it has forgetful',
@@ -71,7 +71,7 @@ describe('the flags of a node', () => {
 
   it('must name a model that there is', () => {
     assert.match(problemsOf('--id 1 --port 1 --data d'), /--model is missing: one of law/);
-    assert.match(problemsOf('--model raft --id 1 --port 1 --data d'), /unknown model "raft"; there are law/);
+    assert.match(problemsOf('--model raft --id 1 --port 1 --data d'), /unknown model "raft"; choose from law/);
   });
 
   it('name no peer twice, and not the node itself', () => {

@@ -163,11 +163,11 @@ describe('a node process', () => {
     appendFileSync(journal(), '12ab34cd 200 r {"value"');
     const second = start();
     assert.deepEqual(await act((await second.ready()).port, { do: 'read' }), { values: ['a', 'b', 'c'] });
-    assert.match((await second.end('SIGTERM')).stderr, /cut off a torn last write of 23 bytes/);
+    assert.match((await second.end('SIGTERM')).stderr, /truncated a torn write of 23 bytes/);
     writeFileSync(journal(), readFileSync(journal(), 'utf8').replace('"a"', '"x"'));
     const { code, stderr } = await start().end();
     assert.equal(code, 255);
-    assert.match(stderr, /refusing to start: the journal .* is corrupt: a checksum does not hold/);
+    assert.match(stderr, /refusing to start: the journal .* is corrupt: checksum mismatch/);
     assert.doesNotMatch(stderr, /\n\s+at /, 'a stack trace helps nobody here');
   });
 

@@ -101,7 +101,7 @@ describe('options', () => {
   it('are refused by a model that has none, inherited names included', () => {
     assert.deepEqual(
       problemsOf(() => parseOptions({ name: 'bare', options: [] }, ['toString=1'])),
-      ['model bare has no options, so none named "toString"'],
+      ['model bare has no options, but "toString" was given'],
     );
   });
 });

@@ -103,7 +103,7 @@ describe('leader-follower over HTTP', () => {
     [
       { type: 'course', outcome: { type: 'not-leader', leader: n1 } },
       403,
-      { error: 'this node does not lead', code: 11, leader: 'n1' },
+      { error: 'this node is not the leader', code: 11, leader: 'n1' },
     ],
     [
       { type: 'course', outcome: { type: 'refused', error: 'timeout', why: 'late' } },
@@ -115,8 +115,12 @@ describe('leader-follower over HTTP', () => {
       503,
       { error: 'nobody leads', code: 11 },
     ],
-    [{ type: 'replicated' }, 200, { success: 'kept in the log of this follower' }],
-    [{ type: 'leads-itself' }, 403, { error: 'this node leads, and copies nobody', code: 11 }],
+    [{ type: 'replicated' }, 200, { success: 'stored on this follower' }],
+    [
+      { type: 'leads-itself' },
+      403,
+      { error: 'this node is the leader and does not accept replicated writes', code: 11 },
+    ],
     [{ type: 'about', about: { node: 'n1' } }, 200, { node: 'n1' }],
   ] as [Response, number, Json][]) {
     it(`answers ${JSON.stringify(response)} with ${status}`, () => {

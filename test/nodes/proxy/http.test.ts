@@ -41,7 +41,7 @@ describe('proxy over HTTP', () => {
       assert.equal(refusal.answer?.status, 400, `${method} ${path} ${body}`);
     }
     assert.deepEqual(understood('POST', '/delete', '{"key":"k"}', 'no number'), {
-      request: { type: 'malformed', why: 'Request-Id must be <client>/<n>, n a whole number' },
+      request: { type: 'malformed', why: 'Request-Id must be <client>/<n>, where n is an integer' },
     });
     assert.equal(understood('GET', '/nothing'), null);
   });

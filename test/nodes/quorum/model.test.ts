@@ -93,7 +93,7 @@ describe('the options of quorum', () => {
   });
 
   for (const [given, problem] of [
-    [{ n: 4 }, /n is 4, but the cluster has 3 nodes/],
+    [{ n: 4 }, /n is 4, but the cluster has only 3 nodes/],
     [{ r: 4 }, /r is 4, but a key has 3 replicas/],
     [{ n: 2, w: 3 }, /w is 3, but a key has 2 replicas/],
     [{ r: 1.5 }, /"r" must be a whole number/],
@@ -141,7 +141,7 @@ describe('a run of quorum', () => {
   it('is refused where its quorums cannot be, with the reason', () => {
     assert.throws(() => plan(['n=4']), {
       name: UsageError.name,
-      message: /n is 4, but the cluster has 3 nodes/,
+      message: /n is 4, but the cluster has only 3 nodes/,
     });
   });
 });

@@ -26,7 +26,7 @@ describe('npm run node', () => {
     const closed = once(child, 'close');
     for await (const chunk of child.stdout) {
       stdout += String(chunk);
-      if (stdout.includes('Ctrl-C ends it.')) break;
+      if (stdout.includes('Press Ctrl-C to stop.')) break;
     }
     const [, base = ''] = /listens on (http:\S+?);/.exec(stdout) ?? [];
     const status = (await (await fetch(`${base}/status`)).json()) as { node: string; model: string };
@@ -34,7 +34,7 @@ describe('npm run node', () => {
     const [code] = (await closed) as [number | null];
     assert.deepEqual({ code, stderr, node: status.node }, { code: 0, stderr: '', node: 'n2' });
     // The ids that are left go to the peers, in the order of their ports.
-    assert.match(stdout, /its peers: n1 at http:\/\/127\.0\.0\.1:7001, n3 at http:\/\/127\.0\.0\.1:7003/);
+    assert.match(stdout, /peers: n1 at http:\/\/127\.0\.0\.1:7001, n3 at http:\/\/127\.0\.0\.1:7003/);
     assert.match(stdout, /curl '.*\/get\/k1'/);
     assert.match(stdout, /curl -X POST '.*\/put' -d '\{"key":"k1","value":1\}'/);
   });
@@ -47,7 +47,7 @@ describe('npm run node', () => {
       let stdout = '';
       for await (const chunk of child.stdout) {
         stdout += String(chunk);
-        if (stdout.includes('Ctrl-C ends it.')) child.kill('SIGTERM');
+        if (stdout.includes('Press Ctrl-C to stop.')) child.kill('SIGTERM');
       }
       return stdout;
     };
@@ -56,10 +56,16 @@ describe('npm run node', () => {
     const line = (id: number, ...peers: number[]): string =>
       `--model crdt --id ${id} --port ${port} --num-nodes 3 --peers ${peers.join()}`;
     const first = await started(line(0, port + 1, port + 2));
-    const note = 'ids begin at 0 here, names at 1';
-    assert.ok(first.includes(`n2 ${at(port + 1)}, n3 ${at(port + 2)}\n${note}: --id 0 is n1`), first);
+    const note = 'ids start at 0 here';
+    assert.ok(
+      first.includes(`n2 ${at(port + 1)}, n3 ${at(port + 2)}\n${note}, so --id 0 is named n1`),
+      first,
+    );
     const second = await started(line(1, port - 1, port + 1));
-    assert.ok(second.includes(`n1 ${at(port - 1)}, n3 ${at(port + 1)}\n${note}: --id 1 is n2`), second);
+    assert.ok(
+      second.includes(`n1 ${at(port - 1)}, n3 ${at(port + 1)}\n${note}, so --id 1 is named n2`),
+      second,
+    );
     const usual = await started(line(1, port + 1, port + 2));
     assert.ok(usual.startsWith('n1 of crdt') && !usual.includes(note), usual);
   });
@@ -67,15 +73,15 @@ describe('npm run node', () => {
   it('refuses what cannot be, and says what would be right', async () => {
     const cases: [string, RegExp][] = [
       ['--model rft --id 1 --port 0', /unknown model 'rft'.*Did you mean 'raft'/],
-      ['--model raft --id 0 --port 0', /nodes are counted from 1; only those of crdt may begin at 0/],
+      ['--model raft --id 0 --port 0', /--id 0 is only allowed for crdt; other ids start at 1/],
       ['--model raft --id 3 --port 0 --peers 7001', /--id 3 is too high: with 1 peer the ids are 1 to 2/],
-      ['--model raft --id 1 --port 7001 --peers 7001', /--peers has 7001/],
-      ['--model proxy --id 4 --port 0', /--peers is missing: a proxy takes requests to the nodes behind it/],
-      ['--model proxy --id 2 --port 0 --peers 7001,7002', /--id 2 is that of a node/],
+      ['--model raft --id 1 --port 7001 --peers 7001', /--peers includes this node's own port, 7001/],
+      ['--model proxy --id 4 --port 0', /--peers is missing: a proxy needs the ports of the nodes behind it/],
+      ['--model proxy --id 2 --port 0 --peers 7001,7002', /--id 2 belongs to a node/],
       ['--model raft --id 1 --port 0 --set rads=lease', /did you mean "reads"\?/],
       ['--model raft --id 1 --port 0 --bug lazines', /unknown bug of raft 'lazines'/],
       ['--model raft --id 1 --port 0 --read-quorum 1', /model raft has no option "r"/],
-      ['--model quorum --id 1 --port 0 --peers 7001 --num-nodes 3', /--num-nodes is 3, but .* are 2/],
+      ['--model quorum --id 1 --port 0 --peers 7001 --num-nodes 3', /--num-nodes is 3, but .* add up to 2/],
       [
         '--model quorum --id 1 --port 0 --peers 7001,7002 --read-quorum 4',
         /r is 4, but a key has 3 replicas/,
@@ -88,9 +94,9 @@ describe('npm run node', () => {
 
   it('says which folder stands in the way of its data', async () => {
     for (const [folder, { name }, message] of [
-      ['/dev/null/data', UsageError, /^the data folder cannot be made: \/dev\/null: it is a file.* --data$/],
-      ['/proc/self', HarnessError, /^the data cannot be kept in \/proc\/self: .* --data$/],
-      ['/proc/data', HarnessError, /^the data folder cannot be made: \/proc\/data: .* --data$/],
+      ['/dev/null/data', UsageError, /^cannot create the data folder: \/dev\/null: it is a file.* --data$/],
+      ['/proc/self', HarnessError, /^cannot store data in \/proc\/self: .* --data$/],
+      ['/proc/data', HarnessError, /^cannot create the data folder: \/proc\/data: .* --data$/],
     ] as const) {
       const line = `--model raft --id 1 --port 0 --data ${folder}`;
       await assert.rejects(run(line), { name, message }, folder);

@@ -32,7 +32,7 @@ describe('the summary of a campaign', () => {
   it('names seeds that were not judged only where there are any, and last', () => {
     assert.match(
       told({ seeds: 9, unknown: 1, vacuous: 2 }),
-      /^\? verdict unknown\n {2}9 seeds, .*, 1 undecided, 2 with nothing to judge$/m,
+      /^\? verdict unknown\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,
     );
     assert.match(told({ seeds: 9, vacuous: 9 }), /^\? verdict unknown\n/);
     assert.match(told({ seeds: 9, vacuous: 2 }), /^✓ no violation found in 7 seeds\n/);

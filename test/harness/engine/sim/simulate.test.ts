@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { UsageError } from '../../../../harness/contract/exit.ts';
+import { simReproLine } from '../../../../harness/engine/sim/campaign.ts';
 import { simulate, type SimOptions, type SimProgress } from '../../../../harness/engine/sim/simulate.ts';
 
 const short = { model: 'raft', timeLimit: 2, seed: 1, jobs: 1 };
@@ -36,6 +37,14 @@ describe('simulate', () => {
   it('rejects with the error that onProgress throws', async () => {
     const onProgress = ({ done }: SimProgress): void => assert.equal(done, 0, 'from the caller');
     await assert.rejects(simulate({ ...short, seeds: 1, onProgress }), /from the caller/);
+  });
+
+  it('quotes file names in the command that reproduces a failure', () => {
+    const line = simReproLine(
+      { ...short, set: [], schedule: 'my $faults.json' },
+      { seed: 1, profile: 'crash' },
+    );
+    assert.match(line, / --schedule 'my \$faults\.json'$/);
   });
 
   it('rejects invalid options with UsageError', async () => {

@@ -72,7 +72,7 @@ describe('npm run cluster', () => {
       /n\d: 200 \{"key":"l","value":\["a","b"\]\}/,
       /n\d: 200 .*"value":2.*\nn\d: 409 /,
       /unknown command 'nonsense'/,
-      /n4 {2}http:\/\/\S+ {2}up {2}says n\d leads in term \d+/,
+      /n4 {2}http:\/\/\S+ {2}up {2}leader n\d, term \d+/,
     ])
       assert.match(said, expected);
   });
@@ -112,7 +112,7 @@ describe('npm run cluster', () => {
       /curl 'http:\/\/127\.0\.0\.1:\d+\/status'/,
       /n\d: 409 \{"error":"FAILED_PRECONDITION: .*","code":22\}/,
       /n\d: 200 \{"value":\["é"\]\}\nn\d: 404 \{"error":"NOT_FOUND: no such key","code":20\}\nn\d: 200 \{"value":2\}/,
-      /n3 {2}http:\/\/\S+ {2}up {2}says n\d leads in term \d+/,
+      /n3 {2}http:\/\/\S+ {2}up {2}leader n\d, term \d+/,
     ])
       assert.match(session.said(), expected);
   });
@@ -129,7 +129,7 @@ describe('npm run cluster', () => {
   it('ends in good order at Ctrl-C, and leaves nothing behind', async () => {
     const session = start();
     await eventually('the introduction', () => session.said().includes("'help' lists"));
-    const folder = /what they print: (.*)\/nodes\//.exec(session.said())?.[1] ?? '';
+    const folder = /logs: (.*)\/nodes\//.exec(session.said())?.[1] ?? '';
     const processes = processesOf(folder);
     assert.equal(processes.length, 4);
     session.child.kill('SIGINT');

@@ -72,7 +72,7 @@ describe('a line of the console', () => {
   it('suggests the command that was meant', () => {
     assert.deepEqual(parseLine('wrte k 1'), {
       kind: 'problem',
-      why: "unknown command 'wrte'. Did you mean 'write'? 'help' lists all.",
+      why: "unknown command 'wrte'. Did you mean 'write'? 'help' lists the commands.",
     });
     assert.ok(parseLine('constructor').kind === 'problem');
   });

@@ -48,9 +48,9 @@ describe('the environment of the course', () => {
 
   it('is refused with all that is wrong', () => {
     const cases: [Environment, RegExp][] = [
-      [{ NODE_ID: 'node_2', ES_LIDER: '1' }, /^the leader \(ES_LIDER=1\) is node 1/],
-      [{ NODE_ID: 'node_1', ES_LIDER: '0', URL_LIDER: 'http://a' }, /^the leader \(ES_LIDER=1\) is node 1/],
-      [{ NODE_ID: 'first' }, /^NODE_ID must be a name that ends in a number from 1, not "first"/],
+      [{ NODE_ID: 'node_2', ES_LIDER: '1' }, /^the leader must be node 1/],
+      [{ NODE_ID: 'node_1', ES_LIDER: '0', URL_LIDER: 'http://a' }, /^the leader must be node 1/],
+      [{ NODE_ID: 'first' }, /^NODE_ID must be a name that ends in a positive number, not "first"/],
       [{ ES_LIDER: 'yes' }, /^ES_LIDER must be 1 or 0, not "yes"/],
       [{ ES_LIDER: '1', SEGUIDORES: '5001,5002' }, /^SEGUIDORES must be a JSON array of http:\/\/ URLs/],
       [

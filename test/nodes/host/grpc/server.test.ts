@@ -66,7 +66,7 @@ describe('a node over gRPC', () => {
     const deep = `${'['.repeat(200)}${']'.repeat(200)}`;
     const bad: readonly [Rpc, object, RegExp][] = [
       ['Read', {}, /lacks "key"/],
-      ['Read', { key: 'k', level: 'ONE' }, /"level": this model does not have that/],
+      ['Read', { key: 'k', level: 'ONE' }, /"level": this model does not support it/],
       ['Write', { key: 'k' }, /lacks "value"/],
       ['Write', { value: '1' }, /lacks "key"/],
       ['Write', { key: 'k', value: '{a:1}' }, /"value" is not JSON/],
@@ -74,7 +74,7 @@ describe('a node over gRPC', () => {
       ['Write', { key: 'k', value: '1e999' }, /too large/],
       ['Write', { key: 'k', value: deep }, /nested more than/],
       ['Write', { key: 'k', value: '1', context: '{"1":1}' }, /unknown property/],
-      ['Write', { key: 'k', value: '1', context: '{' }, /"context" is not what an answer held/],
+      ['Write', { key: 'k', value: '1', context: '{' }, /"context" must come from an earlier response/],
       ['Cas', { key: 'k', from: '1' }, /lacks "to"/],
       ['Cas', { key: 'k', from: '', to: '2' }, /lacks "from"/],
       ['Delete', {}, /lacks "key"/],

@@ -175,7 +175,7 @@ describe('clusters with tables', () => {
     const planned = (workload: string, ...set: string[]): unknown =>
       campaignOf({ model: 'raft', workload, set: ['machine=sql', ...set], timeLimit: 3 });
     assert.throws(() => planned('append'), UsageError);
-    assert.throws(() => planned('bank', 'proxy=on'), /proxies know keys/);
+    assert.throws(() => planned('bank', 'proxy=on'), /proxies support only the key–value store/);
     for (const model of [raft, leaderFollower])
       assert.throws(() => model.sized?.({ machine: 'sql', proxy: 'on' }, 3), OptionsError);
   });

@@ -197,7 +197,7 @@ describe('the relational machine', () => {
       [/2\^62/, 'INSERT INTO t VALUES (4611686018427387904, 1)'],
       [/2\^62/, `INSERT INTO plain (oid, a) VALUES (${last}, 1)`, 'INSERT INTO plain (a) VALUES (2)'],
       [/2\^62/, `INSERT INTO shadowed (oid) VALUES (${last})`],
-      [/all names/, 'INSERT INTO nameless VALUES (1, 2, 3)'],
+      [/every alias/, 'INSERT INTO nameless VALUES (1, 2, 3)'],
       [/one at a time/, `REPLACE INTO t VALUES (${last}, 1), (NULL, 1)`],
       [
         /one at a time/,
@@ -223,7 +223,7 @@ describe('the relational machine', () => {
       const subject = new Subject();
       subject.do('CREATE TABLE v0 (a)', 'INSERT INTO v0 VALUES (1)');
       const answers = order.map((at) => told(subject.do(view(at))));
-      assert(answers.some((answer) => /written out/.test(answer)));
+      assert(answers.some((answer) => /views expanded/.test(answer)));
       assert(answers.filter((answer) => answer === '[]').length > 8, 'a few levels are nothing');
       const renamed = told(subject.do('ALTER TABLE v0 RENAME TO w0'));
       assert.match(renamed, /^\[\]$|no such table/, 'it looks at every view, and ends');
@@ -232,7 +232,7 @@ describe('the relational machine', () => {
     subject.do('CREATE TABLE v0 (a)', 'INSERT INTO v0 VALUES (1)', view(1), view(2), view(3));
     assert.deepEqual(subject.read('SELECT count(*) FROM v3'), [[8]]);
     const many = Array.from({ length: 400 }, () => '(SELECT max(a) FROM v3)').join(' + ');
-    assert.match(told(subject.read(`SELECT ${many}`)), /written out/);
+    assert.match(told(subject.read(`SELECT ${many}`)), /views expanded/);
     // Named like a column of its own, and like columns elsewhere.
     subject.do('CREATE VIEW a AS SELECT a FROM v0');
     assert.deepEqual(subject.read('SELECT a FROM a'), [[1]]);
