@@ -10,7 +10,7 @@ import {
 } from '../log/options.ts';
 import { machineOption } from '../machines/index.ts';
 
-/** How a read is made current: see README.md. */
+/** How reads are served: see reads.ts. */
 export type ReadMode = 'read-index' | 'lease' | 'leader' | 'follower';
 
 export interface RaftOptions extends LogOptions {
