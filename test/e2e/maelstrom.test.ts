@@ -53,7 +53,7 @@ describe('a program written for Maelstrom', () => {
     assert.deepEqual(warnings, []);
   });
 
-  it('is found to be wrong, and what it printed is told', async () => {
+  it('is reported as invalid, with its protocol errors', async () => {
     const wrong = program(`{ type: 'echo_ok', echo: (console.log('debug'), 'no') }`);
     const { code, stdout, stderr } = await run(wrong, ['--workload', 'echo', '--node-count', '2']);
     assert.equal(code, 1, stderr);
@@ -108,7 +108,7 @@ describe('a program written for Maelstrom', () => {
     assert.equal(code, 0, stderr);
   });
 
-  it('ends with its nodes, if none of them knows the workload', async () => {
+  it('stops the run when every node crashes on the workload', async () => {
     const broadcast = program(`process.exit(7)`);
     const { code, stdout, stderr } = await run(broadcast, ['--workload', 'echo', '--node-count', '2']);
     assert.equal(code, 3, stderr);
@@ -118,7 +118,7 @@ describe('a program written for Maelstrom', () => {
     assert.match(problem.explanation, /does it implement the echo workload\?/);
   });
 
-  it('has to answer init', async () => {
+  it('must respond to init', async () => {
     const { code, stderr } = await run(`#!${process.execPath}\nprocess.exit(7);\n`, ['--workload', 'echo']);
     assert.equal(code, 3);
     assert.match(stderr, /exited with code 7 before responding to init/);

@@ -53,7 +53,7 @@ describe('a database under test', () => {
     }
   });
 
-  it('says what it lacks', async () => {
+  it('lists the fields that its definition lacks', async () => {
     writeFileSync(join(folder(), 'index.js'), 'module.exports = { name: "half", port: 1 };');
     const { code, stderr } = await run(['--system', folder()]);
     assert.equal(code, 254);

@@ -125,12 +125,12 @@ const store = (odd: Answer | ((...asked: Parameters<Answer>) => WireOutcome | nu
 const reads = ({ path }: WireRequest): boolean => path.startsWith('/get/');
 const writes = ({ path }: WireRequest): boolean => path === '/put';
 
-describe('the first look at a program', () => {
-  it('lets a store be that answers, whatever it lacks besides reads and writes', () => {
+describe('the API preflight', () => {
+  it('accepts a store that serves reads and writes, whatever else it lacks', () => {
     assert.deepEqual(look(store(() => null)), { endedMs: null, found: {} });
   });
 
-  it('ends the run after a second where a route, method, body, status or result is another one', () => {
+  it('stops the run after a second on a wrong route, method, body, status or result', () => {
     const cases: readonly [
       string,
       Answer | ((...asked: Parameters<Answer>) => WireOutcome | null),
@@ -152,13 +152,13 @@ describe('the first look at a program', () => {
     }
   });
 
-  it('ends it also where a directed test asks one node alone', () => {
+  it('also stops a directed test that uses only one node', () => {
     const { endedMs, found } = look(() => missing, { asked: nodes.slice(0, 1) });
     assert.notEqual(endedMs, null);
     assert.match(found['write'] ?? '', /route/);
   });
 
-  it('knows a route that is missing although the answer is JSON, and a store that forgets all although it is not', () => {
+  it('tells a missing route from a store that loses everything, whatever the body of the 404', () => {
     const generic = says(404, '{"detail":"Not Found"}');
     assert.match(
       look(store((asked) => (writes(asked) ? null : generic))).found['read'] ?? '',
@@ -168,7 +168,7 @@ describe('the first look at a program', () => {
     assert.deepEqual(look(forgetful), { endedMs: null, found: {} });
   });
 
-  it('takes any path that submission.json may say', () => {
+  it('accepts any path that submission.json allows', () => {
     const { read, ...others } = keyValueProfile.operations;
     const operations = { ...others, ...(read && { read: { ...read, path: '/100%/{key}' } }) };
     const { found } = look(
@@ -196,14 +196,14 @@ describe('the first look at a program', () => {
       );
   });
 
-  it('ends the run where nobody has ever answered, once the time to get ready is over', () => {
+  it('stops the run if no node responds within the start-up timeout', () => {
     const mute: Answer = () => ({ kind: 'timeout' });
     assert.deepEqual(look(mute, { readyMs: 2000 }), { endedMs: 2000, found: {}, unresponsive: 'mute' });
     const slow = store((_, __, atMs) => (atMs < 1900 ? { kind: 'timeout' } : null));
     assert.equal(look(slow, { readyMs: 2000 }).endedMs, null);
   });
 
-  it('ends the run once all nodes have ended by themselves, unless they had done what they were asked', () => {
+  it('stops the run once all nodes have exited, unless their requests had succeeded', () => {
     const exitedMs = [100, 150, 400];
     const crashing: Answer = (asked) => (writes(asked) ? { kind: 'broken', why: 'ECONNRESET' } : missing);
     const { endedMs, unresponsive } = look(crashing, { exitedMs });
@@ -218,7 +218,7 @@ describe('the first look at a program', () => {
     );
   });
 
-  it('asks all: followers may send writes away, or not even have a route for them', () => {
+  it('tries every node: followers may redirect writes or have no route for them', () => {
     const leads = (node: NodeId): boolean => node === nodes[0];
     for (const refusal of [says(403, '{}'), missing]) {
       const rightAtLeader = store((asked, node) => (writes(asked) && !leads(node) ? refusal : null));
@@ -234,14 +234,14 @@ describe('the first look at a program', () => {
     assert.equal(look(busyLeader).endedMs, null);
   });
 
-  it('believes a program that prints which member it misses', () => {
+  it('uses a missing field that the program reports in its output', () => {
     const failing = store((asked) => (writes(asked) ? says(500, 'Internal Server Error') : null));
     assert.equal(look(failing).endedMs, null);
     assert.equal(look(failing, { printed: "KeyError: 'key'" }).endedMs, null, 'the body has that one');
     assert.match(look(failing, { printed: "KeyError: 'clave'" }).found['write'] ?? '', /body lacks 'clave'/);
   });
 
-  it('lets a program say that it did not do it: followers may not be there yet', () => {
+  it('accepts a failure reported in the body: followers may not be up yet', () => {
     const profile = { ...keyValueProfile, isOwnProto: true };
     const unconfirmed: Answer = () => ({ kind: 'answer', status: 200, body: { ok: false, value: '' } });
     assert.deepEqual(look(unconfirmed, { profile }), { endedMs: null, found: {} });
@@ -272,7 +272,7 @@ describe('the first look at a program', () => {
     );
   });
 
-  it('tells nobody to take a refusal for a success', () => {
+  it('never suggests treating a rejection as a success', () => {
     const action = { kind: 'write', key: 'k', value: 1 } as const;
     const asked = { node: nodeId(1), action, request: toWire(keyValueProfile, action), written: [] };
     const mendOf = (status: string): unknown => {

@@ -27,7 +27,7 @@ function heard(...reports: readonly Report[]): readonly string[] {
 }
 
 describe('a run whose nodes all end by themselves', () => {
-  it('ends with the last one, if nobody was answered', () => {
+  it('stops when the last node exits, if no client got a response', () => {
     assert.deepEqual(heard(exit(1), timeout, exit(2)), ['exited', 'outcome', 'exited', 'interrupt']);
   });
 
@@ -35,7 +35,7 @@ describe('a run whose nodes all end by themselves', () => {
     assert.deepEqual(heard(exit(1), exit(1)), ['exited', 'exited']);
   });
 
-  it('goes on where a client was answered: that can be judged', () => {
+  it('continues if a client got a response, since that can be checked', () => {
     assert.deepEqual(heard(answer, exit(1), exit(2)), ['outcome', 'exited', 'exited']);
   });
 });

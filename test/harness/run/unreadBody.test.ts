@@ -17,14 +17,14 @@ describe('a body that the program does not read', () => {
   const problem = (source: string, read: Json = null): ReturnType<typeof unreadBody> =>
     unreadBody('x', keyValueProfile, [ok('write', 1), ok('read', read)], [source]);
 
-  it('is known by a source that names other members, where no read found anything', () => {
+  it('is detected when the source uses other fields and every read was empty', () => {
     const found = problem(`datos.get("clave"), datos.get('valor')`);
     assert.match(found?.explanation ?? '', /never names 'key' and 'value'/);
     const body = { clave: '{key}', valor: '{value}' };
     assert.deepEqual(found?.suggestion, { api: { operations: { write: { body } } } });
   });
 
-  it('is none where the source names them, something was read, or there is no source: such stores are judged', () => {
+  it('is not reported if the source mentions the fields, a read found a value, or there is no source', () => {
     assert.equal(problem('const { key, value } = body'), null);
     assert.equal(
       problem('type Put struct { Key string; Value int }'),

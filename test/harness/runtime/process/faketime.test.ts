@@ -157,7 +157,7 @@ describe('under libfaketime', function () {
     assert.ok(Math.abs(at * 1000 - Date.now() - hourMs) < slackMs);
   }
 
-  it('programs in C wait as they do without it, and are told another time of day', async function () {
+  it('C programs wait as usual, but see a shifted wall clock', async function () {
     needs(this, lackingForFaketime());
     const program = join(folder, 'waits');
     execFileSync('cc', ['-o', program, written('waits.c', waitsInC), '-lpthread']);

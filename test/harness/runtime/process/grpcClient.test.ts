@@ -93,7 +93,7 @@ describe('the gRPC client', () => {
     assert.deepEqual(await client.send(endpoint, change, timeoutMs), { kind: 'answer', status: 200, body });
   });
 
-  it('asks as the protocol says, and finds the fields of the answer', async () => {
+  it('sends a well-formed call and decodes the response', async () => {
     let asked: IncomingHttpHeaders = {};
     let message: unknown;
     const endpoint = await serve((stream, headers, bytes) => {
@@ -133,7 +133,7 @@ describe('the gRPC client', () => {
     assert.equal(sessions.size, 1);
   });
 
-  it('tells a status with what its trailers say, wherever it stands', async () => {
+  it('reports a status from the headers or the trailers', async () => {
     const trailers = {
       'grpc-status': '14',
       'grpc-message': 'not%20the%20leader%3B %C3%A9',
@@ -155,7 +155,7 @@ describe('the gRPC client', () => {
     });
   });
 
-  it('calls refused what certainly did not arrive: no connection, or a stream that the server did not look at', async () => {
+  it('reports refused only without a connection, or for a stream that the server did not process', async () => {
     const endpoint = await serve(() => undefined);
     for (const server of servers) server.close();
     assert.deepEqual(await client.send(endpoint, write, timeoutMs), { kind: 'refused' });
@@ -190,7 +190,7 @@ describe('the gRPC client', () => {
     assert.equal((await client.send(endpoint, write, timeoutMs)).kind, 'answer');
   });
 
-  it('calls everything else unclear that ends after the request may have left', async () => {
+  it('reports broken for any failure after the request may have been sent', async () => {
     const big = framed(Buffer.alloc(5 * 1024 * 1024));
     const compressed = framed(Buffer.alloc(0));
     compressed[0] = 1;
@@ -234,14 +234,14 @@ describe('the gRPC client', () => {
     assert.equal((written as { value: unknown }).value, value);
   });
 
-  it('calls an answer unclear whose values are no JSON, or nested without end', async () => {
+  it('reports broken for values that are not JSON or are nested too deeply', async () => {
     for (const value of ['{a:1}', `${'['.repeat(5000)}${']'.repeat(5000)}`]) {
       const outcome = await outcomeOf(answering(framed(Read.responseSerialize({ value }))), read);
       assert.equal(outcome.kind, 'broken', value.slice(0, 10));
     }
   });
 
-  it('gives up in time, and says so to the server', async () => {
+  it('times out, and sends the deadline to the server', async () => {
     const cancelled = deferred();
     let isReached = false;
     const endpoint = await serve((stream) => {
@@ -270,7 +270,7 @@ describe('the gRPC client', () => {
     assert.equal(outcome.kind, 'broken', JSON.stringify(outcome));
   });
 
-  it('ends what is under way when it is closed', async () => {
+  it('ends calls in flight when it is closed', async () => {
     const reached = deferred();
     const endpoint = await serve(() => reached.resolve(0));
     const outcome = client.send(endpoint, write, timeoutMs);
@@ -279,7 +279,7 @@ describe('the gRPC client', () => {
     assert.equal((await outcome).kind, 'broken');
   });
 
-  it('with a bare status of a simple server means what kv.proto says', async () => {
+  it('interprets a status without trailers as kv.proto specifies', async () => {
     const profile = overGrpc(keyValueProfile);
     const promises: readonly [status: number, read: string, write: string, cas: string][] = [
       [1, 'unclear', 'unclear', 'unclear'],

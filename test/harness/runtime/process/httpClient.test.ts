@@ -72,7 +72,7 @@ describe('the client', () => {
     assert.equal(outcome.body, undefined);
   });
 
-  it('gives a service its own clocks back, digit by digit', async () => {
+  it('round-trips large clock values exactly', async () => {
     const clock = '{"n1":1700000000000000211,"n2":[0.10000000000000001,1e999],"n3":"1700000000000000211N"}';
     const profile: ApiProfile = {
       name: 'clocks',
@@ -99,7 +99,7 @@ describe('the client', () => {
     assert.equal(seen.split('\r\n\r\n')[1], `{"clock":${clock}}`);
   });
 
-  it('answers with status and body, and uses its connections again', async () => {
+  it('returns status and body, and reuses connections', async () => {
     for (let count = 0; count < 5; count++)
       assert.deepEqual(await send(), { kind: 'answer', status: 200, body: { v: 1 } });
     assert.equal(connections, 1);
@@ -111,7 +111,7 @@ describe('the client', () => {
     assert.equal(connections, 3);
   });
 
-  it('loses nothing to a node that closes after each answer without saying so', async () => {
+  it('loses no request to a node that silently closes after each response', async () => {
     onRequest = (_, socket) => {
       socket.write(silentOk);
       setTimeout(() => socket.end(), 5);
@@ -123,7 +123,7 @@ describe('the client', () => {
     assert.equal(connections, 60);
   });
 
-  it('uses the connections of a node again that says nothing, and keeps them', async () => {
+  it('reuses connections that stay open without announcing keep-alive', async () => {
     onRequest = (_, socket) => socket.write(silentOk);
     await eventually('a connection that is used again', async () => {
       const before = connections;
@@ -132,39 +132,39 @@ describe('the client', () => {
     });
   });
 
-  it('has no body for an answer that is not JSON, but what it said', async () => {
+  it('returns raw text instead of a body for a response that is not JSON', async () => {
     onRequest = (_, socket) =>
       socket.write('HTTP/1.1 405 No\r\nAllow: PUT, HEAD\r\nContent-Length: 4\r\n\r\n<ht>');
     const raw = { text: '<ht>', allow: 'PUT, HEAD' };
     assert.deepEqual(await send(), { kind: 'answer', status: 405, body: undefined, raw });
   });
 
-  it('says refused when the connection was refused: nothing left', async () => {
+  it('reports refused when the connection is refused', async () => {
     endpoint = { host: '127.0.0.1', port: await freePort() };
     assert.deepEqual(await send(), { kind: 'refused' });
   });
 
-  it('says broken when a fresh connection ends before the answer', async () => {
+  it('reports broken when a new connection closes before the response', async () => {
     onRequest = (_, socket) => socket.resetAndDestroy();
     assert.equal((await send()).kind, 'broken');
     onRequest = (_, socket) => socket.end();
     assert.equal((await send()).kind, 'broken');
   });
 
-  it('says broken when a connection that was used before breaks: the request may have left', async () => {
+  it('reports broken when a reused connection breaks: the request may have been sent', async () => {
     await send();
     onRequest = (_, socket) => socket.resetAndDestroy();
     assert.equal((await send()).kind, 'broken');
   });
 
-  it('says broken for an answer that is cut short or is not HTTP', async () => {
+  it('reports broken for a truncated or non-HTTP response', async () => {
     onRequest = (_, socket) => socket.end(ok.slice(0, -2));
     assert.equal((await send()).kind, 'broken');
     onRequest = (_, socket) => socket.write('nonsense\r\n\r\n');
     assert.equal((await send()).kind, 'broken');
   });
 
-  it('says timeout after the timeout, and never takes the late answer for the next one', async () => {
+  it('times out, and never mistakes the late response for the next one', async () => {
     let late: Socket | undefined;
     onRequest = (_, socket) => (late = socket);
     const startedMs = performance.now();
@@ -186,7 +186,7 @@ describe('the client', () => {
     assert.equal(connections, 2);
   });
 
-  it('does not use a connection again on which the node said what nobody asked', async () => {
+  it('does not reuse a connection that received unsolicited bytes', async () => {
     onRequest = (_, socket) => socket.write(ok + ok);
     assert.equal((await send()).kind, 'answer');
     onRequest = (_, socket) => socket.write('HTTP/1.1 503 X\r\nContent-Length: 2\r\n\r\n{}');

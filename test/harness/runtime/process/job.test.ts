@@ -67,7 +67,7 @@ describe('a cluster for programs of others', () => {
     assert.equal((await cluster.traffic()).length, 2, 'nothing links to a job');
   });
 
-  it('ends a job that takes too long, with all that it has started', async () => {
+  it('kills a job that times out, with its children', async () => {
     await open();
     // On a busy machine a job may take long until it says something.
     for (const timeoutMs of [1_000, 10_000, 60_000]) {
@@ -77,7 +77,7 @@ describe('a cluster for programs of others', () => {
     assert.equal(isAlive(await child()), false);
   });
 
-  it('ends a job when told, and with the cluster', async () => {
+  it('kills a job on abort, and when the cluster closes', async () => {
     await open();
     const controller = new AbortController();
     const ended = run(lingering, 30_000, controller.signal);
@@ -87,7 +87,7 @@ describe('a cluster for programs of others', () => {
     assert.equal(isAlive(processId), false);
   });
 
-  it('says when there is no such program', async () => {
+  it('reports a missing program', async () => {
     await open();
     const job = { name: 'build', command: ['no-such-program'], workingDirectory: toy.path, env: {} };
     await assert.rejects(
@@ -96,7 +96,7 @@ describe('a cluster for programs of others', () => {
     );
   });
 
-  it('has nodes listen where they always do, and says so when somebody else does', async () => {
+  it('starts nodes on fixed ports, and reports one that is in use', async () => {
     const ports = [await freePort(), await freePort()];
     await open({ ports });
     await cluster.startAll();

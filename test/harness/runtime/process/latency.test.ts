@@ -29,7 +29,7 @@ describe('a cluster on a network with latencies', () => {
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   });
 
-  it('answers no sooner than its messages can have travelled, those that store something longer', async () => {
+  it('responds no sooner than its messages can travel, and later for writes', async () => {
     const model = models.find(({ name }) => name === 'quorum');
     assert(model);
     const config = { nodes: 3, options: defaultOptions(model), seed: 1, bug: null };

@@ -66,7 +66,7 @@ describe('a loss of power', () => {
     return lost;
   }
 
-  it('shows that a node answers too early, which no kill does', async () => {
+  it('exposes a node that acknowledges before syncing, which a kill does not', async () => {
     await start(fileURLToPath(new URL('hastyMain.ts', import.meta.url)));
     assert.deepEqual(await lostBy({ kind: 'kill', node: n1 }, 'first'), []);
     assert((await lostBy({ kind: 'kill', node: n1, damage: 'cut' }, 'second')).length > 0);

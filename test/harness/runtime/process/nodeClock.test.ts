@@ -106,12 +106,12 @@ describe('the clock of a process', () => {
     await mustBeWrongBy(0);
   }
 
-  it('of a reference node is told, and told again after a restart or a pause', async () => {
+  it('of a reference node is set, and set again after a restart or a pause', async () => {
     await start('told');
     await mustStayWrong();
   });
 
-  it('is told again, whatever is wanted then, by a node that took it and did not answer', async () => {
+  it('is set again after a request that took effect but timed out', async () => {
     const told: number[] = [];
     const server = createServer((request, response) => {
       request.on('data', (chunk: Buffer) => {
@@ -147,7 +147,7 @@ describe('the clock of a process', () => {
     for (const processId of [first, last]) assert.ok(!existsSync(`/dev/shm/faketime_shm_${processId}`));
   });
 
-  it('of a program that does not load libfaketime is not said to have moved', async function () {
+  it('is not reported as moved for a program that does not load libfaketime', async function () {
     needs(this, lackingForFaketime());
     await start({ preload: await prepareFaketime(folder) }, { LD_PRELOAD: '' });
     const [problem = ''] = (await cluster?.perform([{ kind: 'clock', node: n1, offsetMs: 3_600_000 }])) ?? [];
@@ -155,7 +155,7 @@ describe('the clock of a process', () => {
     await mustBeWrongBy(0);
   });
 
-  it('cannot be moved where nobody says how, which is a problem and not the end', async () => {
+  it('reports a problem, without failing the run, if the program has no clock control', async () => {
     await start(undefined);
     const problems = await cluster?.perform([{ kind: 'clock', node: n1, offsetMs: 1000 }]);
     assert.deepEqual(problems, ['clock: this program does not support clock faults']);
@@ -163,7 +163,7 @@ describe('the clock of a process', () => {
     await mustBeWrongBy(0);
   });
 
-  it('is all that a loss of power leaves alone where nobody knows what was synced', async () => {
+  it('leaves the disk unchanged on power loss if the synced data is unknown', async () => {
     await start(undefined);
     const [problem = ''] = (await cluster?.perform([{ kind: 'kill', node: n1, damage: 'cut' }])) ?? [];
     assert.match(

@@ -28,7 +28,7 @@ describe('captured output', () => {
     assert.equal(output.tail(), 'abcdef\nthe end');
   });
 
-  it('ends with the last 20 lines', async () => {
+  it('keeps the last 20 lines', async () => {
     const source = new PassThrough();
     const output = new OutputFile(source, join(folder, 'stderr.log'));
     source.end(Array.from({ length: 30 }, (_, index) => `line ${index + 1}\n`).join(''));
@@ -36,7 +36,7 @@ describe('captured output', () => {
     assert.equal(output.tail().split('\n')[0], 'line 11');
   });
 
-  it('is an aid: a file that cannot be written ends nothing', async () => {
+  it('ignores a file that cannot be written', async () => {
     const source = new PassThrough();
     const output = new OutputFile(source, join(folder, 'no', 'such', 'folder'));
     source.write('still read\n');

@@ -7,7 +7,7 @@ import { portHint, portTrouble, WrongPort } from '../../../../harness/runtime/pr
 const complaint = 'OSError: [Errno 98] Address already in use';
 
 describe('a node that cannot have its port', () => {
-  it('is told that somebody else listens there', async () => {
+  it('is diagnosed as a port in use', async () => {
     const server = createServer();
     const port = await listenOnFreePort(server);
     assert.equal(portTrouble(complaint, port), 'taken');
@@ -15,7 +15,7 @@ describe('a node that cannot have its port', () => {
     server.close();
   });
 
-  it('is told that its old connections are in the way, and what to do', async () => {
+  it('is diagnosed as TIME_WAIT, with the fix', async () => {
     // Who ends a connection first keeps it for a minute.
     const server = createServer((socket) => socket.end());
     const port = await listenOnFreePort(server);
@@ -31,7 +31,7 @@ describe('a node that cannot have its port', () => {
     assert.match(text, /SO_REUSEADDR/);
   });
 
-  it('is told that it may be another port', () => {
+  it('is diagnosed as a conflict on another port', () => {
     // Free ports may have old connections of other tests; nothing here ever uses the first one.
     assert.equal(portTrouble(complaint, 1), 'another-port');
   });
@@ -41,7 +41,7 @@ describe('a program that listens elsewhere', () => {
   const readyMs = 20_000;
   const [nowhere, elsewhere] = [(): readonly number[] => [], (): readonly number[] => [8080]];
 
-  it('has some seconds to come to its own port, and then no more of its time', () => {
+  it('gets a few seconds to open the right port, not the whole timeout', () => {
     const wrongPort = new WrongPort(5001, readyMs);
     assert.equal(wrongPort.isCertain(0, nowhere), false);
     assert.equal(wrongPort.isCertain(6_000, elsewhere), false);
@@ -49,7 +49,7 @@ describe('a program that listens elsewhere', () => {
     assert.equal(wrongPort.isCertain(11_000, elsewhere), true);
   });
 
-  it('has all of it once it listens on its own, too', () => {
+  it('gets the whole timeout once it also listens on the right port', () => {
     const wrongPort = new WrongPort(5001, readyMs);
     assert.equal(wrongPort.isCertain(0, elsewhere), false);
     assert.equal(

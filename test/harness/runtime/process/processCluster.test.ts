@@ -43,7 +43,7 @@ describe('a cluster of processes', () => {
   const relay = (cluster: ProcessCluster): Promise<{ id?: string; error?: string }> =>
     get(cluster, n1, `/relay/${new URL(cluster.linkUrl(n1, n2)).port}`);
 
-  it('is ready when it is there: nodes answer, and reach each other by their links', async () => {
+  it('is ready once started: nodes respond, and reach each other through links', async () => {
     const cluster = await start();
     assert.deepEqual(cluster.nodes, [n1, n2]);
     assert.deepEqual((await relay(cluster)).id, '2');
@@ -102,7 +102,7 @@ describe('a cluster of processes', () => {
     await eventually('the runaway is gone', () => !isAlive(child));
   });
 
-  it('kills what has left the group of a node with the node, however that ends, and nothing of others', async () => {
+  it('kills processes that left the group of a node, however it ends, and no others', async () => {
     const cluster = await start('--runaway');
     const child = async (node: typeof n1): Promise<number> =>
       (await get<{ child: number }>(cluster, node, '/pid')).child;
@@ -166,7 +166,7 @@ describe('a cluster of processes', () => {
     assert.equal(isAlive(asked), false);
   });
 
-  it('performs what is asked of one node in order, and says what cannot be done', async () => {
+  it('performs the actions of one node in order, and reports those that fail', async () => {
     const cluster = await start();
     const node = n2;
     const problems = await cluster.perform([
@@ -193,7 +193,7 @@ describe('a cluster of processes', () => {
     assert.ok(there !== undefined && there.dropped > 0);
   });
 
-  it('reports a node that ends by itself, once, and not one that was killed', async () => {
+  it('reports an unexpected exit once, and never a kill', async () => {
     const cluster = await start();
     const exits: string[] = [];
     cluster.watch({ onExited: (node, why) => exits.push(`${node} ${why}`), onFailed: () => undefined });
@@ -222,7 +222,7 @@ describe('a cluster of processes', () => {
     for (const cluster of many) assert.equal((await relay(cluster)).id, '2');
   });
 
-  it('tells what a node said that never got ready, and leaves nothing behind', async () => {
+  it('quotes the output of a node that never became ready, and leaves nothing behind', async () => {
     await assert.rejects(start('--fail', { nodes: 1 }), (error: unknown) => {
       assert.ok(error instanceof HarnessError);
       assert.match(error.message, /node n1 exited with code 3 before it listened on 127\.0\.0\.1:\d+/);
@@ -235,7 +235,7 @@ describe('a cluster of processes', () => {
     assert.deepEqual(processesOf(toy.path), []);
   });
 
-  it('tells what a node said that never listened, and leaves nothing behind', async () => {
+  it('quotes the output of a node that never listened, and leaves nothing behind', async () => {
     // On a busy machine a process may take long until it says something.
     for (const readyMs of [400, 4_000, 40_000]) {
       const failure = await start('--never', { nodes: 2, readyMs }).catch((error: unknown) => error);
@@ -250,7 +250,7 @@ describe('a cluster of processes', () => {
     assert.fail('what it said is not told');
   });
 
-  it('makes a node that is new, and takes one away with its data, whose port nobody else gets', async () => {
+  it('adds a node, and removes one with its data without reusing its port', async () => {
     const cluster = await start();
     const n3 = nodeId(3);
     assert.deepEqual(await cluster.perform([{ kind: 'create', node: n3 }]), []);
@@ -264,14 +264,14 @@ describe('a cluster of processes', () => {
     assert.notEqual(cluster.endpoint(nodeId(4)).port, port);
   });
 
-  it('tells which program cannot be started', async () => {
+  it('names the program that cannot be started', async () => {
     await assert.rejects(
       start('', { program: () => ({ command: ['no-such-program', '--x'] }) }),
       /could not be started: .*ENOENT[^]*command: no-such-program --x[^]*hint: is 'no-such-program' installed/,
     );
   });
 
-  it('names the port that is taken when ports were asked for', async () => {
+  it('names a fixed port that is in use', async () => {
     const taken = createServer();
     const port = await listenOnFreePort(taken);
     await assert.rejects(
@@ -281,7 +281,7 @@ describe('a cluster of processes', () => {
     taken.close();
   });
 
-  it('takes another port when somebody else was faster, and waits for its own at a restart', async () => {
+  it('takes another port if the first is in use, and waits for its own on restart', async () => {
     const taken = createServer();
     const port = await listenOnFreePort(taken);
     let calls = 0;

@@ -43,7 +43,7 @@ class ScriptedRun implements Run {
   }
 }
 
-describe('a run in the real world', () => {
+describe('the process driver', () => {
   let server: Server;
   let watcher: ClusterWatcher;
   let closed: number;
@@ -116,7 +116,7 @@ describe('a run in the real world', () => {
     assert.equal(closed, 0, 'a run that ended well leaves the cluster to its owner');
   });
 
-  it('wakes the run not before the time it asked for, and only at the last one', async () => {
+  it('never wakes the run early, and honours only the latest wake time', async () => {
     const startedNs = 30_500_000;
     const run = new ScriptedRun({
       start: [
@@ -141,7 +141,7 @@ describe('a run in the real world', () => {
     assert.equal(count, 1_000);
   });
 
-  it('tells of nodes that ended by themselves', async () => {
+  it('reports nodes that exit unexpectedly', async () => {
     const run = new ScriptedRun({ start: [{ kind: 'wake', atNs: 60e9 }], exited: [finish] });
     const ended = drive(run);
     watcher.onExited(node, 'exited with code 1');

@@ -7,7 +7,7 @@ import { EncodingError } from '../../../../harness/runtime/process/protoMessages
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
-describe('a .proto of its own', () => {
+describe('a custom .proto', () => {
   const folder = temporaryFolder();
   const save = (text: string, name = 'node.proto'): void => writeFileSync(join(folder(), name), text);
   /** What comes back from a server that answers the message that it got. */
@@ -56,7 +56,7 @@ describe('a .proto of its own', () => {
     });
   });
 
-  it('says what a message cannot say', () => {
+  it('reports values that a message cannot hold', () => {
     const fields = 'int32 a = 1; bool b = 2; Color c = 3; Inner d = 4; repeated int32 e = 5; uint64 f = 6;';
     const body = { a: 'k1', b: 1, c: 'GREEN', d: 'x', e: 1, f: -1, g: 1 };
     assert.throws(

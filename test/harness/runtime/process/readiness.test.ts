@@ -13,7 +13,7 @@ import { nodeId } from '../../../../nodes/kernel/ids.ts';
 
 const host = '127.0.0.1';
 
-describe('whether somebody listens on a port', () => {
+describe('whether a port accepts connections', () => {
   it('is so while a server does', async () => {
     const server = createServer((socket) => socket.destroy());
     const port = await listenOnFreePort(server);
@@ -31,7 +31,7 @@ describe('whether somebody listens on a port', () => {
   });
 });
 
-describe('what a program said before it ended', () => {
+describe('the error line in the output of a program', () => {
   it('is its complaint, not what interpreters add', () => {
     const node = 'x.mjs:1\n\nError: boom\n    at Server.emit\n    code: 5\n}\n\nNode.js v20.20.2';
     const python = 'Traceback (most recent call last):\n  File "x.py", line 1\nKeyError: 5';
@@ -46,7 +46,7 @@ describe('what a program said before it ended', () => {
   });
 });
 
-describe('a program on another port than its own', () => {
+describe('a program that listens on the wrong port', () => {
   const failure: NeverReady = {
     place: { node: nodeId(1), number: 1, host, port: 5001, dataDirectory: '/', peers: [] },
     program: { command: ['node', 'x.mjs', '8080'] },
@@ -57,7 +57,7 @@ describe('a program on another port than its own', () => {
     readyMs: 20_000,
   };
 
-  it('is not blamed where nothing told it', () => {
+  it('gets a hint about {port} if it was never given one', () => {
     assert.match(describeNeverReady(failure), /never given its port: add \{port\} to "run"/);
     const crashed = { ...failure, listensOn: [], portTrouble: 'another-port' } as const;
     assert.match(describeNeverReady(crashed), /never given its port/);

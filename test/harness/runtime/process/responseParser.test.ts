@@ -25,8 +25,8 @@ const chunked = (pieces: readonly string[]): string =>
   pieces.map((piece) => `${Buffer.byteLength(piece).toString(16)};x=y\r\n${piece}\r\n`).join('') +
   '0\r\nTrailer: x\r\n\r\n';
 
-describe('reading an answer', () => {
-  it('gives the same whatever the pieces: by length, by chunks, after interim answers', () => {
+describe('parsing a response', () => {
+  it('gives the same result however the bytes are split: by length, chunked, after interim responses', () => {
     const text = fc.string({ maxLength: 200, unit: 'grapheme' });
     const answer = fc.oneof(
       text.map((body) => ({ body, wire: sized(body) })),
@@ -62,7 +62,7 @@ describe('reading an answer', () => {
     assert.deepEqual(parser.push(wire.subarray(-3)), { status: 200, body: 'abcdef', next: 'unsaid' });
   });
 
-  it('reads until the end of the connection when the answer names no length', () => {
+  it('reads until the connection closes if the response has no length', () => {
     const parser = new ResponseParser();
     assert.equal(feed(parser, Buffer.from('HTTP/1.0 200 OK\r\n\r\n{"a"')), null);
     assert.equal(feed(parser, Buffer.from(':1}')), null);
@@ -77,7 +77,7 @@ describe('reading an answer', () => {
       assert.deepEqual(feed(new ResponseParser(), wire, [cut]), expected);
   });
 
-  it('names another protocol by what came in the place of an answer', () => {
+  it('identifies another protocol from the bytes received', () => {
     const settings = Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]);
     for (const [bytes, malformed] of [
       [settings, 'an HTTP/2 response'],
@@ -90,7 +90,7 @@ describe('reading an answer', () => {
     }
   });
 
-  it('takes 204 and 304 for answers without a body', () => {
+  it('treats 204 and 304 as having no body', () => {
     for (const status of [204, 304])
       assert.deepEqual(feed(new ResponseParser(), Buffer.from(`HTTP/1.1 ${status} X\r\n\r\n`)), {
         status,
@@ -99,7 +99,7 @@ describe('reading an answer', () => {
       });
   });
 
-  it('does not use a connection again that the node closes, or that says more than it was asked', () => {
+  it('does not reuse a connection that the node closes or sends extra bytes on', () => {
     const head = 'HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 0\r\n\r\n';
     for (const wire of [head, sized('') + 'more', 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n']) {
       const parsed = feed(new ResponseParser(), Buffer.from(wire));
@@ -125,7 +125,7 @@ describe('reading an answer', () => {
     });
   }
 
-  it('refuses an answer that never stops', () => {
+  it('rejects an endless response', () => {
     const parser = new ResponseParser();
     const piece = Buffer.alloc(512 * 1024, 'x');
     let parsed: Parsed = parser.push(Buffer.from('HTTP/1.1 200 OK\r\n\r\n'));
@@ -133,7 +133,7 @@ describe('reading an answer', () => {
     assert.ok(parsed !== null && 'malformed' in parsed);
   });
 
-  it('takes the end of the connection before the end of the answer for a cut', () => {
+  it('reports a response truncated by the end of the connection', () => {
     const parser = new ResponseParser();
     parser.push(Buffer.from(sized('abc').slice(0, -1)));
     assert.ok('malformed' in (parser.end() ?? {}));

@@ -31,7 +31,7 @@ const crashed = (text: string): string =>
   });
 
 describe('what to do about a program that does not start', () => {
-  it('says why it cannot be started at all', () => {
+  it('explains why it cannot be spawned', () => {
     assert.match(spawnHint('no-such-program'), /installed and on the PATH/);
     assert.match(spawnHint('test'), /is a folder/);
     assert.match(spawnHint('./no-such-program'), /there is no file/);

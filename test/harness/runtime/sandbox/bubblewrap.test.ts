@@ -36,7 +36,7 @@ describe('a program in a sandbox', () => {
     return execFileSync(program, args, { encoding: 'utf8', env, stdio: ['ignore', 'pipe', 'pipe'] });
   }
 
-  it('reads and writes its own folders, and what it was shown only reads', () => {
+  it('can write its own folders, and only read the exposed ones', () => {
     const log = place('run/n1/stdout.log', 'printed');
     const script = `pwd; cat ${log}; echo kept >../data/kept; (echo more >>${log}) 2>/dev/null || echo ' read-only'`;
     assert.equal(said(script), `${join(folder(), 'run/n1/copy')}\nprinted read-only\n`);
@@ -72,7 +72,7 @@ describe('a program in a sandbox', () => {
     assert.ok(!words.includes('--tmpfs /usr '));
   });
 
-  it('is what the kernel ends first where memory runs out', () => {
+  it('is the first victim of the OOM killer', () => {
     assert.equal(said('cat /proc/self/oom_score_adj'), '1000\n');
   });
 

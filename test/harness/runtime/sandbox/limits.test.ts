@@ -40,7 +40,7 @@ describe('a node in a sandbox', () => {
     needsSandbox(this);
   });
 
-  it('ends when it takes too much, and the reason is told; others are paused and stopped as ever', async () => {
+  it('is killed with a reason when it exceeds a limit; pause and stop still work', async () => {
     const file = join(folder(), 'greedy.mjs');
     writeFileSync(file, source);
     const machine = { env: process.env, home: folder(), hidden: [folder()] };

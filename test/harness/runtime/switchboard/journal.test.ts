@@ -66,7 +66,7 @@ describe('the journal of messages', () => {
     journal.close();
   });
 
-  it('tells what a cut held, and when it arrived then', async () => {
+  it('records when a partition held a message and when it arrived', async () => {
     const [n1, n2] = [nodeId(1), nodeId(2)];
     const time = new RealTime(false);
     const board = new Switchboard({ prng: createPrng(1), time, latency: null });

@@ -51,7 +51,7 @@ describe('the services of Maelstrom', () => {
     assert.deepEqual(held('lww-kv'), []);
   });
 
-  it('come to agree on the last value, where replicas answer', () => {
+  it('converge on the last value across replicas', () => {
     const store = newService('lww-kv');
     for (let value = 1; value <= 5; value++) store.answer('n1', { type: 'write', key: 'k', value });
     const read = (): JsonObject => store.answer('n1', { type: 'read', key: 'k' });

@@ -55,7 +55,7 @@ describe('the switchboard', () => {
     await eventually('the line', () => told[n2]?.at(-1) === line);
   });
 
-  it('hears the next line after a bad one, and tells the first of each kind', () => {
+  it('continues after a bad line, and reports the first of each kind', () => {
     for (const line of ['hello', 'again', '{"dest":"n9","body":{}}', '{"body":{}}', '{"dest":"n2"}'])
       board.hear(n1, line);
     const { problems } = board.report();
@@ -70,7 +70,7 @@ describe('the switchboard', () => {
     );
   });
 
-  it('answers requests with the number 0, and no messages without one', () => {
+  it('responds to msg_id 0, but not to messages without an id', () => {
     board.hear(n1, '{"dest":"lin-kv","body":{"type":"write","key":1,"value":12345678901234567890}}');
     board.hear(n1, '{"dest":"lin-kv","body":{"type":"read","key":1,"msg_id":0}}');
     assert.match(told[n1]?.at(-1) ?? '', /"value":12345678901234567890,"in_reply_to":0/);
@@ -90,14 +90,14 @@ describe('the switchboard', () => {
     await eventually('what was held', () => last(n2).body['type'] === 'late');
   });
 
-  it('gives up on answers that do not come, and at once on a node that has ended', async () => {
+  it('times out on missing responses, and fails at once for a node that has exited', async () => {
     assert.equal(await board.ask(n1, { type: 'read' }, 5), null);
     board.seat(n1, () => null);
     void board.ask(n1, { type: 'init' }, 5);
     assert.equal(await board.ask(n1, { type: 'read' }, 60_000), 'refused');
   });
 
-  it('knows an answer by its number, as a string too, and tells of one without', async () => {
+  it('matches a response by in_reply_to, even as a string, and reports one without it', async () => {
     const asked = board.ask(n1, { type: 'read' }, 60_000);
     const id = JSON.stringify(last(n1).body['msg_id']);
     board.hear(n1, '{"dest":"c1","body":{"type":"read_ok"}}');
@@ -116,7 +116,7 @@ describe('the switchboard', () => {
     );
   });
 
-  it('keeps what nodes say to those that start later', () => {
+  it('holds messages for nodes that start later', () => {
     const n3 = nodeId(3);
     void board.ask(n2, { type: 'init', node_ids: [n1, n2, n3] }, 5);
     board.hear(n2, '{"dest":"n3","body":{"type":"early"}}');

@@ -65,7 +65,7 @@ describe('the client of a database', () => {
     client = new DatabaseClient(database, nodes);
   });
 
-  it('answers with the result, and uses a connection again', async () => {
+  it('returns the result, and reuses the connection', async () => {
     const answer = { kind: 'answer', status: 200 };
     assert.deepEqual(await ask('/read', { key: 'k' }), { ...answer, body: { result: [1, 'k'] } });
     assert.deepEqual(await ask('/read', { key: 'l' }), { ...answer, body: { result: [1, 'l'] } });
@@ -79,7 +79,7 @@ describe('the client of a database', () => {
     );
   });
 
-  it('says what has not happened, and whom to ask instead', async () => {
+  it('reports definite failures, and the node to try instead', async () => {
     const unavailable = { kind: 'answer', status: 503 };
     assert.deepEqual(await outcomeOf(new NotApplied('it is a replica', '10.0.0.2')), {
       ...unavailable,
@@ -96,7 +96,7 @@ describe('the client of a database', () => {
     assert.equal(lines.length, 1, 'the connection was good');
   });
 
-  it('gives up late answers, with their connection', async () => {
+  it('times out, and discards the connection', async () => {
     write = () => never;
     assert.deepEqual(await ask('/write', {}, 5), { kind: 'timeout' });
     assert.equal(lines[0]?.isClosed, true);
@@ -113,14 +113,14 @@ describe('the client of a database', () => {
     assert.equal(lines[0]?.isClosed, true, 'who is connected too late is sent away');
   });
 
-  it('leaves a connection alone that has ended meanwhile', async () => {
+  it('does not reuse a connection that has closed', async () => {
     await ask('/read');
     (lines[0] as Line).isBroken = true;
     await ask('/read');
     assert.equal(lines.length, 2);
   });
 
-  it('tells who leads, and who has no place yet', async () => {
+  it('reports the leader, and nodes that have not joined', async () => {
     const get = (path: string): Promise<WireOutcome> =>
       client.send({ host: '10.0.0.1', port: 1 }, { method: 'GET', path }, 10_000);
     assert.deepEqual(await get('/leader'), { kind: 'answer', status: 200, body: { leader: 'n2', term: 4 } });

@@ -77,7 +77,7 @@ describe('the client of etcd', () => {
     assert.deepEqual(etcd.claim(options, 'register').guarantees, ['linearizable', 'strict-serializable']);
   });
 
-  it('changes what it has read only if nobody else did', async () => {
+  it('updates keys only if they are unchanged since it read them', async () => {
     assert.equal(await endOf('txn', append, [found([1]), done]), 200);
     const { compare, success } = asked[1]?.body ?? {};
     assert.deepEqual(compare, [{ key: encoded('l'), target: 'MOD', mod_revision: '7' }]);
@@ -95,7 +95,7 @@ describe('the client of etcd', () => {
     assert.equal(unreached.kind === 'answer' && unreached.status, 503);
   });
 
-  it('renews the lease of a lock until it has asked for its release', async () => {
+  it('renews the lease of a lock until it requests the release', async () => {
     const lock = { key: 'm', owner: 'c1' };
     const granted = { ID: '5', TTL: '3' };
     assert.equal(await endOf('acquire', lock, [granted, done, { result: granted }]), 200);

@@ -17,7 +17,7 @@ describe('a commit of MariaDB', () => {
       await assert.rejects(connectionTo(code).commit(), Rejected);
   });
 
-  it('may have happened when nobody answers', async () => {
+  it('is unknown without a response', async () => {
     const isOpen = (error: Error): boolean => !('applied' in error);
     await assert.rejects(connectionTo('PROTOCOL_CONNECTION_LOST').commit(), isOpen);
   });

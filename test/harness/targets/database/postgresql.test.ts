@@ -29,7 +29,7 @@ describe('a commit of PostgreSQL', () => {
     connection = new Connection(server as unknown as Client);
   });
 
-  it('has happened when it is answered as one', () => connection.commit());
+  it('succeeds on a COMMIT response', () => connection.commit());
 
   it('has not happened after an error in its transaction, or a conflict', async () => {
     server.command = 'ROLLBACK';
@@ -37,7 +37,7 @@ describe('a commit of PostgreSQL', () => {
     for (server.code of ['40001', '40P01']) await assert.rejects(connection.commit(), Rejected);
   });
 
-  it('may have happened when the server is shut down, or nobody knows', async () => {
+  it('is unknown after a shutdown or an indefinite error', async () => {
     for (server.code of ['57P01', '40003', '']) await assert.rejects(connection.commit(), isOpen);
   });
 
@@ -46,7 +46,7 @@ describe('a commit of PostgreSQL', () => {
     await assert.rejects(connection.commit(), isOpen);
   });
 
-  it('is never tried at a standby, which says who leads', async () => {
+  it('is never attempted on a standby, which names the primary', async () => {
     server.code = '25006';
     const node = { options: { isolation: 'read-committed' } } as unknown as DatabaseNode;
     await assert.rejects(connection.begin(node), (error: NotApplied) => error.leader === '10.0.0.2');

@@ -29,12 +29,12 @@ function connection(
   };
 }
 
-describe('what is asked of relational databases', () => {
+describe('the SQL operations', () => {
   const { txn, transfer, balances } = operations;
   assert(txn && transfer && balances);
   const write = { kind: 'txn', txn: [['w', 'a', 1]] } as const;
 
-  it('answers a transaction with what its reads saw', async () => {
+  it('return the values that a transaction read', async () => {
     const micros = [
       ['r', 'a', null],
       ['w', 'a', 6],
@@ -72,7 +72,7 @@ describe('what is asked of relational databases', () => {
     for (const [fails, kind] of outcomes) await assert.rejects(txn(connection(fails), write, node), kind);
   });
 
-  it('leaves open what a commit has come to that was not answered', async () => {
+  it('leave the outcome unknown if a commit gets no response', async () => {
     const asked = txn(connection({ commit: new Error('connection lost') }), write, node);
     await assert.rejects(asked, (error) => !('applied' in (error as Error)));
   });

@@ -8,7 +8,7 @@ import { profileOf } from '../../../../harness/targets/maelstrom/asSystem.ts';
 import { dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
 import { MaelstromNodes } from '../../../../harness/targets/maelstrom/maelstromNodes.ts';
 
-describe('what a node for Maelstrom answers', () => {
+describe('the response of a Maelstrom node', () => {
   /** What a client makes of an answer to this action. */
   async function outcomeOf(workload: string, action: Action, answer: Json): Promise<AttemptOutcome> {
     const dialect = dialects.find(({ name }) => name === workload);
@@ -22,7 +22,7 @@ describe('what a node for Maelstrom answers', () => {
 
   const read: Action = { kind: 'elements', key: 'k' };
 
-  it('is the result that the workload asks for', async () => {
+  it('is converted to the result that the workload expects', async () => {
     const answer = { type: 'read_ok', messages: [2, 1, 2] };
     assert.deepEqual(await outcomeOf('broadcast', read, answer), { kind: 'ok', result: [2, 1] });
   });
@@ -47,7 +47,7 @@ describe('what a node for Maelstrom answers', () => {
     });
   });
 
-  it('says nothing of data where another node was not found, or its own process has ended', async () => {
+  it('reveals no data if a peer was not found or the process has exited', async () => {
     const notFound = { type: 'error', code: 1, text: 'no leader' };
     const outcomes = [await outcomeOf('lin-kv', { kind: 'read', key: 'k1' }, notFound)];
     outcomes.push(await outcomeOf('lin-kv', { kind: 'read', key: 'k1' }, 'refused'));

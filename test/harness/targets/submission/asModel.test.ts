@@ -45,7 +45,7 @@ describe('a submission as a model', () => {
     assert.equal(submitted('raft', { nodes: 5 }).nodesDefault, 5);
   });
 
-  it('is held to what clients have seen where they can say it, and only there', () => {
+  it('claims siblings only if writes carry a context', () => {
     const isHeld = (more: Partial<Manifest>): boolean => {
       const model = submitted('eventual', { options: { resolve: 'siblings' }, ...more });
       return model.claim(optionsOf(model)).siblings === true;
@@ -107,7 +107,7 @@ describe('a submission as a model', () => {
     assert.ok(survives({ run: ['./node'], env: { PEERS: '{peers}' } }).includes('partition'));
   });
 
-  it('is not asked to take from a counter that only grows: not every program refuses that', () => {
+  it('gets no decrements for a g-counter: not every program rejects them', () => {
     const leastAmount = (type: string): number => {
       const base = named('crdt');
       const options = { ...optionsOf(base), type };
@@ -146,7 +146,7 @@ describe('a submission as a model', () => {
     );
   });
 
-  it('has a line that repeats the run, which leaves out what the submission says itself', () => {
+  it('has a repro command that omits what submission.json already says', () => {
     const model = submitted('eventual', { options: { syncInterval: 700 } });
     const config = {
       version: 1 as const,
@@ -210,7 +210,7 @@ describe('the API of a submission', () => {
     assert.equal(spoken.operations.acquire?.path, '/lock');
   });
 
-  it('does not look for its answers within a transaction that it has not', () => {
+  it('does not inherit a result path inside a transaction for another route', () => {
     const acquire = { path: '/lock', body: { lock: '{key}', by: '{owner}' } };
     const dequeue = { path: '/pop/{key}' };
     const operationsOf = (operations: NonNullable<ApiOverrides['operations']>): ApiProfile['operations'] =>
@@ -224,7 +224,7 @@ describe('the API of a submission', () => {
     );
   });
 
-  it('is asked for what its model does, however its requests are spelled', () => {
+  it('gets the operations of its model, whichever profile it names', () => {
     const spoken = (model: string, given: Partial<Manifest>): ApiProfile =>
       profileOf(manifestOf(model, given), named(model), optionsOf(named(model)));
     const quorum = spoken('quorum', { api: 'key-value' });
@@ -238,7 +238,7 @@ describe('the API of a submission', () => {
     assert.equal(more.operations.cas?.path, '/cas');
   });
 
-  it('says what its statuses mean; the others mean what they mean everywhere', () => {
+  it('overrides the meaning of the listed statuses only', () => {
     const write = { kind: 'write', key: 'a', value: 1 } as const;
     const meaning = (status: number): string =>
       attemptOutcome(profile, write, { kind: 'answer', status, body: {} }).kind;

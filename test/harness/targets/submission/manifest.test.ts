@@ -76,7 +76,7 @@ describe('submission.json', () => {
     assert.doesNotMatch(message, /operations\.read /);
   });
 
-  it('refuses operations that do not say what they are about, or where their results are', () => {
+  it('rejects operations without their placeholders or result', () => {
     const problemsOf = (model: string, operations: object): string =>
       refusalOf({ ...needed, model, api: { operations } });
     const unsaid = problemsOf('eventual', {
@@ -124,7 +124,7 @@ describe('submission.json', () => {
     assert.doesNotMatch(strange, /option\.r/);
   });
 
-  it('says what is wrong inside although something else has another form', () => {
+  it('reports content problems even if other fields violate the schema', () => {
     const message = refusalOf({
       ...needed,
       durabel: false,
@@ -145,7 +145,7 @@ describe('submission.json', () => {
       assert.ok(message.includes(part), `${part} in\n${message}`);
   });
 
-  it('names what people write that is no JSON, with its place, and reads on', () => {
+  it('locates JSON syntax errors, and continues', () => {
     const message = refusalOf(`{
   // our team
   "name": "team # 7, // it is",
@@ -178,7 +178,7 @@ describe('submission.json', () => {
       assert.ok(refusalOf(text).includes(what), `${what} in\n${refusalOf(text)}`);
   });
 
-  it('is found by another spelling, in the only folder inside, or by its own path', () => {
+  it('is found with other capitalization, in the only subfolder, or by its path', () => {
     const text = JSON.stringify(needed);
     const inner = join(folder(), 'team-7');
     mkdirSync(inner);
@@ -195,7 +195,7 @@ describe('submission.json', () => {
     assert.match(refusal(other), /if you meant submision\.json, rename it to submission\.json/);
   });
 
-  describe('with a protocol of its own', () => {
+  describe('with a custom .proto', () => {
     const proto = `syntax = "proto3"; package node;
       service Proxy { rpc Leer(Lectura) returns (Respuesta); rpc Escribir(Escritura) returns (Respuesta);
         rpc Seguir(Lectura) returns (stream Respuesta); }
@@ -245,7 +245,7 @@ describe('submission.json', () => {
         assert.ok(message.includes(part), `${part} in ${message}`);
     });
 
-    it('needs the file, grpc, and something to ask', () => {
+    it('needs the file, gRPC, and at least one operation', () => {
       for (const [wrong, word] of [
         [{ ...spoken, proto: 'nodo.proto' }, 'proto: there is no file nodo.proto'],
         [{ ...spoken, proto: 'node.txt' }, 'proto must match'],
@@ -275,7 +275,7 @@ describe('submission.json', () => {
     );
   });
 
-  it('refuses what has another form, and keeps its temper', () => {
+  it('rejects malformed input without crashing', () => {
     for (const [wrong, word] of [
       ['{"name": ', 'line 1, column 10: unexpected end of file'],
       ['', 'the file is empty'],

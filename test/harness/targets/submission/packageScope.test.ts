@@ -35,7 +35,7 @@ describe('how Node takes the files of a working copy', () => {
     assert.equal(runCopy(module, 'commonjs'), 'object\n');
   });
 
-  it('ends at the nearest package.json, though it says nothing of it', () => {
+  it('stops at the nearest package.json, even without a type', () => {
     mkdirSync(at('handed-in', 'team'), { recursive: true });
     writeFileSync(at('package.json'), '{"type":"module"}');
     writeFileSync(at('handed-in', 'package.json'), '{"name":"course"}');

@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import { filled, namesPeers, type ClusterPlace } from '../../../../harness/targets/submission/placeholders.ts';
+import {
+  filled,
+  namesPeers,
+  type ClusterPlace,
+} from '../../../../harness/targets/submission/placeholders.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 
 const urlOf = (number: number): string => `http://127.0.0.1:${7000 + number}`;
@@ -18,7 +22,7 @@ const placeOf = (number: number): ClusterPlace => ({
 describe('placeholders of submissions', () => {
   const second = (text: string): string => filled(text, placeOf(2), { r: 2, level: 'ONE' });
 
-  it('tell a node of its place: its own address, and its peers by its own links', () => {
+  it('give a node its own address, and its peers through its links', () => {
     for (const [text, expected] of [
       ['{id} {index} of {nodes}', '2 1 of 3'],
       ['{host}:{port}', '127.0.0.1:5002'],
@@ -42,7 +46,7 @@ describe('placeholders of submissions', () => {
     assert.equal(filled('{dataDir}', { ...placeOf(1), dataDirectory: '{port}' }, {}), '{port}');
   });
 
-  it('say whether a node is told where its peers are', () => {
+  it('reveal whether a node is given its peers', () => {
     assert.equal(namesPeers(['--port', '{port}', '{nodes}']), false);
     for (const name of ['peerPorts', 'peerUrls', 'peers', 'leaderUrl'])
       assert.equal(namesPeers(['x', `--p={${name}}`]), true, name);

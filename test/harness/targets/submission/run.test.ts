@@ -69,7 +69,7 @@ describe('a run of a submission', () => {
     assert.fail(`${example} was not found in four seeds`);
   }
 
-  it('in plain Node holds its claims, and its folder says what was run', async () => {
+  it('in plain Node holds its claims, and its folder records what was run', async () => {
     const results = await holds('eventual-node', '--time-limit', '3', '--seed', '1');
     assert.equal(results.submission, 'eventual-node');
     assert.match(results.repro, /--submission \S+\/test\/submissions\/eventual-node /);
@@ -87,7 +87,7 @@ describe('a run of a submission', () => {
   it('that takes whatever arrives is found to lose writes', () =>
     isFound('eventual-node-wrong', ['lost-write', 'diverged'], '--faults', 'none', '--time-limit', '2'));
 
-  it('in plain Python holds its claims; where the asked node is quorum enough, it is found', async function () {
+  it('in plain Python holds its claims, and is caught when one node counts as a quorum', async function () {
     needs(this, lackingProgram('python3'));
     await holds('quorum-python', '--time-limit', '3', '--seed', '1');
     await isFound('quorum-python-wrong', ['non-linearizable'], '--faults', 'none', '--time-limit', '2');
@@ -141,7 +141,7 @@ describe('a run of a submission', () => {
     },
   );
 
-  it('over gRPC with a protocol of its own: operations are mapped to its methods', async () => {
+  it('over gRPC with a custom .proto: operations are mapped to its methods', async () => {
     const proto = `syntax = "proto3"; package tienda;
       service Almacen { rpc Leer(Clave) returns (Respuesta); rpc Guardar(Dato) returns (Respuesta); }
       message Clave { string nombre = 1; } message Dato { Clave clave = 1; int64 valor = 2; }
@@ -175,7 +175,7 @@ describe('a run of a submission', () => {
     );
   });
 
-  it('with a proxy in front: it is started after the nodes, and clients talk to nobody else', async () => {
+  it('with a proxy: it starts after the nodes, and clients talk only to it', async () => {
     const proxy = `
       import http from 'node:http';
       const [id, nodes, port, peers] = process.argv.slice(2);
@@ -206,7 +206,7 @@ describe('a run of a submission', () => {
     assert.deepEqual([...new Set(ops.map(({ node }) => node))].sort(), ['n4', 'n5']);
   });
 
-  it('builds it in a copy, and says what is wrong where that fails', async () => {
+  it('builds it in a copy, and explains a failed build', async () => {
     const built = await refused({
       build: ['sh', '-c', 'printf "the compiler \\033[2Jis not amused" >&2; touch made; exit 4'],
       run: ['./made'],
@@ -219,7 +219,7 @@ describe('a run of a submission', () => {
     assert.match(absent.stderr, /no-such-compiler could not be started/);
   });
 
-  it('says as data why a program could not be judged: it does not start, or has other routes', async () => {
+  it('reports as data why a program could not be checked: start-up or wrong routes', async () => {
     const tried = async (program: string): Promise<Ran> => {
       writeFileSync(join(folder(), 'node.mjs'), program);
       const manifest = { name: 'x', model: 'eventual', run: ['node', 'node.mjs', '{port}'] };
@@ -256,7 +256,7 @@ describe('a run of a submission', () => {
     assert.ok((JSON.parse(history.at(-1) ?? '') as Op).timeNs < 5e9, 'ends long before its time');
   });
 
-  it('ends at once, with what it has started, when somebody interrupts its build', async () => {
+  it('stops at once, with all its processes, when the build is interrupted', async () => {
     const mark = join(folder(), 'building');
     const build = ['sh', '-c', `echo $$ > ${mark}.new; mv ${mark}.new ${mark}; sleep 90`];
     writeFileSync(
@@ -273,7 +273,7 @@ describe('a run of a submission', () => {
     assert.ok(isGroupGone(Number(readFileSync(mark, 'utf8'))));
   });
 
-  it('ends at once, with what it has started, when somebody interrupts nodes that get ready', async () => {
+  it('stops at once, with all its processes, when start-up is interrupted', async () => {
     const mark = join(folder(), 'starting');
     const run = ['sh', '-c', `echo $$ > ${mark}.{id}; sleep 90 & sleep 90`];
     const marks = [1, 2, 3].map((id) => `${mark}.${id}`);
@@ -292,7 +292,7 @@ describe('a run of a submission', () => {
     for (const file of marks) assert.ok(isGroupGone(Number(readFileSync(file, 'utf8'))));
   });
 
-  it('runs what was built, from its own folder, with what it is told', async () => {
+  it('runs the built program in its own folder, with placeholders filled in', async () => {
     const script = '#!/bin/sh\nread line\necho "$0 $1 $line $WHO $HOME $(pwd)" >&2\nexit 3\n';
     writeFileSync(join(folder(), 'script'), script);
     chmodSync(join(folder(), 'script'), 0o755);
@@ -309,7 +309,7 @@ describe('a run of a submission', () => {
     assert.match(stderr, /\.\/program 1 to port \d+ node_1 \S+\/nodes\/n1\/data \S+\/nodes\/n1\/copy\n/);
   });
 
-  it('refuses what makes no sense, and what cannot be done', async () => {
+  it('rejects conflicting flags and unsupported faults and workloads', async () => {
     const cases: readonly [object, readonly string[], RegExp][] = [
       [
         { run: ['x', '{port}'] },

@@ -57,7 +57,7 @@ describe('packages in working copies', () => {
     writeFileSync(at('program', 'data.txt'), large);
   });
 
-  it('take the room of one copy, over all nodes and runs', () => {
+  it('take the space of one copy across all nodes and runs', () => {
     const [first, second] = copies('a');
     const [later] = copies('b');
     assert.equal(text(first, library), large);
@@ -65,14 +65,14 @@ describe('packages in working copies', () => {
     assert.ok(isOne(join(first, library), join(later, library)));
   });
 
-  it('take the room of what a build has made, and none that outlives the run', () => {
+  it('link to the output of a build, and take no space after the run', () => {
     const [first, second] = copies('a', true);
     assert.ok(isOne(join(first, library), join(second, library)));
     assert.ok(isOne(join(first, library), at('program', library)));
     assert.ok(!existsSync(at('runs', '.packages')));
   });
 
-  it('are the node’s own where a program may write: what is small, new, no code, generated, or no package', () => {
+  it('are not shared if a program may write them: small, new, non-code, generated or outside packages', () => {
     const data = 'node_modules/library/words.db';
     const generated = 'node_modules/.pnpm/client/node_modules/.prisma/index.js';
     mkdirSync(dirname(at('program', generated)), { recursive: true });

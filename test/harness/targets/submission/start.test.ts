@@ -45,7 +45,7 @@ describe('what runs at a place of a submission', () => {
     });
   });
 
-  it('what comes after the nodes is a proxy, and is told of all of them', () => {
+  it('processes after the nodes are proxies, and get all nodes as peers', () => {
     assert.deepEqual(at(3, [1, 2]).command, ['proxy', '3', '7001,7002']);
     assert.deepEqual(at(4, [1, 2]).command, ['proxy', '4', '7001,7002']);
   });

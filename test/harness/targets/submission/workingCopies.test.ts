@@ -33,7 +33,7 @@ describe('working copies', () => {
     assert.ok(!existsSync(at('copy', '.git')));
   });
 
-  it('may run the program that is started, though no archive of Windows says so', () => {
+  it('make the program executable, which Windows archives do not', () => {
     writeFileSync(at('program', 'start'), '#!/bin/sh');
     makeRunnable(at('program'), ['./start']);
     assert.equal(statSync(at('program', 'start')).mode & 0o111, 0o111);
@@ -41,7 +41,7 @@ describe('working copies', () => {
     assert.equal(statSync(at('outside.txt')).mode & 0o111, 0);
   });
 
-  it('have links to their own files, and what links out of the folder lead to', () => {
+  it('keep internal symlinks, and copy the targets of external ones', () => {
     symlinkSync('src/a.txt', at('program', 'inner'));
     symlinkSync('../outside.txt', at('program', 'outer'));
     symlinkSync('nowhere', at('program', 'broken'));
@@ -55,7 +55,7 @@ describe('working copies', () => {
     assert.ok(lstatSync(copy('broken')).isSymbolicLink());
   });
 
-  it('lead to themselves where a link says the whole path', () => {
+  it('make absolute internal symlinks point into the copy', () => {
     symlinkSync(at('program', 'src', 'a.txt'), at('program', 'whole'));
     symlinkSync(at('program', 'src'), at('program', 'src', 'around'));
     copyFolder(at('program'), at('copy'), []);

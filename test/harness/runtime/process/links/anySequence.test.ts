@@ -47,7 +47,7 @@ describe('links under any sequence of pass, hold and delay', () => {
     );
   });
 
-  it('carry an answer that is cut into many pieces', async () => {
+  it('carry a response that arrives in many pieces', async () => {
     const server = new RecordingServer((body, socket) => {
       for (const byte of Buffer.from(httpAnswer(body))) socket.write(Buffer.of(byte));
       return null;

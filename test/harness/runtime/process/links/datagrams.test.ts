@@ -59,7 +59,7 @@ describe('links on a network with latencies', () => {
     assert.equal(bench.traffic(a).passed, 3);
   });
 
-  it('carry back what a node says in its answers, as messages', async () => {
+  it('carry back the messages in a response', async () => {
     const asking = new NodeServer();
     const answering = new NodeServer([{ type: 'version' }]);
     const port = await listenOnFreePort(asking.server);
@@ -77,7 +77,7 @@ describe('links on a network with latencies', () => {
     }
   });
 
-  it('hold messages until the link passes again, and lose what is dropped; their sender is told nothing', async () => {
+  it('hold messages until the link heals and lose dropped ones, without notifying the sender', async () => {
     await bench.rule(a, { mode: 'hold' });
     const client = bench.client();
     client.post(batch(read), '/peer');

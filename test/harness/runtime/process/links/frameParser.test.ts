@@ -101,7 +101,7 @@ describe('cutting a stream into messages', () => {
     });
   }
 
-  it('knows which answers have no body: interim, 204, 304, and answers to HEAD', () => {
+  it('knows which responses have no body: interim, 204, 304, and responses to HEAD', () => {
     const methods = ['HEAD', 'GET', 'GET', 'POST'];
     const messages = [
       'HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n',
@@ -115,7 +115,7 @@ describe('cutting a stream into messages', () => {
     assert.equal(parser.opaque, false);
   });
 
-  it('turns opaque at a switch of protocols, and at an answer that goes on until the end', () => {
+  it('turns opaque at a protocol switch, and at a response without a length', () => {
     for (const head of [
       'HTTP/1.1 101 Switching Protocols\r\nUpgrade: x\r\n\r\n',
       'HTTP/1.0 200 OK\r\n\r\n',
@@ -126,7 +126,7 @@ describe('cutting a stream into messages', () => {
     }
   });
 
-  it('passes on answers whose lines end as in no HTTP', () => {
+  it('passes on responses with non-HTTP line endings', () => {
     const parser = answerParser(() => 'GET');
     assert.deepEqual(texts(parser.push(Buffer.from('HTTP/1.1 200 OK\n'))), ['HTTP/1.1 200 OK\n']);
   });

@@ -14,7 +14,7 @@ describe('links', () => {
   });
   afterEach(() => bench.close());
 
-  it('pass requests and answers, and count both in their own direction', async () => {
+  it('pass requests and responses, and count each in its own direction', async () => {
     const client = bench.client();
     client.post('one');
     client.post('two');
@@ -64,7 +64,7 @@ describe('links', () => {
     await eventually('the late request', () => bench.server.requests.includes('stale'));
   });
 
-  it('do not tell through a held link whether the peer lives', async () => {
+  it('do not reveal through a held link whether the peer is alive', async () => {
     bench.server.close();
     await bench.rule(a, { mode: 'hold' });
     const client = bench.client();
@@ -76,7 +76,7 @@ describe('links', () => {
     await eventually('the reset', () => client.state === 'ECONNRESET');
   });
 
-  it('cut one way: the requests arrive, and only the answers to them are held', async () => {
+  it('cut one way: requests arrive, and only their responses are held', async () => {
     await bench.rule(b, { mode: 'hold' });
     const client = bench.client();
     client.post('heard');
@@ -215,7 +215,7 @@ describe('links', () => {
     assert.equal(bench.server.requests.length, 40 - resets);
   });
 
-  it('deliver a request twice, and its answer once', async () => {
+  it('deliver a request twice, and its response once', async () => {
     await bench.rule(a, { duplicateRatio: 1 });
     const client = bench.client();
     client.post('again');
