@@ -38,7 +38,7 @@ interface Watched {
   readonly quietSinceNs: number;
 }
 
-interface Question {
+interface ReadTarget {
   readonly key: string;
   readonly node: NodeId;
 }
@@ -47,7 +47,7 @@ interface State {
   readonly startNs: number;
   readonly watched: readonly Watched[];
   /** What this round still has to ask. */
-  readonly questions: readonly Question[];
+  readonly targets: readonly ReadTarget[];
   /** How many reads are in flight. */
   readonly open: number;
   /** The names of this round's answers, by key and node. */
@@ -89,7 +89,7 @@ export function settlingReads(
   return settlingIn(plan, {
     startNs: -1,
     watched,
-    questions: [],
+    targets: [],
     open: 0,
     answers: new Map(),
     nextNs: 0,
@@ -101,17 +101,17 @@ function settlingIn(plan: Plan, state: State): Generator {
     next(context) {
       const { timeNs } = context;
       let now = state.startNs < 0 ? roundOf(plan, { ...state, startNs: timeNs }) : state;
-      if (now.open === 0 && now.questions.length === 0) {
+      if (now.open === 0 && now.targets.length === 0) {
         const isLate = timeNs >= now.startNs + plan.settling.deadlineMs * 1e6;
         if (now.watched.length === 0 || isLate) return { kind: 'exhausted' };
         if (timeNs < now.nextNs) return { kind: 'pending', rest: settlingIn(plan, now), untilNs: now.nextNs };
         now = roundOf(plan, now);
       }
-      const asked = questionFor(plan, now, context);
+      const asked = nextTarget(plan, now, context);
       if (asked === null) return { kind: 'pending', rest: settlingIn(plan, now) };
-      const { question, op } = asked;
-      const questions = now.questions.filter((other) => other !== question);
-      return { kind: 'op', op, rest: settlingIn(plan, { ...now, questions, open: now.open + 1 }) };
+      const { target, op } = asked;
+      const targets = now.targets.filter((other) => other !== target);
+      return { kind: 'op', op, rest: settlingIn(plan, { ...now, targets, open: now.open + 1 }) };
     },
     update(_context, event) {
       if (event.type === 'invoke' || event.key === undefined) return this;
@@ -120,27 +120,27 @@ function settlingIn(plan: Plan, state: State): Generator {
   };
 }
 
-/** The state with the questions of another round. */
+/** The state with the targets of another round. */
 function roundOf({ nodes }: Plan, state: State): State {
-  const questions = state.watched.flatMap(({ key }) => nodes.map((node) => ({ key, node })));
-  return { ...state, questions, answers: new Map() };
+  const targets = state.watched.flatMap(({ key }) => nodes.map((node) => ({ key, node })));
+  return { ...state, targets, answers: new Map() };
 }
 
-/** A question that a free thread may ask; null when there is none for those that are free. */
-function questionFor(
+/** A read that a free thread can perform, or null. */
+function nextTarget(
   { read, nodes, isSticky }: Plan,
-  { questions }: State,
+  { targets }: State,
   { free, threads }: GeneratorContext,
-): { readonly question: Question; readonly op: Invocation } | null {
+): { readonly target: ReadTarget; readonly op: Invocation } | null {
   const hasOwnNode = isSticky && threads.length >= nodes.length;
   for (const thread of free) {
     const own = nodes[threads.indexOf(thread) % nodes.length];
-    const question = hasOwnNode ? questions.find(({ node }) => node === own) : questions[0];
-    if (question === undefined) continue;
-    const { key, node } = question;
+    const target = hasOwnNode ? targets.find(({ node }) => node === own) : targets[0];
+    if (target === undefined) continue;
+    const { key, node } = target;
     // With fewer threads than nodes, a session that must stay is over after one read.
     const endsSession = isSticky && !hasOwnNode;
-    return { question, op: { f: read.f, key, value: read.value(key), node, thread, endsSession } };
+    return { target, op: { f: read.f, key, value: read.value(key), node, thread, endsSession } };
   }
   return null;
 }
@@ -151,7 +151,7 @@ function learned(plan: Plan, state: State, event: Op): State {
   if (type === 'ok' && node !== undefined)
     answers.set(key, new Map(answers.get(key)).set(node, answerName(value, plan.read.isUnordered === true)));
   const after = { ...state, answers, open: Math.max(0, state.open - 1) };
-  return after.open > 0 || after.questions.length > 0 ? after : judged(plan, after, event.timeNs);
+  return after.open > 0 || after.targets.length > 0 ? after : judged(plan, after, event.timeNs);
 }
 
 /** The state after a round: settled keys are left out, and the next round has a time. */

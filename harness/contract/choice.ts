@@ -26,5 +26,5 @@ export function choose<T extends { readonly name: string }>(
 export function unknownName(kind: string, names: readonly string[], name: string): UsageError {
   const nearest = closest(name, names);
   const hint = nearest === null ? '' : ` Did you mean '${nearest}'?`;
-  return new UsageError(`unknown ${kind} '${name}'.${hint} There are: ${names.join(', ')}`);
+  return new UsageError(`unknown ${kind} '${name}'.${hint} Choose from: ${names.join(', ')}`);
 }

@@ -9,5 +9,5 @@ export function unknownOption(options: object, names: readonly string[]): string
   if (unknown === undefined) return undefined;
   const nearest = closest(unknown[0], names);
   const hint = nearest === null ? '' : `did you mean ${nearest}? `;
-  return `no option '${unknown[0]}'; ${hint}there is ${names.join(', ')}`;
+  return `unknown option '${unknown[0]}'; ${hint}the options are ${names.join(', ')}`;
 }

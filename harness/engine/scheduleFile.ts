@@ -58,7 +58,7 @@ function problemsOf({ id, fault: name, params, seed }: ScheduleEntry, nodes: rea
   const fault = faultNamed(name);
   if (fault === undefined) {
     return [
-      `entry ${id}: unknown fault '${name}'. There are: ${faults.map((known) => known.name).join(', ')}`,
+      `entry ${id}: unknown fault '${name}'. Choose from: ${faults.map((known) => known.name).join(', ')}`,
     ];
   }
   try {

@@ -49,7 +49,7 @@ export async function withInteractiveCluster(
         // Proxies only know the nodes that existed when they started.
         membership: fronts.length > 0 ? undefined : model.membership,
         entrances: fronts,
-        client: await clientOf(config),
+        client: await clientOf(options),
       });
       await use({ cluster, console, folder });
     } finally {

@@ -43,7 +43,7 @@ export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeMode
         ...linkOptions(config),
         ...(config.sandbox === true && { sandbox: sandboxFor(folder, limitsOfNodes) }),
       });
-      return { cluster, connect: () => clientOf(config), close: () => cluster.close() };
+      return { cluster, connect: () => clientOf(config.options), close: () => cluster.close() };
     },
   };
 }

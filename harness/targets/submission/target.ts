@@ -53,7 +53,8 @@ export function submissionTarget(
         isSandboxed: config.sandbox === true,
         movesClocks: movesClocks(config.faults),
       });
-      return { cluster, connect: () => clientOf(config), close: () => cluster.close() };
+      const proto = manifest.proto === undefined ? undefined : { folder: submission.folder, file: manifest.proto };
+      return { cluster, connect: () => clientOf(options, proto), close: () => cluster.close() };
     },
     runnerOptions: () => ({
       timings: {

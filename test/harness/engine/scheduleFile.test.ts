@@ -58,7 +58,7 @@ describe('a schedule in a file', () => {
     [
       'an unknown fault',
       JSON.stringify([{ ...kill, fault: 'flood' }]),
-      /unknown fault 'flood'. There are: partition,/,
+      /unknown fault 'flood'. Choose from: partition,/,
     ],
     [
       'an unknown node',

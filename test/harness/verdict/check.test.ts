@@ -88,7 +88,10 @@ describe('check', () => {
       () => spelt({ guarentee: 'pram' }),
       /CheckError: no option 'guarentee'; did you mean guarantee\?/,
     );
-    assert.throws(() => spelt({ depth: 1 }), /no option 'depth'; there is spec, guarantee, initial, budget/);
+    assert.throws(
+      () => spelt({ depth: 1 }),
+      /unknown option 'depth'; the options are spec, guarantee, initial, budget/,
+    );
     assert.throws(() => spelt({ ownWrites: 'no' }), /ownWrites must be seen or unseen, not 'no'/);
     assert.doesNotThrow(() => spelt({ depth: undefined, nilRead: undefined }));
     assert.throws(() => readHistory('a.jsonl', { fromat: 'edn' } as object), /did you mean format/);
