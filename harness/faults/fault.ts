@@ -24,7 +24,7 @@ export interface ClusterView {
 
 /** What a fault may know of a cluster whose members can be changed. */
 export interface MembershipView {
-  /** The name that a new node would have; null when no node ids are left. */
+  /** The name that a new node would have; null when there have been as many nodes as there may be. */
   readonly fresh: NodeId | null;
   /** The members that no other entry adds, takes out, or has lost. */
   readonly free: readonly NodeId[];
@@ -72,6 +72,7 @@ export interface Unavailable {
 }
 
 /** The answer of every target that needs a leader while none is known. */
+// The reasons are recorded in histories, so rewording one changes the simulator's hashes.
 export const noLeaderKnown: Unavailable = { unavailable: 'no leader is known', isWorthAWait: true };
 
 /** What an entry's parameters are drawn for. */

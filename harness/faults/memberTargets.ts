@@ -20,8 +20,8 @@ export interface TakenOut {
   readonly membership: MembershipView;
 }
 
-export const membersAreFixed: Unavailable = { unavailable: 'the membership of this cluster is fixed' };
-export const noNameLeft: Unavailable = { unavailable: 'no node ids are left' };
+export const membersAreFixed: Unavailable = { unavailable: 'the members of this cluster cannot be changed' };
+export const noNameLeft: Unavailable = { unavailable: 'there have been as many nodes as there may be' };
 
 export function drawMember(prng: Prng, aim: 'leader' | undefined): (typeof targets)[number] {
   const drawn = pickWeighted(prng, { one: 2, leader: 1 });
@@ -42,8 +42,8 @@ export function memberOf(
   if (membership === undefined) return membersAreFixed;
   if (target === 'leader' && leader === null) return noLeaderKnown;
   const { free } = membership;
-  if (free.length === 0) return { unavailable: 'every member is affected by another membership fault' };
+  if (free.length === 0) return { unavailable: 'every member is concerned by another fault of members' };
   const node = named?.[0] ?? (target === 'leader' && leader !== null ? leader : prng.pick(free));
-  if (!free.includes(node)) return { unavailable: `${node} is affected by another membership fault` };
+  if (!free.includes(node)) return { unavailable: `${node} is concerned by another fault of members` };
   return { target, node, membership };
 }

@@ -1,8 +1,9 @@
-/** What is predicted of a system that is measured, from its options and from what its disks and clients take. */
+/** Predicts the staleness of a benchmarked system from its options and its disk and client latencies. */
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
+import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { Prediction } from './prediction.ts';
 import { predict, type QuorumSystem } from './predict.ts';
 
@@ -12,17 +13,18 @@ const trials = 100_000;
 export type Surroundings = Required<Pick<QuorumSystem, 'disk' | 'client'>>;
 
 export interface PredictedSystem {
+  readonly target: Pick<SystemUnderTest, 'isSimulatable'>;
   readonly model: Pick<NodeModel, 'name'>;
   readonly network: NetworkLatency;
-  readonly config: Pick<RunConfig, 'nodes' | 'options' | 'submission'>;
+  readonly config: Pick<RunConfig, 'nodes' | 'options'>;
 }
 
-/** Null where the model of quorums says nothing: of other protocols, and of programs of others, whatever their names are. */
+/** Null unless the system is the reference quorum store: the prediction models its protocol exactly. */
 export function predictSystem(
-  { model, network, config }: PredictedSystem,
+  { target, model, network, config }: PredictedSystem,
   surroundings: Surroundings,
 ): Prediction | null {
-  if (model.name !== 'quorum' || config.submission !== undefined) return null;
+  if (model.name !== 'quorum' || target.isSimulatable !== true) return null;
   const { nodes, options } = config;
   const { timestamps, readRepair } = options as Pick<QuorumSystem, 'timestamps' | 'readRepair'>;
   const system = { nodes, network, timestamps, readRepair, ...surroundings, ...quorumsOf(options) };

@@ -137,7 +137,7 @@ export class ClusterConsole {
 
   private async add(): Promise<string> {
     const { membership } = this.service;
-    if (!membership) return 'the membership of this cluster is fixed';
+    if (!membership) return 'the members of this cluster cannot be changed';
     const { node, problems } = await this.cluster.addNode();
     const started = [`${node} is up at ${this.cluster.url(node)}`, ...problems];
     const member = await this.ask(membership.add(node), null);

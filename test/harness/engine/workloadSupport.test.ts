@@ -63,7 +63,7 @@ describe('the table of models and workloads', () => {
     const [quorum, raft, eventual] = ['quorum', 'raft', 'eventual'].map((one) =>
       models.find(({ name }) => name === one),
     ) as [NodeModel, NodeModel, NodeModel];
-    assert.match(whyNot(quorum, inventory) ?? '', /the same unit twice/);
+    assert.match(whyNot(quorum, inventory) ?? '', /a unit twice/);
     assert.deepEqual([whyNot(raft, inventory), whyNot(eventual, inventory)], [null, null]);
   });
 

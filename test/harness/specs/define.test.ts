@@ -82,9 +82,12 @@ describe('a spec of your own', () => {
   it('is told of fields that it misspells, which would change the verdict', () => {
     const step = (state: Json): Json => state;
     const misspelt = { name: 'mine', init: null, step, observer: ['read'] };
-    assert.throws(() => defineSpec(misspelt), /invalid spec: no option 'observer'; did you mean observers/);
+    assert.throws(
+      () => defineSpec(misspelt),
+      /invalid spec: unknown option 'observer'; did you mean observers/,
+    );
     const choosing = { name: 'mine', init: () => [null], step: (state: Json) => [state], bykey: false };
-    assert.throws(() => determinised(choosing), /no option 'bykey'; did you mean byKey/);
+    assert.throws(() => determinised(choosing), /unknown option 'bykey'; did you mean byKey/);
   });
 
   const pushing = (step: (state: Json) => Json): Verdict =>

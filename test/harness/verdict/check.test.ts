@@ -86,7 +86,7 @@ describe('check', () => {
     const spelt = (options: object): unknown => check(fine, { spec: 'register', ...options });
     assert.throws(
       () => spelt({ guarentee: 'pram' }),
-      /CheckError: no option 'guarentee'; did you mean guarantee\?/,
+      /CheckError: unknown option 'guarentee'; did you mean guarantee\?/,
     );
     assert.throws(
       () => spelt({ depth: 1 }),

@@ -2,6 +2,9 @@
 import assert from 'node:assert/strict';
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import { predictSystem } from '../../../../harness/bench/staleness/predictSystem.ts';
+import { referenceTarget } from '../../../../harness/targets/reference/target.ts';
+import { submissionTarget } from '../../../../harness/targets/submission/target.ts';
+import type { SystemUnderTest } from '../../../../harness/targets/systemUnderTest.ts';
 import { readSubmission } from '../../../../harness/targets/submission/manifest.ts';
 import { predict, type QuorumSystem } from '../../../../harness/bench/staleness/predict.ts';
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
@@ -133,16 +136,16 @@ describe('of a system that is measured', () => {
   const instant = { kind: 'constant', ms: 0 } as const;
   const options = { n: 3, r: 1, w: 1, timestamps: 'logical', readRepair: 'off' };
   const config = { nodes: 3, options };
-  const predicted = (name: string, more: object = {}): boolean =>
+  const predicted = (name: string, target: SystemUnderTest = referenceTarget({ model: name })): boolean =>
     predictSystem(
-      { model: { name }, network, config: { ...config, ...more } },
+      { target, model: { name }, network, config },
       { disk: instant, client: instant },
     ) !== null;
 
   it('nothing is predicted unless it is a quorum store of this project', () => {
     const submission = readSubmission('test/submissions/eventual-node', models);
     assert.deepEqual(
-      [predicted('quorum'), predicted('raft'), predicted('quorum', { submission })],
+      [predicted('quorum'), predicted('raft'), predicted('quorum', submissionTarget(submission))],
       [true, false, false],
     );
   });
