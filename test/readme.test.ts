@@ -11,6 +11,7 @@ import { commandNamed } from '../harness/cli/commands.ts';
 import { settingsIn } from '../harness/cli/jepsen/flags.ts';
 import { planTest } from '../harness/engine/planTest.ts';
 import { campaignOf, type CampaignOptions } from '../harness/engine/sim/campaign.ts';
+import { cliReference, referencePage } from './cliReference.ts';
 import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
 import { databases } from '../harness/targets/database/index.ts';
@@ -22,10 +23,9 @@ const readme = readFileSync('README.md', 'utf8');
 const scripts = (JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> })
   .scripts;
 
-/** The command lines in the `sh` blocks of a page; examples that a recipe adds to the project are not there yet. */
+/** The command lines in the `sh` blocks of a page. */
 function commandsIn(page: string): readonly string[] {
-  const text = page.replaceAll(/^## Add [\s\S]*?(?=^## |(?![\s\S]))/gm, '');
-  return [...text.matchAll(/```sh\n([\s\S]*?)```/g)]
+  return [...page.matchAll(/```sh\n([\s\S]*?)```/g)]
     .flatMap(([, block = '']) => block.split('\n'))
     .map((line) => line.replace(/\s+#.*$/, '').trim())
     .filter((line) => line !== '');
@@ -37,6 +37,13 @@ const pages = ['nodes', 'harness', 'workloads', 'reports', 'test'].flatMap((fold
     .filter((file) => file.endsWith('.md') && !file.includes('node_modules'))
     .map((file) => join(folder, file)),
 );
+
+/** As GitHub derives them from headings. */
+function anchorsIn(page: string): readonly string[] {
+  return [...readFileSync(page, 'utf8').matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
+    heading.toLowerCase().replaceAll(/[^\p{L}\d _-]/gu, '').replaceAll(' ', '-'),
+  );
+}
 
 const isCommand = (line: string): boolean => /^(npx ordeal|npm run) /.test(line);
 
@@ -95,14 +102,20 @@ describe('the other pages', () => {
     );
   });
 
-  it('link to files that are there', () => {
+  it('link to files and headings that exist', () => {
     const broken = ['README.md', ...pages].flatMap((page) =>
-      [...readFileSync(page, 'utf8').matchAll(/\]\(([^)#\s:]+)(?:#[^)]*)?\)/g)]
-        .map(([, target = '']) => target)
-        .filter((target) => !existsSync(join(dirname(page), target)))
-        .map((target) => `${page}: ${target}`),
+      [...readFileSync(page, 'utf8').matchAll(/\]\(([^)#\s:]*)(?:#([^)]*))?\)/g)]
+        .filter(([, path = '', anchor]) => {
+          const file = path === '' ? page : join(dirname(page), path);
+          return !existsSync(file) || (anchor !== undefined && !anchorsIn(file).includes(anchor));
+        })
+        .map(([link]) => `${page}: ${link}`),
     );
     assert.deepEqual(broken, []);
+  });
+
+  it('include the current flags; run `npm run docs` if this fails', async () => {
+    assert.equal(readFileSync(referencePage, 'utf8'), await cliReference());
   });
 
   const shown = pages.flatMap((page) =>
