@@ -19,7 +19,9 @@ export async function cliReference(): Promise<string> {
 function section(command: Command, parent: string, described: Set<string>): string {
   const help = command.createHelp();
   const name = `${parent}${command.name()}`;
-  const operands = command.registeredArguments.map((argument) => ` ${argument.name().toUpperCase()}`).join('');
+  const operands = command.registeredArguments
+    .map((argument) => ` ${argument.name().toUpperCase()}`)
+    .join('');
   const repeated: string[] = [];
   const rows = help.visibleOptions(command).flatMap((option) => {
     if (option.long === '--help') return [];

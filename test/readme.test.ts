@@ -41,7 +41,10 @@ const pages = ['nodes', 'harness', 'workloads', 'reports', 'test'].flatMap((fold
 /** As GitHub derives them from headings. */
 function anchorsIn(page: string): readonly string[] {
   return [...readFileSync(page, 'utf8').matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
-    heading.toLowerCase().replaceAll(/[^\p{L}\d _-]/gu, '').replaceAll(' ', '-'),
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\d _-]/gu, '')
+      .replaceAll(' ', '-'),
   );
 }
 
@@ -80,7 +83,9 @@ describe('the README', () => {
   }
 
   it('has no other commands but those that install the package, which has a test of its own', () => {
-    const strange = others.filter((line) => !isCommand(line) && !/^npm (ci && npm pack|install)\b/.test(line));
+    const strange = others.filter(
+      (line) => !isCommand(line) && !/^npm (ci && npm pack|install)\b/.test(line),
+    );
     assert.deepEqual(strange, []);
   });
 

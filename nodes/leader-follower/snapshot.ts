@@ -4,7 +4,8 @@
  */
 import { assert } from '../kernel/assert.ts';
 import { createMachine, type Machine } from '../machines/index.ts';
-import { applyOnce, Sessions } from '../machines/sessions.ts';
+import { applyOnce } from '../machines/applyOnce.ts';
+import { Sessions } from '../machines/sessions.ts';
 import type { Index, JournalRecord } from './messages.ts';
 import type { Replica } from './replica.ts';
 

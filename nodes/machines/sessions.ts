@@ -4,7 +4,6 @@
  * longest unused is evicted, and since use is decided by the log, every node evicts the same one.
  */
 import { assert } from '../kernel/assert.ts';
-import type { Machine, Operation } from './index.ts';
 import type { MachineResult } from './machine.ts';
 
 /** A client's request number: the same client never has two in flight, and counts upwards. */
@@ -66,21 +65,4 @@ export class Sessions {
   snapshot(): SavedSessions {
     return [...this.sessions].map(([client, { number, result }]) => [client, number, result] as const);
   }
-}
-
-/** Applies an operation, unless it is a retry of one that was applied: then returns the earlier result. */
-export function applyOnce(
-  { machine, sessions }: { readonly machine: Machine; readonly sessions: Sessions },
-  { operation, serial }: { readonly operation: Operation; readonly serial?: Serial },
-  out?: { probe(name: string): void },
-): MachineResult {
-  if (serial === undefined) return machine.apply(operation);
-  const earlier = sessions.resultOf(serial);
-  if (earlier !== null) {
-    out?.probe('request-deduplicated');
-    return earlier;
-  }
-  const result = machine.apply(operation);
-  sessions.record(serial, result);
-  return result;
 }

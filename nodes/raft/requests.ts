@@ -4,7 +4,7 @@ import type { RequestId } from '../kernel/ids.ts';
 import { notLeader } from '../log/leaderReads.ts';
 import type { Operation, Query } from '../machines/index.ts';
 import { unavailable } from '../machines/machine.ts';
-import { applyOnce } from '../machines/sessions.ts';
+import { applyOnce } from '../machines/applyOnce.ts';
 import { onChangeRequest } from './changes.ts';
 import type { Request } from './messages.ts';
 import { appendEntries, type Raft } from './raft.ts';

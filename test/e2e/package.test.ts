@@ -283,7 +283,10 @@ describe('the library alone', () => {
       undefined,
       'what the commands need is not installed with the library',
     );
-    assert.match(readFileSync(join(project, 'node_modules/ordeal/README.md'), 'utf8'), /^# Using Ordeal as a library\n/);
+    assert.match(
+      readFileSync(join(project, 'node_modules/ordeal/README.md'), 'utf8'),
+      /^# Using Ordeal as a library\n/,
+    );
     assert.match(readFileSync(join(project, 'node_modules/ordeal/LICENSES.txt'), 'utf8'), /^ajv\n\nThe MIT/m);
     cpSync('test/samples/stale-read.edn', join(project, 'history.edn'));
     const [printed = '', ...others] = shown.map((program) => {

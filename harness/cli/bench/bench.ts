@@ -43,7 +43,7 @@ Manual: harness/docs/benchmarks.md`;
 
 export function benchCommand(): Command {
   return new Command('bench')
-    .description('compare the latency, throughput, staleness and availability of configurations')
+    .description('Compare the latency, throughput, staleness and availability of configurations')
     .optionsGroup('What to compare:')
     .option('--model <name>', `${namesOf(models)} (default: quorum)`)
     .option('--compare <names>', 'several models, comma-separated')

@@ -95,7 +95,7 @@ export function benchCheckersCommand(): Command {
 /** A round is a command so that it starts exactly as `check` does. */
 export function benchRoundCommand(): Command {
   return new Command('bench-round')
-    .description('run one round of bench:checkers (internal)')
+    .description('Run one round of bench:checkers (internal)')
     .argument('<order>', 'the case, as JSON')
     .action((order: string) => print(true, measure(JSON.parse(order) as RoundOrder), []));
 }

@@ -24,7 +24,7 @@ interface Flags extends Omit<CheckFileOptions, 'initial'> {
 /** After Ctrl-C, the results so far are printed. Rejected files throw one UsageError once the others are checked. */
 export function checkCommand(streams: Streams = unbuffered): Command {
   return new Command('check')
-    .description('Check recorded histories for consistency violations.')
+    .description('Check recorded histories for consistency violations')
     .usage('[options] <files...>')
     .argument('[files...]', 'history files, run folders, or - for standard input')
     .optionsGroup('What to check:')

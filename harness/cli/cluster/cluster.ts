@@ -27,7 +27,7 @@ interface Flags extends ModelSettings {
 }
 
 export function clusterCommand(): Command {
-  const command = new Command('cluster').description('start a reference cluster with an interactive console');
+  const command = new Command('cluster').description('Start a reference cluster with an interactive console');
   return addModelFlags(command.optionsGroup('Model:'))
     .optionsGroup('Cluster:')
     .option('--nodes <n>', "cluster size (default: the model's)", wholeNumber(1, 25))

@@ -39,7 +39,7 @@ HEARTBEAT_INTERVAL, HEARTBEAT_TIMEOUT and ARCHIVO_LOG from the environment. Flag
 Manual: harness/docs/models.md`;
 
 export function nodeCommand(): Command {
-  const command = new Command('node').description('run one reference node in the foreground');
+  const command = new Command('node').description('Run one reference node in the foreground');
   return addModelFlags(command.optionsGroup('Model:'))
     .option('--read-quorum <n>', 'same as --set r=<n>', wholeNumber(1, 1000))
     .option('--write-quorum <n>', 'same as --set w=<n>', wholeNumber(1, 1000))

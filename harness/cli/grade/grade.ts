@@ -35,7 +35,7 @@ Manual: harness/docs/grading.md`;
 
 export function gradeCommand(): Command {
   return new Command('grade')
-    .description('Grade submissions against a rubric and explain every lost point.')
+    .description('Grade submissions against a rubric and explain every lost point')
     .argument(
       '[submissions...]',
       'folders or archives (.zip, .tar, .tar.gz) with a submission.json, or a folder of them',
@@ -81,7 +81,7 @@ async function runGrade(submissions: readonly string[], flags: GradeOptions & Ou
 
 function mergeCommand(): Command {
   return new Command('merge')
-    .description('Combine the results of several shards.')
+    .description('Combine the results of several shards')
     .argument('<folders...>', 'the --out folder of each shard')
     .option('--out <dir>', 'output folder', 'grades')
     .addOption(rosterOption())
@@ -95,7 +95,7 @@ function mergeCommand(): Command {
 
 function calibrateCommand(): Command {
   return new Command('calibrate')
-    .description('Test a rubric against correct and buggy programs.')
+    .description('Test a rubric against correct and buggy programs')
     .option('--rubric <file>', "rubric to test (default: the model's built-in rubric)")
     .option('--model <name>', "model that supplies the correct program and the bugs (default: the rubric's)")
     .option('--reference <dir>', 'use this submission as the correct program')
@@ -113,7 +113,7 @@ function calibrateCommand(): Command {
 
 function initCommand(): Command {
   return new Command('init')
-    .description('Write a hand-out: a starter node, its README and the public rubric.')
+    .description('Write a hand-out: a starter node, its README and the public rubric')
     .option('--model <name>', `model that students implement: ${namesOf(models)}`, 'quorum')
     .addOption(
       new Option('--template <name>', 'programming language of the starter node')
@@ -132,16 +132,14 @@ function initCommand(): Command {
 
 function exportCommand(): Command {
   const gradescope = new Command('gradescope')
-    .description('Build a Gradescope autograder that contains the rubric and this release.')
+    .description('Build a Gradescope autograder that contains the rubric and this release')
     .option('--rubric <file>', "rubric to grade by (default: the one for each submission's model)")
     .addOption(languageOption())
     .option('--out <file>', 'output file', 'autograder.zip')
     .action(async (flags: AutograderOptions) => {
       process.stdout.write(`${await exportAutograder(flags)}\n`);
     });
-  return new Command('export')
-    .description('Build an autograder for another platform.')
-    .addCommand(gradescope);
+  return new Command('export').description('Build an autograder for another platform').addCommand(gradescope);
 }
 
 function rosterOption(): Option {

@@ -19,7 +19,7 @@ interface Flags extends SimOptions {
 
 export function simCommand(): Command {
   const command = new Command('sim').description(
-    'simulate many runs in virtual time; each seed is exactly reproducible',
+    'Simulate many runs in virtual time; each seed is exactly reproducible',
   );
   addModelFlags(command.optionsGroup('System under test:'))
     .option('--nodes <n>', 'cluster size (default: random)', wholeNumber(...simBounds.nodes))
@@ -87,7 +87,7 @@ async function simulateCampaign({ json = false, ...options }: Flags): Promise<vo
 
 function mergeCommand(): Command {
   return new Command('merge')
-    .description('combine the shards of a campaign')
+    .description('Combine the shards of a campaign')
     .argument('<files...>', 'the --json output of each shard')
     .option('--json', 'print the summary as JSON')
     .action((files: readonly string[], { json = false }: Flags) =>

@@ -5,7 +5,10 @@ import { HttpClient } from './httpClient.ts';
 import type { NodeClient } from './nodeClient.ts';
 
 /** The gRPC modules are loaded only when needed. */
-export async function clientOf(options: OptionValues, proto?: { readonly folder: string; readonly file: string }): Promise<NodeClient> {
+export async function clientOf(
+  options: OptionValues,
+  proto?: { readonly folder: string; readonly file: string },
+): Promise<NodeClient> {
   if (transportOf(options) === 'http') return new HttpClient();
   const [{ GrpcClient }, { ownMethods, kvMethods }] = await Promise.all([
     import('./grpcClient.ts'),

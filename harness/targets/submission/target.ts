@@ -53,7 +53,8 @@ export function submissionTarget(
         isSandboxed: config.sandbox === true,
         movesClocks: movesClocks(config.faults),
       });
-      const proto = manifest.proto === undefined ? undefined : { folder: submission.folder, file: manifest.proto };
+      const proto =
+        manifest.proto === undefined ? undefined : { folder: submission.folder, file: manifest.proto };
       return { cluster, connect: () => clientOf(options, proto), close: () => cluster.close() };
     },
     runnerOptions: () => ({

@@ -71,7 +71,10 @@ describe('the flags of a node', () => {
 
   it('must name a model that there is', () => {
     assert.match(problemsOf('--id 1 --port 1 --data d'), /--model is missing: one of law/);
-    assert.match(problemsOf('--model raft --id 1 --port 1 --data d'), /unknown model "raft"; choose from law/);
+    assert.match(
+      problemsOf('--model raft --id 1 --port 1 --data d'),
+      /unknown model "raft"; choose from law/,
+    );
   });
 
   it('name no peer twice, and not the node itself', () => {

@@ -137,10 +137,7 @@ describe('of a system that is measured', () => {
   const options = { n: 3, r: 1, w: 1, timestamps: 'logical', readRepair: 'off' };
   const config = { nodes: 3, options };
   const predicted = (name: string, target: SystemUnderTest = referenceTarget({ model: name })): boolean =>
-    predictSystem(
-      { target, model: { name }, network, config },
-      { disk: instant, client: instant },
-    ) !== null;
+    predictSystem({ target, model: { name }, network, config }, { disk: instant, client: instant }) !== null;
 
   it('nothing is predicted unless it is a quorum store of this project', () => {
     const submission = readSubmission('test/submissions/eventual-node', models);
