@@ -34,7 +34,10 @@ export function freshnessOf(
       return reads > 0 && Math.sqrt((seen * (1 - seen)) / reads) >= errorMax;
     });
   }
-  return freshnessFrom(counts, predictSystem(system, { disk, client }));
+  return freshnessFrom(
+    counts,
+    predictSystem({ ...system, target: { isSimulatable: true } }, { disk, client }),
+  );
 }
 
 /** Adds a run's probes to the counts. */

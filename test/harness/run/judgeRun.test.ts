@@ -212,7 +212,7 @@ describe('the judge', () => {
     const untold = (run: JudgeInput): string | undefined => judge(run).figures?.whyNot?.convergedMs;
     assert.equal(untold(input({ convergence: unsure }, { claims, ...all })), unsure.reason);
     assert.equal(untold(input({ convergence: bad }, { claims, ...all })), 'the replicas did not converge');
-    assert.equal(untold(input({ linearizable: good }, all)), 'it was not checked');
+    assert.equal(untold(input({ linearizable: good }, all)), 'this run does not check convergence');
     const unharmed = input({ convergence: good }, { claims, history: agreed });
     assert.equal(untold(unharmed), 'there was no fault to heal');
   });
