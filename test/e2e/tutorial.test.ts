@@ -1,0 +1,95 @@
+/**
+ * Follows the tutorial as a student would. The page is the only source of the code: its JavaScript blocks are applied, in
+ * order, to the real hand-out, and its commands must print the headlines that it quotes.
+ */
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { runCommand, type CommandResult } from '../command.ts';
+
+const page = readFileSync('harness/docs/tutorial.md', 'utf8');
+const [introduction = '', ...chapters] = page.split(/^## /m);
+
+/** A fenced block, or the sentence that promises that the chapter's test now passes. */
+const stepPattern = /^```(\w*)\n([\s\S]*?)^```$|Run the test again\. It passes/gm;
+
+/** Top-level statements: an unindented line, with the indented lines and closing bracket that follow it. */
+function statementsIn(code: string): readonly string[] {
+  return code.split(/^(?=[^\s}])/m);
+}
+
+function declaredName(statement: string): string | undefined {
+  return /^(?:async function|function|const) (\w+)/.exec(statement)?.[1];
+}
+
+/** The page's rule: add the block to the end, but replace functions and constants that already exist. */
+function applyBlock(program: string, block: string): string {
+  const statements = [...statementsIn(program)];
+  for (const statement of statementsIn(block)) {
+    const name = declaredName(statement);
+    const index = name === undefined ? -1 : statements.findIndex((old) => declaredName(old) === name);
+    statements[index === -1 ? statements.length : index] = statement;
+  }
+  return statements.join('');
+}
+
+/** The first line of the verdict, without the number of operations, which varies. */
+function headlineOf(output: string): string | undefined {
+  return /^[✓✗].*/m.exec(output)?.[0].replace(/[\d,]+ operations/, 'N operations');
+}
+
+describe('the tutorial', () => {
+  let folder = '';
+
+  /** Runs a command line of the page, with the folders `store` and `runs` in the temporary folder. */
+  function run(line: string): Promise<CommandResult> {
+    const [npx, ordeal, ...words] = line.trim().split(' ');
+    assert.deepEqual([npx, ordeal], ['npx', 'ordeal']);
+    const args = words.map((word) => (word === 'store' ? join(folder, word) : word));
+    if (args[0] !== 'jepsen') return runCommand(args);
+    const seed = args.includes('--seed') ? [] : ['--seed', '1'];
+    return runCommand([...args, ...seed, '--out', join(folder, 'runs')]);
+  }
+
+  function edit(block: string): void {
+    const file = join(folder, 'store', 'node.mjs');
+    writeFileSync(file, applyBlock(readFileSync(file, 'utf8'), block));
+  }
+
+  async function assertVerdict(line: string, quoted: string): Promise<void> {
+    const { code, stdout, stderr } = await run(line);
+    assert.equal(code, quoted.startsWith('✓') ? 0 : 1, stdout + stderr);
+    assert.equal(headlineOf(stdout), headlineOf(quoted), stdout);
+  }
+
+  before(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
+    // Installing the package has its own test.
+    const { code, stderr } = await run(/^npx .*/m.exec(introduction)?.[0] ?? '');
+    assert.equal(code, 0, stderr);
+  });
+  after(() => rmSync(folder, { recursive: true, force: true }));
+
+  it('shows a violation and its fix in each chapter, and ends with a run that passes', () => {
+    const outlines = chapters.map((chapter) => chapter.match(/^[✓✗]|It passes/gm)?.join(' '));
+    assert.deepEqual(outlines, [...Array.from({ length: 5 }, () => '✗ It passes'), '✓']);
+  });
+
+  // Each chapter builds on the program that the previous one left.
+  for (const chapter of chapters) {
+    it(chapter.slice(0, chapter.indexOf('\n')), async () => {
+      let command = '';
+      for (const [, language, block = ''] of chapter.matchAll(stepPattern)) {
+        if (language === 'js') edit(block);
+        else if (language === 'sh') command = block;
+        else if (language === 'text') await assertVerdict(command, block);
+        else {
+          assert.equal(language, undefined, 'a block of an unknown kind');
+          const { code, stdout, stderr } = await run(command);
+          assert.equal(code, 0, stdout + stderr);
+        }
+      }
+    });
+  }
+});
