@@ -44,7 +44,11 @@ async function handle(method, path, body) {
 
 createServer(async (request, response) => {
   let json = '';
-  for await (const chunk of request) json += chunk;
+  try {
+    for await (const chunk of request) json += chunk;
+  } catch {
+    return; // The connection broke in the middle of the request.
+  }
   const [status, body] = await handle(request.method, request.url, JSON.parse(json || '{}'));
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
 }).listen(Number(flags.port), '127.0.0.1');

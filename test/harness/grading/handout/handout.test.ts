@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import type { Rubric } from '../../../../harness/contract/grading.ts';
 import { handoutFiles } from '../../../../harness/grading/handout/handout.ts';
+import { freePort } from '../../../../harness/runtime/process/freePort.ts';
+import { eventually } from '../../../eventually.ts';
 
 describe('the files of a hand-out', () => {
   it('reveal no hidden item or seed', () => {
@@ -16,4 +21,29 @@ describe('the files of a hand-out', () => {
     assert.match(files['README.md'] ?? '', /Visible item/);
     assert.doesNotMatch(Object.values(files).join('\n'), /Secret item|stale-read|987654/);
   });
+});
+
+describe('a starter node in Node', () => {
+  for (const file of ['store.mjs', 'counter.mjs']) {
+    it(`survives a connection that breaks in the middle of a request: ${file}`, async () => {
+      const port = await freePort();
+      const args = [`harness/grading/handout/${file}`, '--id', '1', '--port', String(port)];
+      const node = spawn(process.execPath, args, { stdio: 'ignore' });
+      const exited = once(node, 'exit');
+      const responds = (): Promise<boolean> =>
+        fetch(`http://127.0.0.1:${port}/`).then(
+          () => true,
+          () => false,
+        );
+      try {
+        await eventually('the node responds', responds);
+        const socket = connect(port, '127.0.0.1').resume();
+        await once(socket.end('POST / HTTP/1.1\r\nHost: node\r\nContent-Length: 20\r\n\r\n{'), 'close');
+        assert.ok(await responds());
+      } finally {
+        node.kill();
+        await exited;
+      }
+    });
+  }
 });
