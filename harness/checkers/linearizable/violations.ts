@@ -81,19 +81,24 @@ export class Violations {
     const anomaly = whenAsked(key, () => {
       const effort = new Effort(this.budget, isInFull);
       const told = isInFull ? earliestRefusal(special, part, refusal, effort) : refusal;
-      return this.decidedAnomaly(key, told, effort);
+      return this.decidedAnomaly(key, part, told, effort);
     });
     if (this.located.length >= locatedMax) this.unlocated.push(anomaly);
     else this.located.push({ at: eventsOfRows(this.history, refusal.rows).at(-1) ?? 0, anomaly });
   }
 
   /** Rows that admit no order, and why. */
-  private decidedAnomaly(key: string | undefined, { rows, sentence }: Refused, effort: Effort): Anomaly {
+  private decidedAnomaly(
+    key: string | undefined,
+    part: Part,
+    { rows, sentence }: Refused,
+    effort: Effort,
+  ): Anomaly {
     return {
       kind: 'non-linearizable',
       ops: eventsOfRows(this.history, rows),
       explanation: `${sentence}${caveat(effort)}`,
-      prefix: this.prefixOfRows(rows, effort),
+      prefix: this.prefixOfRows(withSources(rows, part), effort),
       ...(key === undefined ? {} : { key }),
     };
   }
@@ -110,6 +115,21 @@ export class Violations {
     if (search.status !== 'not-linearizable') return [];
     return prefixOf(furthestOf(search, effort).order, search.problem, search.automaton);
   }
+}
+
+/**
+ * Adds the write that each read of a register saw, if there is only one. A proof may omit that write, and a prefix without
+ * it would end before a read that is legal.
+ */
+function withSources(proof: readonly number[], { history, spec, rows }: Part): readonly number[] {
+  const { f, input, output } = history.operations;
+  const accessOf = (row: number): string | undefined =>
+    spec.accesses?.[history.events.fNames.get(f[row] ?? 0)];
+  const sources = proof
+    .filter((row) => accessOf(row) === 'read')
+    .map((read) => rows.filter((row) => input[row] === output[read] && accessOf(row) === 'write'))
+    .flatMap((writes) => (writes.length === 1 ? [...writes] : []));
+  return [...new Set([...proof, ...sources])];
 }
 
 /** An anomaly that is explained when somebody wants to know: many a check only asks whether there is one. */

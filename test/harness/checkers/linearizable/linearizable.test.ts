@@ -45,6 +45,19 @@ function draws(seed: number): Draw {
 }
 
 describe('the linearizability checker', () => {
+  it('keeps the read of an unfinished write in the legal prefix of a new-old inversion', () => {
+    const recorder = new Recorder();
+    recorder.write(0, 'x', 1);
+    recorder.event(0, 'invoke', 'write', 'x', 2);
+    recorder.read(1, 'x', 2);
+    recorder.read(2, 'x', 1);
+    const [anomaly] = linearizable(register).check(History.of(recorder.history), unlimited).anomalies;
+    assert.deepEqual(
+      anomaly?.prefix?.map(({ op }) => op),
+      [0, 2, 3],
+    );
+  });
+
   it('finds the violation of an easy key while a hard one is undecided', () => {
     const recorder = new Recorder();
     recorder.hardKey('hard', 24);
