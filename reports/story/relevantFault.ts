@@ -142,7 +142,8 @@ function related(band: Band, node: string | undefined, subject: Observation): Re
 }
 
 function timingOf({ fromNs, toNs }: Band, { operation }: Observation): Pick<RelevantFault, 'when' | 'gapNs'> {
-  if (toNs < operation.startNs) return { when: 'before', gapNs: operation.startNs - toNs };
+  // A directed test sends its next request at the very instant that a fault ends.
+  if (toNs <= operation.startNs) return { when: 'before', gapNs: operation.startNs - toNs };
   if (fromNs > operation.endNs) return { when: 'after', gapNs: fromNs - operation.endNs };
   return { when: 'during', gapNs: 0 };
 }

@@ -217,6 +217,13 @@ describe('the explanation of a stale read', () => {
     ]);
   });
 
+  it('does not place a write inside a fault that ended as the write started', () => {
+    const [write] = explain(missedWrite).found.offending;
+    assert.ok(write);
+    const healed = { ...band('partition', 'n5', 0, 0), toNs: write.startNs };
+    assert.equal(explain(missedWrite, { bands: [healed] }).found.diagnosis.fault?.when, 'before');
+  });
+
   it('names a restart of the node, even if the request was sent while it was down', () => {
     const what = 'n1 returned null after it had acknowledged write 2. n1 was killed and restarted';
     const killed = (toS: number): Scenario => ({ bands: [band('kill', 'n1', 2.5, toS)] });
