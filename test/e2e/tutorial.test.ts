@@ -1,11 +1,12 @@
 /**
  * Follows the tutorial as a student would. The page is the only source of the code: its JavaScript blocks are applied, in
- * order, to the real hand-out, and its commands must print the headlines that it quotes.
+ * order, to the real hand-out, and its commands must print the verdicts that it quotes.
  */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { runCommand, type CommandResult } from '../command.ts';
 
 const page = readFileSync('harness/docs/tutorial.md', 'utf8');
@@ -34,9 +35,10 @@ function applyBlock(program: string, block: string): string {
   return statements.join('');
 }
 
-/** The first line of the verdict, without the number of operations, which varies. */
-function headlineOf(output: string): string | undefined {
-  return /^[✓✗].*/m.exec(output)?.[0].replace(/[\d,]+ operations/, 'N operations');
+/** The lines of a verdict that do not depend on timing: headline, cause, fix, guarantee and kinds of faults. */
+function verdictIn(output: string): readonly string[] {
+  const lines = output.match(/^([✓✗]|  (Likely cause|Fix|held|faults):).*/gm) ?? [];
+  return lines.map((line) => line.replaceAll(/[\d,]+(?= operations|×)/g, 'N'));
 }
 
 describe('the tutorial', () => {
@@ -57,10 +59,22 @@ describe('the tutorial', () => {
     writeFileSync(file, applyBlock(readFileSync(file, 'utf8'), block));
   }
 
+  /**
+   * On a stalled machine, the node's one-second timeout can fail the very read that would show the bug, so a promised
+   * violation gets several attempts. A promised pass gets one.
+   */
   async function assertVerdict(line: string, quoted: string): Promise<void> {
-    const { code, stdout, stderr } = await run(line);
-    assert.equal(code, quoted.startsWith('✓') ? 0 : 1, stdout + stderr);
-    assert.equal(headlineOf(stdout), headlineOf(quoted), stdout);
+    const isViolation = quoted.startsWith('✗');
+    const expected = { code: isViolation ? 1 : 0, verdict: verdictIn(quoted) };
+    for (let attemptsLeft = isViolation ? 4 : 1; ; attemptsLeft--) {
+      const { code, stdout, stderr } = await run(line);
+      const actual = { code, verdict: verdictIn(stdout) };
+      if (isDeepStrictEqual(actual, expected)) return;
+      assert.ok(
+        attemptsLeft > 1,
+        `the page promises\n${quoted}\nbut the exit code was ${code}:\n${stdout}${stderr}`,
+      );
+    }
   }
 
   before(async () => {
