@@ -78,8 +78,7 @@ export function settingsOf(options: RunTestOptions): RunSettings {
   const entries = Object.entries(options)
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => [name, parse(name, value)] as const);
-  const { signal: _signal, onProgress: _onProgress, ...settings } = Object.fromEntries(entries);
-  return settings;
+  return Object.fromEntries(entries.filter(([name]) => name !== 'signal' && name !== 'onProgress'));
 }
 
 function parse(name: string, value: unknown): unknown {

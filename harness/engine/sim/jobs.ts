@@ -69,7 +69,7 @@ function feed(
         if (seeds.length > 0) send({ seeds });
         else resolve();
       } catch (error) {
-        reject(error);
+        reject(error as Error);
       }
     });
     job.on('error', reject);
