@@ -19,13 +19,13 @@ interface NodeFlags extends PlacementOptions {
 }
 
 const examples = `
-A Raft cluster, one terminal per node (npm run cluster starts all nodes at once):
+Examples:
   npm run node -- --model raft --id 1 --port 5001 --peers 5002,5003
   npm run node -- --model raft --id 2 --port 5002 --peers 5001,5003
   npm run node -- --model raft --id 3 --port 5003 --peers 5001,5002
-
-A quorum node:
   npm run node -- --model quorum --id 1 --port 5001 --peers 5002,5003 --read-quorum 2 --write-quorum 2
+
+Use one terminal per node, or npm run cluster to start them all.
 
 A crdt node. Its ids may start at 0, which is detected from --id 0 or from the order of the ports:
   npm run node -- --model crdt --id 0 --port 5001 --num-nodes 3 --peers 5002,5003
