@@ -16,7 +16,7 @@ const forms = 'junit=FILE or github';
 /** `further`: kinds that a command knows beside these, each of which writes a file. */
 export function reporterOption(...further: readonly string[]): Option {
   const known = [...further.map((kind) => `${kind}=FILE`), forms].join(', ');
-  return new Option('--reporter <kind>', `also report to a build server: ${known}; repeatable`)
+  return new Option('--reporter <kind>', `also report to a CI system: ${known}; repeatable`)
     .default([], 'none')
     .argParser((text: string, earlier: readonly Reporter[]) => [...earlier, reporterIn(text, further)]);
 }

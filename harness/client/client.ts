@@ -133,7 +133,7 @@ export class Client {
   }
 
   invoke(operation: ClientOperation, nowNs: number): void {
-    assert(this.current === null, 'a client does one operation at a time');
+    assert(this.current === null, 'a client performs one operation at a time');
     const { profile, deduplicates, prng, operationTimeoutMs } = this.options;
     const repeatable = deduplicates && !operation.isObserver;
     const requestId = repeatable ? `${operation.process}/${++this.sequence}` : undefined;

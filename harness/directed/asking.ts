@@ -75,7 +75,7 @@ export class Asking {
   private attempt(): void {
     const { nodes, invoke } = this.options;
     const node = nodes[this.attempts++ % nodes.length];
-    if (node === undefined) throw new RangeError('an operation is asked of at least one node');
+    if (node === undefined) throw new RangeError('an operation needs at least one target node');
     if (this.completion?.type === 'info') this.value = (this.value as number) + freshBy;
     this.invocation = undefined;
     this.completion = undefined;

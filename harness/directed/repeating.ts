@@ -35,7 +35,7 @@ export class Repeating {
     if (requests.isOpen(purpose, nowNs)) return { untilNs: deadlineNs };
     if (nowNs < this.nextNs) return { untilNs: this.nextNs };
     const node = nodes[this.attempts++ % nodes.length];
-    if (node === undefined) throw new RangeError('a request is sent again to at least one node');
+    if (node === undefined) throw new RangeError('a retry needs at least one target node');
     this.nextNs = nowNs + pauseNs;
     const onOutcome: Parameters<BackgroundRequests['ask']>[0]['onOutcome'] = (outcome) => {
       this.isConfirmed = outcome.kind === 'answer' && outcome.status < 300;

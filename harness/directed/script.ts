@@ -174,7 +174,7 @@ export class Script implements Lead {
     const { entrances } = this.run;
     const node = this.cast?.[number - 1];
     const entrance = entrances.find((one) => one === node) ?? entrances[(number - 1) % entrances.length];
-    if (entrance === undefined) throw new RangeError('there is nobody to ask');
+    if (entrance === undefined) throw new RangeError('no node accepts client requests');
     return entrance;
   }
 

@@ -66,13 +66,13 @@ function withRequiredOptions(test: DirectedTest, settings: RunSettings, model: S
   const fixed = (['workload', 'faults', 'schedule'] as const).filter((flag) => settings[flag] !== undefined);
   if (fixed.length > 0)
     throw new UsageError(
-      `--test brings its own operations and faults: leave out ${fixed.map((flag) => `--${flag}`).join(', ')}`,
+      `--test defines its own operations and faults: omit ${fixed.map((flag) => `--${flag}`).join(', ')}`,
     );
   const { set = [] } = settings;
   const required = Object.entries(neededOptions(test, model)).map(([option, value]) => `${option}=${value}`);
   for (const pair of set)
     for (const need of required)
       if (optionName(pair) === optionName(need) && pair !== need)
-        throw new UsageError(`the directed test ${test.name} needs ${need}: leave out --set ${pair}`);
+        throw new UsageError(`the directed test ${test.name} needs ${need}: omit --set ${pair}`);
   return [...set, ...required.filter((need) => !set.includes(need))];
 }

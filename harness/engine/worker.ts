@@ -69,7 +69,7 @@ export async function runInWorker(settings: RunSettings, options: WorkerOptions 
     });
     if (failure !== undefined) throw failure.error;
     if (result !== undefined) return result;
-    throw new HarnessError(`the run was ended from outside (${exit}), with all of its processes`);
+    throw new HarnessError(`the run was killed externally (${exit}), and all its processes were stopped`);
   } finally {
     clearTimeout(killTimer);
     signal?.removeEventListener('abort', abort);

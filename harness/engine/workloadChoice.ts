@@ -18,7 +18,7 @@ export function chooseWorkload(target: SystemUnderTest, { workload, set = [] }: 
   const supported = workloadsOf(baseModel, profileOf);
   const name = workload ?? defaultWorkload(target, supported, set);
   const unsupported = supported.some((one) => one.name === name) ? undefined : workloadNamed(name);
-  if (unsupported === undefined) return choose(`workload of ${baseModel.name}`, supported, name);
+  if (unsupported === undefined) return choose(`${baseModel.name} workload`, supported, name);
   throw new UsageError(
     `${baseModel.name} does not run the workload ${name}: ${whyNot(baseModel, unsupported, profileOf)}. It runs ${namesOf(supported)}`,
   );

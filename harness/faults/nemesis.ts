@@ -157,7 +157,7 @@ export class Nemesis {
 
   /** Starts an entry that is in no schedule; it lasts until `stop`. Nothing may be under way. */
   begin(fault: string, params: ScheduleEntry['params'], nowMs: number, leader: NodeId | null): NemesisStep {
-    assert(!this.performing, 'faults begin one after the other');
+    assert(!this.performing, 'faults must start in order');
     const id = this.begunCount++;
     this.waiting.push({ id, fault, params, atMs: nowMs, durationMs: Infinity, seed: `${id}` });
     return this.advance(nowMs, leader);
@@ -172,7 +172,7 @@ export class Nemesis {
 
   /** The actions of the last step have taken effect, or are given up. */
   performed(problems: readonly string[]): NemesisStep {
-    assert(this.performing, 'the report is of actions that were not requested');
+    assert(this.performing, 'the report lists actions that were not requested');
     this.performing = false;
     this.isThere = this.nodes;
     this.problems.push(...problems);

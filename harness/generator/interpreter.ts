@@ -130,7 +130,8 @@ export class Interpreter {
       case 'pending':
         this.generator = step.rest;
         if (step.untilNs !== undefined) return { kind: 'wait', untilNs: step.untilNs };
-        if (this.busy === 0) throw new GeneratorError('the generator waits, but nothing is going on');
+        if (this.busy === 0)
+          throw new GeneratorError('the generator is waiting, but no operation is pending');
         return { kind: 'wait' };
       case 'op':
         this.generator = step.rest;
@@ -199,7 +200,7 @@ export class Interpreter {
     const problems = invocationProblems(invocation, this.context());
     if (problems.length > 0)
       throw new GeneratorError(
-        `a generator answered with an impossible operation ${JSON.stringify(invocation)}: ${problems.join('; ')}`,
+        `a generator returned an invalid operation ${JSON.stringify(invocation)}: ${problems.join('; ')}`,
       );
     const thread = invocation.thread ?? this.threadPrng.pick(this.free);
     const process = this.processOf(thread);
@@ -246,7 +247,7 @@ export class Interpreter {
   }
 
   private advance(nowNs: number): void {
-    assert(nowNs >= this.lastTimeNs, 'time does not go back');
+    assert(nowNs >= this.lastTimeNs, 'time must not go backwards');
     this.lastTimeNs = nowNs;
   }
 }

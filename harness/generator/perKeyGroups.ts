@@ -129,7 +129,7 @@ function ask(
 ): { readonly step: Step; readonly state: State } {
   let current = state;
   for (let skipped = 0; ; skipped++) {
-    assert(skipped < emptyKeysMax, `${emptyKeysMax} keys in a row had no operation at all`);
+    assert(skipped < emptyKeysMax, `${emptyKeysMax} consecutive keys had no operations`);
     let work = current.work[group];
     if (work === null || work === undefined) return { step: { kind: 'exhausted' }, state: current };
     if (work === 'idle') {

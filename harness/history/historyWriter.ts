@@ -39,7 +39,7 @@ export class HistoryWriter {
   }
 
   append(op: Op): void {
-    assert(!this.isClosed, 'nothing is recorded after the end');
+    assert(!this.isClosed, 'cannot record an event after the history is closed');
     if (this.failure !== undefined) throw this.failure;
     this.lines += `${textOfEvent(op)}\n`;
     if (this.lines.length >= flushAtLength) this.flush();

@@ -48,7 +48,7 @@ export function networkNamed(text: string): NetworkLatency {
 /** The distributions of messages from one node to another. */
 export function legsBetween(network: NetworkLatency, from: NodeId, to: NodeId): Legs {
   const legs = network.between[placeOf(network, from)]?.[placeOf(network, to)];
-  if (legs === undefined) throw new RangeError(`network ${network.name} has no way from ${from} to ${to}`);
+  if (legs === undefined) throw new RangeError(`network ${network.name} has no route from ${from} to ${to}`);
   return legs;
 }
 

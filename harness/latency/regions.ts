@@ -35,6 +35,6 @@ const roundTripsMs: Readonly<Record<Region, readonly number[]>> = {
 export function oneWayMs(a: Region, b: Region): number {
   const [near, far] = regions.indexOf(a) < regions.indexOf(b) ? [a, b] : [b, a];
   const roundTripMs = roundTripsMs[far][regions.indexOf(near)];
-  if (roundTripMs === undefined) throw new RangeError(`there is no way from ${a} to ${b}`);
+  if (roundTripMs === undefined) throw new RangeError(`no latency is known from ${a} to ${b}`);
   return roundTripMs / 2;
 }

@@ -89,7 +89,7 @@ export function missedOf(traffic: Traffic, thresholds: readonly Threshold[]): re
   return thresholds.flatMap(({ name, wanted, isMissed }) => {
     const { of, told } = figures[name] as Figure;
     const value = of(traffic);
-    if (value === null) return [`${name} was not measured; wanted: ${wanted}`];
-    return isMissed(value) ? [`${name} is ${told(value)}; wanted: ${wanted}`] : [];
+    if (value === null) return [`${name} was not measured; required: ${wanted}`];
+    return isMissed(value) ? [`${name} is ${told(value)}; required: ${wanted}`] : [];
   });
 }

@@ -40,8 +40,16 @@ export const lock: SequentialSpec<LockState> = {
   name: 'lock',
   meaning: 'a lock with at most one holder at a time',
   operations: [
-    { f: 'acquire', invoked: 'the name of the owner, or null', answered: 'the same; false when it was held' },
-    { f: 'release', invoked: 'the same name', answered: 'the same; false when that owner did not hold it' },
+    {
+      f: 'acquire',
+      invoked: 'the name of the owner, or null',
+      answered: 'the same name; false if the lock was already held',
+    },
+    {
+      f: 'release',
+      invoked: 'the same name',
+      answered: 'the same name; false if that owner did not hold the lock',
+    },
   ],
   init: (initial = null) => (initial === null ? free : { by: initial }),
   step,

@@ -89,12 +89,12 @@ export const ownerLock: SequentialSpec<OwnerLockState> = {
       f: 'acquire',
       invoked: 'anything',
       answered:
-        '{client} or {owner}, with the fencing token as fence or token if there is one; false when it was held',
+        '{client} or {owner}, with the fencing token as fence or token if there is one; false if the lock was already held',
     },
     {
       f: 'release',
       invoked: 'anything',
-      answered: '{client} or {owner}; false when that owner did not hold it',
+      answered: '{client} or {owner}; false if that owner did not hold the lock',
     },
   ],
   init: () => ({ held: 0, by: null, fence: 0 }),

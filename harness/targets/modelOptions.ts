@@ -26,10 +26,10 @@ export function modelIn({ model }: ModelSettings, among: readonly NodeModel[] = 
 
 export function chosenBug(model: NodeModel, options: OptionValues, name: string | undefined): string | null {
   if (name === undefined) return null;
-  const { name: bug } = choose(`bug of ${model.name}`, plantable(model), name);
+  const { name: bug } = choose(`${model.name} bug`, plantable(model), name);
   const isInNodes = model.bugs.some((one) => one.name === bug);
   if (!isInNodes && !model.front?.of(options))
-    throw new UsageError(`${bug} is a bug of proxies, and this cluster has none: add --set proxy=on`);
+    throw new UsageError(`${bug} is a proxy bug, but this cluster has no proxies: add --set proxy=on`);
   return bug;
 }
 

@@ -57,7 +57,7 @@ function provenIf(isProof: boolean, { operations, events }: History, verdict: Ve
 function whyNothing({ length }: History['operations'], { type }: History['events']): string {
   if (length === 0) return 'there are no operations';
   // Reads of nil that do not say what they saw count as none.
-  return type.includes(okType) ? 'no read reported a value' : 'no operation succeeded';
+  return type.includes(okType) ? 'no read returned a value' : 'no operation succeeded';
 }
 
 /** The verdict of a checker; one that throws has decided nothing. */

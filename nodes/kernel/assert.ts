@@ -11,5 +11,5 @@ export function assert(condition: boolean, why: string): asserts condition {
 
 /** The `default` branch of a switch over a closed union; does not compile while a variant is missing. */
 export function assertNever(value: never): never {
-  throw new AssertionFailed(`a variant without a branch: ${JSON.stringify(value)}`);
+  throw new AssertionFailed(`unhandled variant: ${JSON.stringify(value)}`);
 }

@@ -97,7 +97,7 @@ function Caption({
 
 /** Shown with the first violation only. */
 const legend =
-  ' Time runs left to right, in order but not to scale. Outlined operations prove the violation, and ✗ marks the one to blame. ' +
+  ' Time runs left to right, in order but not to scale. Outlined operations prove the violation, and ✗ marks the incorrect one. ' +
   'Numbered points are the longest valid order, each with the resulting state. A dashed tail means that the outcome is unknown.';
 
 /** The end of the longest legal order, and what could not follow it. */

@@ -146,7 +146,7 @@ function nodeOf({ operation: { invocation, completion } }: TimedOperation): stri
 
 function descriptionOf(window: ViolationWindow): string {
   const culprit = window.culprit
-    ? ` The one to blame is ${labelOf(window.culprit.operation, labelLengthMax)}.`
+    ? ` The incorrect one is ${labelOf(window.culprit.operation, labelLengthMax)}.`
     : '';
   return `${window.shown.length} operations, one lane per process; the ${window.offending.size} outlined ones prove the violation.${culprit}`;
 }

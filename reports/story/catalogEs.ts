@@ -242,15 +242,15 @@ const files: Catalog = [
     'si te refieres a {a}, cámbiale el nombre a submission.json',
   ],
   [
-    "has an unknown property '{a}'; did you mean '{b}'?",
+    "has an unknown field '{a}'; did you mean '{b}'?",
     "tiene un campo desconocido '{a}'; ¿querías decir '{b}'?",
   ],
-  ["has an unknown property '{a}'", "tiene un campo desconocido '{a}'"],
+  ["has an unknown field '{a}'", "tiene un campo desconocido '{a}'"],
   [
-    "{c} has an unknown property '{a}'; did you mean '{b}'?",
+    "{c} has an unknown field '{a}'; did you mean '{b}'?",
     "{c} tiene un campo desconocido '{a}'; ¿querías decir '{b}'?",
   ],
-  ["{c} has an unknown property '{a}'", "{c} tiene un campo desconocido '{a}'"],
+  ["{c} has an unknown field '{a}'", "{c} tiene un campo desconocido '{a}'"],
   ['it lacks {a}', 'falta {a}'],
   ['{a} lacks {b}', 'a {a} le falta {b}'],
   ['options: option "{a}" must be <b>, not {c}', 'options: la opción "{a}" tiene que ser <b>, no {c}'],
@@ -265,7 +265,7 @@ const files: Catalog = [
   ['{a} must not be empty', '{a} no puede estar vacío'],
   ['{a} must have at least {1} <b>', '{a} tiene que tener al menos {1} <b>'],
   ['{a} must have at most {1} <b>', '{a} puede tener como mucho {1} <b>'],
-  ['{a} must not have the same item twice', '{a} no puede tener dos veces lo mismo'],
+  ['{a} must not contain duplicates', '{a} no puede tener dos veces lo mismo'],
   ['{a} must match pattern {b}', '{a} tiene que seguir el patrón {b}'],
   ['<a> or <b>', '<a> o <b>'],
   ['a string', 'un texto'],
@@ -315,7 +315,7 @@ const checking: Catalog = [
   ['<a>, so nothing is proved', '<a>, así que no se demuestra nada'],
   ['there are no operations', 'no hay operaciones'],
   ['no operation succeeded', 'ninguna operación tuvo éxito'],
-  ['no read reported a value', 'ninguna lectura devolvió un valor'],
+  ['no read returned a value', 'ninguna lectura devolvió un valor'],
 
   ['the check ran out of budget', 'el presupuesto de cálculo se agotó antes de decidirlo'],
   [

@@ -34,7 +34,7 @@ export const picturesEs: Catalog = [
     '{1} de {2} operaciones, una fila por cliente. Bastan para demostrar la violación.',
   ],
   [
-    '{1} operations, one lane per process; the {2} outlined ones prove the violation. The one to blame is <a>.',
+    '{1} operations, one lane per process; the {2} outlined ones prove the violation. The incorrect one is <a>.',
     '{1} operaciones, una fila por cliente; las {2} con borde demuestran la violación. La operación incorrecta es <a>.',
   ],
   [

@@ -57,7 +57,7 @@ export async function loadOnce(system: System, settings: LoadSettings): Promise<
 export function bestOf(attempts: readonly LoadOnce[]): LoadOnce {
   const rank = ({ run }: LoadOnce): number => (run.isDisturbed === true ? run.lagMs : -1);
   const [best, ...others] = [...attempts].sort((a, b) => rank(a) - rank(b));
-  if (best === undefined) throw new RangeError('there is no attempt');
+  if (best === undefined) throw new RangeError('no load run was attempted');
   const violated = others.flatMap(({ verdict }) => (verdict.linearizable === false ? [verdict] : []));
   return {
     ...best,

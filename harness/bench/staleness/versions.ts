@@ -21,7 +21,7 @@ export class VersionsBehind {
   /** Adds the reads of a run. O(n log n). */
   add(history: History): void {
     const accesses = accessesOf(history, register);
-    if (accesses === undefined) throw new RangeError('staleness is measured of reads and writes only');
+    if (accesses === undefined) throw new RangeError('staleness can only be measured for reads and writes');
     const { seen, end } = accesses;
     const writers = new Writers(accesses);
     const initial = initialId(history, register, undefined);

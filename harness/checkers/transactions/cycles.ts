@@ -89,7 +89,7 @@ export class Cycles {
     // Out of budget, any cycle will do.
     const components = this.findClass(mildest, wwEdge | wrEdge | rwEdge, order, whole);
     if (components > 0 && this.found.length === 0)
-      throw new Error('a component has no cycle that can be shown');
+      throw new Error('no cycle was found in a strongly connected component');
     return this.found;
   }
 

@@ -75,7 +75,7 @@ function nodeVersion(): Finding {
     name: 'node',
     value: process.version,
     state: isOld ? 'bad' : 'good',
-    so: isOld ? `install Node ${nodeMin.join('.')} or newer` : 'new enough',
+    so: isOld ? `install Node ${nodeMin.join('.')} or newer` : 'supported',
   };
 }
 
@@ -89,7 +89,9 @@ function cores(): Finding {
 function load(): Finding {
   const value = Math.round((loadavg()[0] ?? 0) * 100) / 100;
   const isHigh = value > availableParallelism();
-  const so = isHigh ? 'the machine is busy: latency and throughput will be inaccurate' : 'quiet enough';
+  const so = isHigh
+    ? 'the machine is busy: latency and throughput will be inaccurate'
+    : 'low enough for accurate measurements';
   return { name: 'load average', value, state: isHigh ? 'note' : 'good', so };
 }
 
@@ -179,7 +181,7 @@ function asText(findings: readonly Finding[]): string {
   const width = Math.max(...findings.map(({ name }) => name.length)) + 2;
   return findings
     .map(
-      ({ name, value, state, so }) => `${marks[state]} ${name.padEnd(width)}${value ?? 'not there'}: ${so}`,
+      ({ name, value, state, so }) => `${marks[state]} ${name.padEnd(width)}${value ?? 'not found'}: ${so}`,
     )
     .join('\n');
 }

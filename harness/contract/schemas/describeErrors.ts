@@ -23,7 +23,10 @@ export function describeErrors(errors: readonly ErrorObject[]): string[] {
       lacking.set(where, [...(lacking.get(where) ?? []), `'${(params as Details).missingProperty}'`]);
     else if (keyword !== 'anyOf') others.push(where + describeError(error));
   }
-  return [...[...lacking].map(([where, names]) => `${where || 'it '}lacks ${names.join(', ')}`), ...others];
+  return [
+    ...[...lacking].map(([where, names]) => `${where || 'the object '}is missing ${names.join(', ')}`),
+    ...others,
+  ];
 }
 
 function describeError({ params, message, keyword, parentSchema }: ErrorObject): string {
@@ -52,7 +55,7 @@ function describeError({ params, message, keyword, parentSchema }: ErrorObject):
     case 'maxLength':
       return `must have at most ${limit} ${partsOf(keyword)}`;
     case 'uniqueItems':
-      return 'must not have the same item twice';
+      return 'must not contain duplicates';
     default:
       return message ?? keyword;
   }
@@ -61,7 +64,7 @@ function describeError({ params, message, keyword, parentSchema }: ErrorObject):
 function unknownProperty(name: string, schema: ErrorObject['parentSchema']): string {
   const { properties = {} } = (schema ?? {}) as { readonly properties?: object };
   const nearest = closest(name, Object.keys(properties));
-  return `has an unknown property '${name}'${nearest === null ? '' : `; did you mean '${nearest}'?`}`;
+  return `has an unknown field '${name}'${nearest === null ? '' : `; did you mean '${nearest}'?`}`;
 }
 
 const types: Readonly<Record<string, string>> = {
@@ -77,5 +80,5 @@ const typeInWords = (type: string): string => types[type] ?? type;
 
 function partsOf(keyword: string): string {
   if (keyword.endsWith('Items')) return 'items';
-  return keyword.endsWith('Length') ? 'characters' : 'properties';
+  return keyword.endsWith('Length') ? 'characters' : 'fields';
 }

@@ -140,7 +140,7 @@ function failureReading({ body }: WireRequest, bodyTemplate: Json, text: string)
   );
   if (missing.length === 0 || body === undefined) return nothing;
   const names = missing.map((name) => `'${name}'`).join(' and ');
-  return misfit(`the handler failed because the request body lacks ${names}`, {
+  return misfit(`the handler failed because the request body is missing ${names}`, {
     body: bodyWithFields(bodyTemplate, missing),
   });
 }

@@ -145,7 +145,7 @@ export class ProcessCluster implements DrivenCluster {
       for (const wave of [nodes.slice(0, first), nodes.slice(first)])
         await Promise.all(wave.map((node) => this.slot(node).start(signal)));
     } catch (error) {
-      throw signal?.aborted === true ? new Interrupted('interrupted while nodes were getting ready') : error;
+      throw signal?.aborted === true ? new Interrupted('interrupted while nodes were starting') : error;
     }
   }
 
@@ -320,7 +320,7 @@ export class ProcessCluster implements DrivenCluster {
     if (this.options.wiring !== undefined || (await isPortFree(port))) return port;
     const choice =
       this.options.ports === undefined
-        ? 'stop it, choose another --base-port, or leave --base-port out to get free ports'
+        ? 'stop it, choose another --base-port, or omit --base-port to use free ports'
         : 'stop it; the ports of these nodes are fixed';
     throw new HarnessError(`port ${port} of ${node} is taken by another program; ${choice}`);
   }

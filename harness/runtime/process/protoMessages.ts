@@ -82,7 +82,7 @@ function one({ type, resolvedType }: Field, value: Json, where: string, problems
   const isEnum = resolvedType instanceof protobuf.Enum;
   const carried = isEnum ? nameOf(resolvedType, value) : scalarOf(type, value);
   const expected = isEnum ? `one of ${Object.keys(resolvedType.values).join(', ')}` : type;
-  if (carried === undefined) problems.push(`${where} is ${expected}, and cannot hold ${plainText(value)}`);
+  if (carried === undefined) problems.push(`${where} is ${expected}, which cannot hold ${plainText(value)}`);
   return carried;
 }
 

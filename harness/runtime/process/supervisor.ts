@@ -108,7 +108,7 @@ class Supervisor {
 
   private launch(launch: Launch): Promise<number> {
     if (this.isClosing) throw new Error('the cluster is closing');
-    if (this.processes.get(launch.node)?.isRunning) throw new Error(`${launch.node} is running already`);
+    if (this.processes.get(launch.node)?.isRunning) throw new Error(`${launch.node} is already running`);
     if (launch.port !== null) this.mesh.setPort(launch.node, launch.port);
     const stores = launch.model === null ? undefined : this.storing.get(launch.model);
     if (stores !== undefined) this.mesh.introduce(launch.node, stores);

@@ -63,7 +63,7 @@ export class Journal {
     this.lines = '';
     if (this.file === undefined) return;
     try {
-      if (bytes.length > this.bytesLeft) throw new Error('it is full');
+      if (bytes.length > this.bytesLeft) throw new Error('the size limit was reached');
       for (let written = 0; written < bytes.length;) written += writeSync(this.file, bytes, written);
       this.bytesLeft -= bytes.length;
     } catch {

@@ -92,7 +92,7 @@ async function awaitFormed(
       answer.kind === 'answer' && answer.status === 200 ? [] : [nodeId(nodes[at]?.number ?? 0)],
     );
     if (left.length === 0) return;
-    if (signal.aborted) throw new Interrupted('interrupted while nodes were getting ready');
+    if (signal.aborted) throw new Interrupted('interrupted while nodes were starting');
     if (performance.now() > end)
       throw new NotStarted(
         `the ${name} cluster did not form within ${readyMs / 1000} s: ${left.join(', ')} never became ready. See the logs under nodes/ in the run folder`,

@@ -21,11 +21,11 @@ import { startDatabase } from './start.ts';
 const timings = { performTimeoutMs: 15_000, recoveryTimeoutMs: 15_000 };
 
 const excluded = {
-  model: 'choose one of them',
-  submission: 'choose one of them',
+  model: 'test one system at a time',
+  submission: 'test one system at a time',
   test: 'directed tests are written for models',
   bug: 'only reference models have planted bugs',
-  sandbox: 'databases need more of the machine than a sandbox exposes',
+  sandbox: 'databases cannot run in the sandbox',
   latency: 'delays are added by link proxies, which databases do not use',
 } as const;
 

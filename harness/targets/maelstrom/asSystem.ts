@@ -13,7 +13,7 @@ export const firstNumber = 0;
 export function systemOf({ name, workload, claim, phrases }: Dialect, isDurable = false): System {
   return {
     name,
-    summary: `a program for Maelstrom's workload ${name}`,
+    summary: `a Maelstrom program for the workload ${name}`,
     nodesDefault: 5,
     options: [],
     workloads: [workload],

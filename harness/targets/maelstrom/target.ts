@@ -154,10 +154,10 @@ function latencyOf(latency: string, distribution: string | undefined): string {
 /** By Maelstrom's name or ours. With `--guarantee`, the program claims just that level. */
 function dialectOf({ workload: name = 'lin-kv', guarantee }: RunSettings): Dialect {
   const dialect =
-    dialects.find(({ workload }) => workload === name) ?? choose('workload of Maelstrom', dialects, name);
+    dialects.find(({ workload }) => workload === name) ?? choose('Maelstrom workload', dialects, name);
   const level = guarantees.find((each) => each === guarantee);
   if (level === undefined) return dialect;
-  return { ...dialect, claim: { ...dialect.claim, guarantees: [level], because: 'it was requested' } };
+  return { ...dialect, claim: { ...dialect.claim, guarantees: [level], because: '--guarantee selected it' } };
 }
 
 function isFile(path: string): boolean {
@@ -177,5 +177,5 @@ function rejectConflicts(flag: 'maelstrom' | 'submission', settings: RunSettings
   if (conflicts.length > 0)
     throw new UsageError(`a Maelstrom program (--${flag}) cannot be used with ${conflicts.join(', ')}`);
   if ((settings.network ?? 'links') !== 'links')
-    throw new UsageError('Maelstrom programs talk over stdin and stdout: leave out --network');
+    throw new UsageError('Maelstrom programs communicate over stdin and stdout: omit --network');
 }

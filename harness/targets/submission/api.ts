@@ -106,7 +106,7 @@ export function apiProblems(model: NodeModel, manifest: Spoken): readonly string
   return Object.entries(overrides.operations ?? {}).flatMap(([kind, change]) => {
     const where = `api.operations.${kind}`;
     if (!isKind(kind))
-      return [`${where} is not a kind of operation; ${nearestOf(kind, Object.keys(membersOf))}`];
+      return [`${where} is not a known operation; ${nearestOf(kind, Object.keys(membersOf))}`];
     const usual = profile.operations[kind];
     const owner = proto ?? overrides.profile ?? model.name;
     const operation = merged(baseOperation(profile, kind), change);

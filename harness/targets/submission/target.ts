@@ -82,9 +82,9 @@ function validateFaults(manifest: Manifest, faults: readonly string[], network: 
   const impossible = faults.filter((fault) => !possible.includes(fault));
   if (impossible.length === 0) return requireFaketime(faults, manifest.name);
   const why = isCuttable(manifest, network)
-    ? 'they need a reference model'
+    ? 'only reference models support that'
     : 'its command names no peers ({peerPorts}, {peerUrls}, {peers}), so the links between its nodes cannot be controlled' +
-      (manifest.ports === undefined ? '' : '; with --network netns they can');
+      (manifest.ports === undefined ? '' : '. Use --network netns instead');
   throw new UsageError(
     `${impossible.join(', ')} cannot be injected into ${manifest.name}: ${why}. Available faults: ${possible.join(', ')}`,
   );

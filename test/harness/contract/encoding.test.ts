@@ -35,6 +35,6 @@ describe('a text file', () => {
       const entry = { fault: 'kill', atMs: 1000, durationMs: 500, params: { nodes: ['n1'] } };
       assert.equal(readSchedule(saved('schedule.json', [entry], save), [1, 2, 3].map(nodeId)).length, 1);
       saved('config.json', { version: 1 }, save);
-      assert.throws(() => readConfig(folder()), /config\.json is malformed: .*lacks 'model'/);
+      assert.throws(() => readConfig(folder()), /config\.json is malformed: .*is missing 'model'/);
     });
 });

@@ -52,8 +52,8 @@ describe('a schedule in a file', () => {
   for (const [what, text, expected] of [
     ['no JSON', '{', /not a valid schedule: .*JSON/],
     ['no list', '{"schedule": 1}', /must be a list/],
-    ['an entry without a time', '[{"fault": "kill", "durationMs": 1}]', /0 lacks 'atMs'/],
-    ['a misspelt property', JSON.stringify([{ ...kill, atMS: 1 }]), /unknown property 'atMS'/],
+    ['an entry without a time', '[{"fault": "kill", "durationMs": 1}]', /0 is missing 'atMs'/],
+    ['a misspelt property', JSON.stringify([{ ...kill, atMS: 1 }]), /unknown field 'atMS'/],
     ['a time before the start', JSON.stringify([{ ...kill, atMs: -1 }]), /atMs must be at least 0/],
     [
       'an unknown fault',

@@ -164,7 +164,7 @@ describe('the history file', () => {
       2,
       'process must be at least 0; process must be "nemesis"; type',
       'type must be one of ["invoke","ok","fail","info"]',
-      "unknown property 'valeu'",
+      "unknown field 'valeu'",
       'Example of a valid event',
     );
     // With a line feed at its end the last line is not torn: it was written like this.

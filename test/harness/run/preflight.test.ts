@@ -238,7 +238,10 @@ describe('the API preflight', () => {
     const failing = store((asked) => (writes(asked) ? says(500, 'Internal Server Error') : null));
     assert.equal(look(failing).endedMs, null);
     assert.equal(look(failing, { printed: "KeyError: 'key'" }).endedMs, null, 'the body has that one');
-    assert.match(look(failing, { printed: "KeyError: 'clave'" }).found['write'] ?? '', /body lacks 'clave'/);
+    assert.match(
+      look(failing, { printed: "KeyError: 'clave'" }).found['write'] ?? '',
+      /body is missing 'clave'/,
+    );
   });
 
   it('accepts a failure reported in the body: followers may not be up yet', () => {

@@ -33,16 +33,16 @@ describe('what a challenge measures', () => {
       [],
     );
     assert.deepEqual(missed('msgs-per-op>=25', 'max-latency>0.6s', 'availability<100%'), [
-      'msgs-per-op is 25.0; wanted: below 25',
-      'max-latency is 640 ms; wanted: at most 0.6s',
-      'availability is 99.00 %; wanted: at least 100%',
+      'msgs-per-op is 25.0; required: below 25',
+      'max-latency is 640 ms; required: at most 0.6s',
+      'availability is 99.00 %; required: at least 100%',
     ]);
   });
 
   it('is missed where it was not measured', () => {
     const nothing = trafficOf({ ...results, operations: { ok: 0, fail: 0, info: 0 }, checkers: {} });
     assert.deepEqual(missedOf(nothing, [thresholdIn('msgs-per-op>30')]), [
-      'msgs-per-op was not measured; wanted: at most 30',
+      'msgs-per-op was not measured; required: at most 30',
     ]);
   });
 

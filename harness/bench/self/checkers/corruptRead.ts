@@ -22,7 +22,7 @@ export function withCorruptedRead(history: History): History {
     value[operations.completion[row] ?? noEvent] = stale;
     return new History({ ...events, value }, history.reading);
   }
-  throw new RangeError('no read can be made wrong');
+  throw new RangeError('the history has no read to corrupt');
 }
 
 /** A value that the read of this row can certainly not have seen, though it was written shortly before. */

@@ -20,7 +20,7 @@ export function judge(level: Guarantee, spec: string, history: History): Verdict
   // The level alone: what is checked beside it would blur the figure.
   const question = { ...checkPlanOf({ spec: found }, [level]), always: [] };
   const verdict = judgeHistory(history, question, effort).checkers.get(level);
-  if (!verdict) throw new RangeError(`${spec} histories were not judged for ${level}`);
+  if (!verdict) throw new RangeError(`${spec} histories were not checked for ${level}`);
   return verdict;
 }
 

@@ -161,7 +161,7 @@ function coverOf(elements: Elements, byEnd: Int32Array, row: number): number[] {
         best = byEnd[at] ?? 0;
         until = dequeueStart(elements, best);
       }
-    if (best === none) throw new Error('the stretch has a gap');
+    if (best === none) throw new Error('the interval has a gap');
     cover.push(best);
     reached = until;
   }

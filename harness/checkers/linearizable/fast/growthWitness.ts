@@ -109,7 +109,7 @@ function addedInOrder(part: Part, answers: readonly Answer[], first: number, las
       sentence: `${describeRow(part, answer.row)} returned ${had}, but ${order}.`,
     };
   }
-  throw new Error('an element without a rank precedes another one');
+  throw new Error('an unranked element precedes another one');
 }
 
 function elementOf({ history }: Part, add: number): string {

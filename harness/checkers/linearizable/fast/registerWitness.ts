@@ -59,7 +59,7 @@ export function contradiction(cells: Cells, zoneOf: Int32Array, conflict: Confli
   const replacing = firstEnded(inner, -1);
   const last = firstEnded(outer, replacing.end);
   const later = lastStarted(inner);
-  if (!first) throw new Error('what comes after the initial value lies between its operations');
+  if (!first) throw new Error('a later value falls between the operations on the initial value');
   return new Refusal(() => crossed(first, later, replacing, last));
 }
 

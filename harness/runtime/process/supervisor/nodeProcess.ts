@@ -150,7 +150,7 @@ export class NodeProcess {
     // Group first: once it is gone, only strays can spawn more strays.
     if (await within(deathMs, () => this.isGone() && this.strays?.kill() !== false)) return;
     throw new Error(
-      `${this.launch.node} (process group ${this.group}) is still there ${deathMs} ms after SIGKILL`,
+      `${this.launch.node} (process group ${this.group}) is still running ${deathMs} ms after SIGKILL`,
     );
   }
 

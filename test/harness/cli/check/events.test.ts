@@ -76,7 +76,7 @@ describe('npm run check on events of others', () => {
         .join('');
     for (const name of ['value', 'val', 'output', 'arg'])
       assert.equal((await rowOf(file('a.jsonl', events(name)), '--spec', 'register')).valid, false, name);
-    await assert.rejects(check(file('a.jsonl', events('vlaue'))), /a\.jsonl:1: .*unknown property 'vlaue'/);
+    await assert.rejects(check(file('a.jsonl', events('vlaue'))), /a\.jsonl:1: .*unknown field 'vlaue'/);
   });
 
   it('knows calls and returns, however they are called', async () => {

@@ -79,7 +79,7 @@ describe('npm run node', () => {
       ['--model proxy --id 4 --port 0', /--peers is missing: a proxy needs the ports of the nodes behind it/],
       ['--model proxy --id 2 --port 0 --peers 7001,7002', /--id 2 belongs to a node/],
       ['--model raft --id 1 --port 0 --set rads=lease', /did you mean "reads"\?/],
-      ['--model raft --id 1 --port 0 --bug lazines', /unknown bug of raft 'lazines'/],
+      ['--model raft --id 1 --port 0 --bug lazines', /unknown raft bug 'lazines'/],
       ['--model raft --id 1 --port 0 --read-quorum 1', /model raft has no option "r"/],
       ['--model quorum --id 1 --port 0 --peers 7001 --num-nodes 3', /--num-nodes is 3, but .* add up to 2/],
       [

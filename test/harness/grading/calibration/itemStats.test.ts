@@ -16,7 +16,7 @@ describe('the calibration of an item', () => {
     assert.deepEqual([falseFailures, withheld, catches, flaws], [0, 1, ['lost'], []]);
   });
 
-  it('marks an item that blames a right program, or catches nothing', () => {
+  it('marks an item that fails a correct program, or catches no bugs', () => {
     const { flaws } = itemStats('a', [right, wrong], new Map([['late', right]]));
     assert.deepEqual(flaws, ['blames a right program', 'catches nothing']);
   });

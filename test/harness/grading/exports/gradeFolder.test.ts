@@ -28,6 +28,9 @@ describe('the folder of a grading', () => {
       join(folder(), 'gradebook.json'),
       JSON.stringify({ ...book, submissions: [{ name: 'ana' }] }),
     );
-    assert.throws(() => readGradebook(folder()), /is not a valid gradebook: submissions\.0 lacks 'hash'/);
+    assert.throws(
+      () => readGradebook(folder()),
+      /is not a valid gradebook: submissions\.0 is missing 'hash'/,
+    );
   });
 });

@@ -64,18 +64,18 @@ describe('a custom .proto', () => {
       (error) => {
         assert.ok(error instanceof EncodingError);
         assert.deepEqual(error.problems, [
-          'a is int32, and cannot hold k1',
-          'b is bool, and cannot hold 1',
-          'c is one of RED, BLUE, and cannot hold GREEN',
+          'a is int32, which cannot hold k1',
+          'b is bool, which cannot hold 1',
+          'c is one of RED, BLUE, which cannot hold GREEN',
           'd has the message type Inner, so it needs an object',
           'e is repeated, so it needs a list',
-          'f is uint64, and cannot hold -1',
+          'f is uint64, which cannot hold -1',
           'M has no field g (did you mean a?); it has a, b, c, d, e, f',
         ]);
         return true;
       },
     );
-    assert.throws(() => echoed('int32 a = 1;', { a: 2 ** 31 }), /a is int32, and cannot hold 2147483648/);
+    assert.throws(() => echoed('int32 a = 1;', { a: 2 ** 31 }), /a is int32, which cannot hold 2147483648/);
   });
 
   it('may import others, from beside it or from its folder, and what everybody has', () => {

@@ -32,7 +32,10 @@ describe('submission.json', () => {
     assert.deepEqual(manifest, needed);
     assert.equal(where, folder());
     for (const name of ['name', 'model', 'run']) {
-      assert.match(refusalOf({ ...needed, [name]: undefined }), new RegExp(`it lacks '${name}'`));
+      assert.match(
+        refusalOf({ ...needed, [name]: undefined }),
+        new RegExp(`the object is missing '${name}'`),
+      );
     }
   });
 
@@ -67,7 +70,7 @@ describe('submission.json', () => {
       'ports lists 1 ports, but the cluster has 3 nodes',
       'env.ORDEAL_NODE cannot be set',
       'env.ORDEAL_CLUSTER cannot be set: Ordeal uses it to find its processes',
-      'api.operations.reed is not a kind of operation; did you mean read?',
+      'api.operations.reed is not a known operation; did you mean read?',
       'api.operations.cas needs a "method"',
       'api.operations.cas has an unknown placeholder {ky}; did you mean key?',
       'example:',
@@ -86,7 +89,7 @@ describe('submission.json', () => {
       enqueue: { method: 'POST', path: '/queue' },
     });
     for (const part of [
-      'api.operations.raed is not a kind of operation; did you mean read?',
+      'api.operations.raed is not a known operation; did you mean read?',
       'api.operations.read must use {key} in its path or body; otherwise the program never receives it',
       'api.operations.read needs "result"',
       'api.operations.write must use {value}',
@@ -135,7 +138,7 @@ describe('submission.json', () => {
       options: { resolve: 'mine' },
     });
     for (const part of [
-      "has an unknown property 'durabel'; did you mean 'durable'?",
+      "has an unknown field 'durabel'; did you mean 'durable'?",
       'nodes must be a whole number: 3, without quotes',
       'deduplicates must be true or false: false, without quotes',
       'run must be a list: ["python3","node.py","--port","{port}"]',
@@ -236,7 +239,7 @@ describe('submission.json', () => {
         'read.path: there is no method /Proxy/Leer (did you mean /node.Proxy/Leer?); available methods: /node.Proxy/Leer, /node',
         'write.body: Escritura has no field clabe (did you mean clave?); it has clave, valor',
         'write: Respuesta has no field oc (did you mean ok?); it has ok, valor',
-        'dequeue.body: numero is int32, and cannot hold k1',
+        'dequeue.body: numero is int32, which cannot hold k1',
         'dequeue.result: ok has type bool, which cannot hold a written value',
         'dequeue.statuses applies only to HTTP',
         'enqueue.path: /node.Proxy/Seguir is a streaming method',
@@ -289,12 +292,12 @@ describe('submission.json', () => {
       [{ ...needed, readySeconds: '5' }, 'readySeconds must be a number'],
       [{ ...needed, transport: 'tcp' }, 'transport must be one of'],
       [{ ...needed, durable: 'no' }, 'durable must be true or false'],
-      [{ ...needed, ports: [5001, 5001, 5002] }, 'ports must not have the same item twice'],
+      [{ ...needed, ports: [5001, 5001, 5002] }, 'ports must not contain duplicates'],
       [{ ...needed, env: { 'A B': '' } }, 'property name'],
       [{ ...needed, name: 'a\nb' }, 'name must match'],
-      [{ ...needed, rum: 1 }, "unknown property 'rum'"],
+      [{ ...needed, rum: 1 }, "unknown field 'rum'"],
       [{ ...needed, api: { operations: { read: { path: 'no slash' } } } }, 'path must match'],
-      [{ ...needed, leader: {} }, "leader lacks 'run'"],
+      [{ ...needed, leader: {} }, "leader is missing 'run'"],
     ] as const)
       assert.ok(refusalOf(wrong).includes(word), `${word} in ${refusalOf(wrong)}`);
     assert.match(refusalOf('x'.repeat(2 ** 20 + 1)), /1048577 bytes/);

@@ -287,7 +287,7 @@ describe('a run of a submission', () => {
     child.kill('SIGINT');
     const { code, stderr, seconds } = await ended;
     assert.equal(code, 130, stderr);
-    assert.match(stderr, /interrupted while nodes were getting ready/);
+    assert.match(stderr, /interrupted while nodes were starting/);
     assert.ok(seconds < 70);
     for (const file of marks) assert.ok(isGroupGone(Number(readFileSync(file, 'utf8'))));
   });
