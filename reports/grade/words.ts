@@ -91,31 +91,6 @@ const english: GradeWords = {
   },
 };
 
-/** The messages that harness/grading stores in English only. */
-const gradingErrors = translator([
-  ['the run timed out', 'la prueba superó el tiempo límite'],
-  ['no operation succeeded', 'ninguna operación tuvo éxito'],
-  ['cannot unpack the archive: {a}', 'no se puede descomprimir el archivo: {a}'],
-  [
-    'unsupported archive format. Submit a .zip, .tar or .tar.gz file',
-    'formato no admitido. Entrega un archivo .zip, .tar o .tar.gz',
-  ],
-  [
-    'the archive exceeds {1} files or 2 GiB. Submit only the folder of your program',
-    'el archivo comprimido supera los {1} archivos o los 2 GiB. Entrega solo la carpeta de tu programa',
-  ],
-  ['the submission has more than {1} files', 'la entrega tiene más de {1} archivos'],
-  ['{a} is not a valid symbolic link', '{a} no es un enlace simbólico válido'],
-  [
-    '{a} links to {b}, outside the submission. Submit the file itself',
-    '{a} es un enlace a {b}, fuera de la entrega. Incluye el archivo en lugar del enlace',
-  ],
-  [
-    'the {a} program is missing: expected a folder named {b}, or a submission.json with {c}',
-    'falta el programa {a}: se esperaba una carpeta llamada {b} o un submission.json con {c}',
-  ],
-]);
-
 const spanish: GradeWords = {
   of: (points, max) => `${points} de ${max}`.replaceAll('.', ','),
   statuses: {
@@ -136,7 +111,7 @@ const spanish: GradeWords = {
     'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
   sameCause: (title) =>
     `Probablemente tiene la misma causa que «${title}». Corrige eso primero y vuelve a probar.`,
-  said: (text) => es.said(gradingErrors(text)),
+  said: es.said,
   lost: 'Qué corregir',
   earned: 'Puntos obtenidos',
   notTested: 'No se pudo probar la entrega',

@@ -13,7 +13,10 @@ export type Catalog = readonly (readonly [english: string, other: string])[];
 const lengthMax = 1000;
 const gap = /\{([a-z])\}|\{(\d)\}|<([a-z])>/g;
 
-/** Translates line by line, and keeps how far each is indented. */
+/** A heading and the lines indented under it, which are a program's own output. */
+const quotedOutput = /^( *)last lines .*:\n(?!\1 +\(nothing\)$)((?:\1 .*(?:\n|$))+)/gm;
+
+/** Translates line by line, keeping the indentation. */
 export function translator(catalog: Catalog): (text: string) => string {
   const entries = catalog.map(([english, other]) => ({ pattern: patternOf(english), other }));
   const phrase = (text: string): string => {
@@ -27,11 +30,21 @@ export function translator(catalog: Catalog): (text: string) => string {
     }
     return text;
   };
-  return (text) =>
+  const lines = (text: string): string =>
     text
       .split('\n')
       .map((line) => (line.length > lengthMax ? line : line.replace(/\S.*$/, phrase)))
       .join('\n');
+  return (text) => {
+    let translated = '';
+    let from = 0;
+    for (const { 0: whole, 2: output = '', index } of text.matchAll(quotedOutput)) {
+      const end = index + whole.length;
+      translated += lines(text.slice(from, end - output.length)) + output;
+      from = end;
+    }
+    return translated + lines(text.slice(from));
+  };
 }
 
 function patternOf(english: string): RegExp {

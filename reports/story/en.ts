@@ -86,6 +86,7 @@ const killed = ['was down', 'was killed', 'was killed and restarted'] as const;
 
 export const en: Sentences = {
   said: (english) => english,
+  other: (_, explanation) => explanation,
   headline: {
     clean: (operations) => `no violation found in ${plural(operations, 'operation')}`,
     unknown: () => 'verdict unknown',

@@ -1,10 +1,10 @@
 /** Verdicts in Spanish, with the terms used in distributed systems courses: líder, seguidor, quórum, solicitud. */
-import { describeRequest, valueInWords } from '../data/describe.ts';
+import { describeRequest, labelOf, valueInWords } from '../data/describe.ts';
 import { translator } from './catalog.ts';
 import { catalogEs } from './catalogEs.ts';
 import { isRead } from './observations.ts';
 import type { Described, FaultSentence, Sentences } from './sentences.ts';
-import type { Divergence, Observation, StaleRead, WrongSum } from './witness.ts';
+import type { Divergence, Observation, OtherWitness, StaleRead, WrongSum } from './witness.ts';
 
 const anomalyNames = new Map([
   ['stale read', 'lectura obsoleta'],
@@ -18,6 +18,7 @@ const anomalyNames = new Map([
   ['request not rejected', 'solicitud no rechazada'],
 ]);
 
+const said = translator(catalogEs);
 const nodeOf = ({ node }: Observation): string => node ?? 'un nodo';
 const returned = (read: Observation): string => `${nodeOf(read)} devolvió ${valueInWords(read.value)}`;
 
@@ -82,6 +83,17 @@ function witness(seen: Described): string {
   }
 }
 
+/** Names the operations as the diagram labels them. Checkers compose their proofs freely, so those stay in English. */
+function otherAnomaly({ observations }: OtherWitness, explanation: string): string {
+  const [wrong, ...rest] = observations
+    .slice(0, 4)
+    .map((each) => `«${said(labelOf(each.operation.operation, 60))}» en ${nodeOf(each)}`);
+  const proof = `Detalle de la comprobación (en inglés): ${explanation}`;
+  if (wrong === undefined) return proof;
+  const others = `${rest.join(', ')}${observations.length > 4 ? ' y otras operaciones' : ''}`;
+  return `El resultado de ${wrong} ${rest.length > 0 ? `es incompatible con ${others}` : 'es incorrecto'}. ${proof}`;
+}
+
 function fault({
   node,
   phrases: [state, start, restart],
@@ -104,7 +116,8 @@ function fault({
 const killed = ['estaba caído', 'cayó', 'cayó y se reinició'] as const;
 
 export const es: Sentences = {
-  said: translator(catalogEs),
+  said,
+  other: otherAnomaly,
   headline: {
     clean: (operations) => `ninguna violación en ${operations} operaciones`,
     unknown: () => 'resultado desconocido',

@@ -87,7 +87,7 @@ export function describeViolation(
   const { witness } = diagnosis;
   const what =
     witness.kind === 'other'
-      ? capitalised(sentences.said(anomaly.explanation).replace(/\.$/, ''))
+      ? capitalised(sentences.other(witness, anomaly.explanation.replace(/\.$/, '')))
       : sentences.witness(witness);
   return [what, ...describeFault(sentences, diagnosis)].map((text) => `${text}.`).join(' ');
 }

@@ -27,8 +27,9 @@ export const picturesEs: Catalog = [
     'Timeline of the operations around the violation',
     'Línea de tiempo de las operaciones cercanas a la violación',
   ],
-  ['Minimal counterexample for violation {1}', 'Contraejemplo mínimo de la violación {1}'],
-  ['Operations around violation {1}', 'Operaciones alrededor de la violación {1}'],
+  ['Minimal counterexample for <a>', 'Contraejemplo mínimo de <a>'],
+  ['Operations around <a>', 'Operaciones alrededor de <a>'],
+  ['violation {1}', 'la violación {1}'],
   [
     '{1} of {2} operations, one lane per process; they fail the check without the rest of the history.',
     '{1} de {2} operaciones, una fila por cliente. Bastan para demostrar la violación.',
@@ -54,7 +55,7 @@ export const picturesEs: Catalog = [
   ['disk', 'disco'],
   ['slow', 'red lenta'],
   ['flaky', 'red inestable'],
-  ['membership', 'entradas y salidas'],
-  ['rejoin-empty', 'vuelta sin datos'],
-  ['exited', 'terminó solo'],
+  ['membership', 'cambio de miembros'],
+  ['rejoin-empty', 'reinicio sin datos'],
+  ['exited', 'salida inesperada'],
 ];

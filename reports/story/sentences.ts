@@ -6,7 +6,7 @@
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { Cause } from './causes.ts';
 import type { Architecture } from './context.ts';
-import type { Observation, Witness } from './witness.ts';
+import type { Observation, OtherWitness, Witness } from './witness.ts';
 
 /** `isolated` is a partition that leaves the node in a minority. `exited` is a node that exited unexpectedly. */
 export type DescribedFault =
@@ -58,6 +58,8 @@ export interface Sentences {
     readonly violation: (guarantee: string, anomaly: string | undefined, key: string | undefined) => string;
   };
   readonly witness: (witness: Described) => string;
+  /** For any other anomaly, given the checker's own explanation, which is in English. */
+  readonly other: (witness: OtherWitness, explanation: string) => string;
   readonly faults: Readonly<Record<DescribedFault, FaultPhrases>>;
   readonly fault: (fault: FaultSentence) => string;
   readonly causes: Readonly<Record<Cause, { readonly cause: ByArchitecture; readonly fix: ByArchitecture }>>;

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { schemaProblems } from '../../harness/contract/schemas/validate.ts';
 import { profiles } from '../../harness/client/profiles/index.ts';
 import { failureWarnings } from '../../harness/run/failureWarnings.ts';
@@ -8,11 +10,12 @@ import { formProblems, manifestProblems } from '../../harness/targets/submission
 import { readHandwritten } from '../../harness/targets/submission/handwrittenJson.ts';
 import { models } from '../../nodes/index.ts';
 import { translator } from '../../reports/story/catalog.ts';
+import { catalogEs } from '../../reports/story/catalogEs.ts';
 import { es } from '../../reports/story/es.ts';
 
 /** What no Spanish sentence has. */
 const english =
-  /\b(the|is|it|of|and|was|were|with|has|have|by|from|after|before|there|this|that|does|did|not|must|lacks|number|string)\b/;
+  /\b(the|is|it|of|and|was|were|with|has|have|by|from|after|before|there|this|that|does|did|not|must|missing|number|string)\b/;
 
 const failure: NeverReady = {
   place: { node: nodeId(1), number: 1, host: '127.0.0.1', port: 5001, dataDirectory: '/', peers: [] },
@@ -89,6 +92,20 @@ describe('what the harness says in English', () => {
     'numbers in quotes': formProblems({ nodes: '3', durable: 'false', run: 'node x.mjs' }).join('\n'),
     'unknown members': schemaProblems('submission', { name: 'x', modle: 'raft' }).join('\n'),
     'unknown names': manifestProblems(manifest, models).join('\n'),
+    'a wrong api': manifestProblems(
+      {
+        ...{ name: 'x', model: 'raft', run: ['x'], ports: [5001], options: { raeds: 'lease', zzz: 1 } },
+        api: { operations: { raed: {}, write: { path: '/put', body: {} } } },
+      },
+      models,
+    ).join('\n'),
+    'unknown verdicts': [
+      'linearizable: no read returned a value, so nothing is proved',
+      'linearizable: the check ran out of budget',
+      'no-lost-writes: all final reads of k1 failed, so it is unknown whether acknowledged writes survived',
+      'too little to check: no read (3 failed, 0 unknown) or cas (1 failed, 2 unknown) ever succeeded',
+      'expectations: the test is inconclusive: write 1 on k at n1 (process 0, ops 0–1) was rejected (503)',
+    ].join('\n'),
     'no success': failureWarnings(
       [
         { index: 0, timeNs: 0, process: 0, type: 'invoke', f: 'write', value: 1 },
@@ -107,17 +124,25 @@ describe('what the harness says in English', () => {
   it('is said in Spanish whatever it is made of', () => {
     assert.equal(
       es.said('x started, but exited when it received a request (n1 exited with code 1: Error: boom)'),
-      'x arrancó, pero terminó solo cuando se le preguntó (n1 terminó con el código 1: Error: boom)',
+      'x arrancó, pero terminó al recibir una solicitud (n1 terminó con el código 1: Error: boom)',
     );
     assert.equal(
       es.said('x does not handle write and read as submission.json describes'),
-      'x no responde a escrituras ni a lecturas como dice su submission.json',
+      'x no atiende escrituras ni lecturas como indica submission.json',
     );
   });
 
   it('is kept where no catalog has it, as what programs print', () => {
     const printed = "    Error: Cannot find module 'x'\n\n  x";
     assert.equal(es.said(printed), printed);
+  });
+
+  it("leaves a program's output unchanged, even if it resembles a template", () => {
+    const output = '    No such file or directory\n    TypeError: key must be a string';
+    assert.equal(
+      es.said(`  last lines that n1 printed:\n${output}\n  hint: timeout`),
+      `  últimas líneas que escribió n1:\n${output}\n  pista: tiempo de espera agotado`,
+    );
   });
 
   it('has gaps: for text, for numbers, and for phrases that are said elsewhere', () => {
@@ -127,5 +152,43 @@ describe('what the harness says in English', () => {
     ]);
     assert.equal(say('  n1 took 5 s: it was busy'), '  n1 tardó 5 s: estaba ocupado');
     assert.equal(say('n1 took five s: it was busy'), 'n1 took five s: it was busy');
+  });
+});
+
+describe('the Spanish catalog', () => {
+  const gap = /\{[a-z\d]\}|<[a-z]>/g;
+
+  it('has only templates whose words occur in the source', () => {
+    const source = ['harness', 'nodes', 'reports', 'workloads']
+      .flatMap((root) =>
+        readdirSync(root, { recursive: true, encoding: 'utf8' }).map((file) => join(root, file)),
+      )
+      .filter((file) => /\.tsx?$/.test(file) && !/(?:Es|\/es)\.ts$|node_modules/.test(file))
+      .map((file) => readFileSync(file, 'utf8'))
+      .join('\n')
+      .replace(/^\s*(?:\/\/|\/?\*).*$/gm, '')
+      .replace(/\\(['"\\])/g, '$1');
+    // Messages are often assembled from clauses, so each clause is looked up separately.
+    const stale = catalogEs
+      .flatMap(([template]) => template.split(gap))
+      .flatMap((part) => part.split(/[.;:?] /))
+      .map((clause) => clause.replace(/^\W+|\W+$/g, ''))
+      .filter((clause) => !source.includes(clause));
+    assert.deepEqual(stale, []);
+  });
+
+  it('fills only gaps that the English template has', () => {
+    const wrong = catalogEs.filter(([template, spanish]) =>
+      (spanish.match(gap) ?? []).some((name) => !template.includes(name)),
+    );
+    assert.deepEqual(wrong, []);
+  });
+
+  it('has no template that an earlier, more general one hides', () => {
+    const hidden = catalogEs.filter((entry) => {
+      const sample = entry[0].replace(gap, (name) => (/\d/.test(name) ? '7' : 'X'));
+      return es.said(sample) !== translator([entry])(sample);
+    });
+    assert.deepEqual(hidden, []);
   });
 });

@@ -128,6 +128,17 @@ describe('the explanation of a stale read', () => {
     );
   });
 
+  it("names the operations of any other anomaly in Spanish, and quotes the checker's proof", () => {
+    const twice = `
+      p0@n1  |- x: cas 1 2 -|
+      p1@n2                    |- x: cas 1 3 -|
+    `;
+    assert.equal(
+      explain(twice, { language: es }).what,
+      'El resultado de «cas 1 → 3» en n2 es incompatible con «cas 1 → 2» en n1. Detalle de la comprobación (en inglés): as the checker says.',
+    );
+  });
+
   it('fits the advice to the model', () => {
     const fixFor = (model: string): string | undefined =>
       explain(missedWrite, { model, bands: [band('partition', 'n3', 3, 9, 'n5')] }).rows[1]?.text;

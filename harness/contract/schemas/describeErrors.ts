@@ -10,6 +10,7 @@ interface Details {
   readonly missingProperty?: string;
   readonly type?: string | readonly string[];
   readonly limit?: number;
+  readonly pattern?: string;
 }
 
 /** That none of several schemas fits says nothing beside what is wrong with each. All that an object lacks is one problem. */
@@ -54,6 +55,8 @@ function describeError({ params, message, keyword, parentSchema }: ErrorObject):
     case 'maxItems':
     case 'maxLength':
       return `must have at most ${limit} ${partsOf(keyword)}`;
+    case 'pattern':
+      return `must match the pattern ${details.pattern}`;
     case 'uniqueItems':
       return 'must not contain duplicates';
     default:
