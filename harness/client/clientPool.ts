@@ -244,7 +244,7 @@ export class ClientPool {
     this.options.setTimer(number, thread.client.timerNs);
     if (result === null) return;
     const { dispatch, action } = thread;
-    assert(dispatch !== null && action !== null, 'a client completes what its thread invoked');
+    assert(dispatch !== null && action !== null, 'a completion must match the invocation of its thread');
     const { invocation } = dispatch;
     if (result.type === 'ok') {
       thread.results = [...thread.results, result.result];
@@ -293,6 +293,6 @@ export class ClientPool {
 /** The node that the client of a thread asks first. */
 function homeOf(thread: number, nodes: readonly NodeId[]): NodeId {
   const home = nodes[thread % nodes.length];
-  assert(home !== undefined, 'there is at least one node');
+  assert(home !== undefined, 'at least one node is required');
   return home;
 }

@@ -85,7 +85,7 @@ export class Interpreter {
   constructor(options: InterpreterOptions) {
     assert(
       Number.isInteger(options.concurrency) && options.concurrency > 0,
-      'there is at least one client thread',
+      'at least one client thread is required',
     );
     this.concurrency = options.concurrency;
     this.generator = options.generator;
@@ -143,7 +143,7 @@ export class Interpreter {
   complete(thread: number, completion: Completion, nowNs: number): Op {
     this.advance(nowNs);
     const dispatch = this.open[thread];
-    assert(dispatch !== undefined, `thread ${thread} has nothing to complete`);
+    assert(dispatch !== undefined, `thread ${thread} has no pending operation`);
     const { f, key } = dispatch.invocation;
     const op = this.record({
       process: dispatch.process,
@@ -191,7 +191,7 @@ export class Interpreter {
 
   /** A thread that has nothing in flight goes on as another process. */
   renewProcess(thread: number): void {
-    assert(this.free.includes(thread), 'processes are replaced between operations');
+    assert(this.free.includes(thread), 'a process can only be replaced between operations');
     this.processes[thread] = this.processOf(thread) + this.concurrency;
     this.waiting = null;
   }

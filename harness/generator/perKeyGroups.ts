@@ -33,7 +33,7 @@ export interface KeyGroups {
 }
 
 export function perKeyGroups(options: KeyGroups): Generator {
-  assert(options.groups > 0, 'there is at least one group of threads');
+  assert(options.groups > 0, 'at least one group of threads is required');
   // The threads are known, and dealt out, when the first operation is asked for.
   const start: Generator = {
     next: (context) => new Keyed(options, startState(options, context)).next(context),

@@ -42,7 +42,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     type: 'choice',
     choices: ['on', 'off'],
     default: 'on',
-    meaning: 'journal the state; with off, a killed node restarts empty',
+    meaning: 'persist the state in a journal; if off, a killed node restarts empty',
   },
 ];
 

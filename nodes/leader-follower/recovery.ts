@@ -52,7 +52,7 @@ export function recover(init: CoreInit<LeaderFollowerProtocol>): Replica {
   addReplicated(replica, [...replica.replicated]);
   assert(
     options.failover !== 'none' || replica.epoch === 1,
-    'this data comes from a cluster with failover, in which other nodes have led: start it with failover',
+    'this data was written with failover enabled, under another leader: start it with failover',
   );
   return replica;
 }

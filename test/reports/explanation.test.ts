@@ -130,8 +130,8 @@ describe('the explanation of a stale read', () => {
 
   it("names the operations of any other anomaly in Spanish, and quotes the checker's proof", () => {
     const twice = `
-      p0@n1  |- x: cas 1 2 -|
-      p1@n2                    |- x: cas 1 3 -|
+      p0@n1  |- x: cas [1,2] -|
+      p1@n2                      |- x: cas [1,3] -|
     `;
     assert.equal(
       explain(twice, { language: es }).what,
