@@ -5,7 +5,7 @@ import { benchCases } from './cases.ts';
 
 export function measure({ name, place, part }: RoundOrder): Measured | null {
   const benchCase = benchCases.find((candidate) => candidate.name === name);
-  if (!benchCase) throw new RangeError(`there is no case ${name}`);
+  if (!benchCase) throw new RangeError(`unknown case ${name}`);
   if (part === 'files') {
     benchCase.makeFiles?.(place);
     return null;
