@@ -1,7 +1,9 @@
 /** The two phases of a benchmark: all subjects in virtual time, in parallel; then a shortlist on real processes, one at a time. */
 import { dirname } from 'node:path';
+import { benchJobProgram } from '../build/processes.ts';
 import type { Measured } from '../contract/bench.ts';
 import { HarnessError } from '../contract/exit.ts';
+import { runInPool } from '../engine/workerPool.ts';
 import type { BenchFolder } from './folder.ts';
 import { realSeconds, secondsOf, simSeconds, type Step } from './plan/duration.ts';
 import type { BenchPlan } from './plan/plan.ts';
@@ -9,7 +11,7 @@ import { shortlistOf, shortlistSize } from './plan/shortlist.ts';
 import { measureOnProcesses } from './processes/measureOnProcesses.ts';
 import { recommend } from './recommendations.ts';
 import { subjectResults, type Measurements, type PhaseResults } from './results.ts';
-import { measureInJobs } from './simulated/jobs.ts';
+import type { SimTask } from './simulated/benchSimMain.ts';
 import type { BenchSteps } from './steps.ts';
 
 export interface Measuring {
@@ -58,12 +60,12 @@ async function simulate(
   const report = (): void => steps.start(`in virtual time: ${measured.size} of ${subjects.length} measured`);
   report();
   try {
-    await measureInJobs({
-      config,
-      subjects: pending,
-      jobs,
+    await runInPool<SimTask, Measured>({
+      program: await benchJobProgram(),
+      workers: Math.min(jobs, pending.length),
+      tasks: pending.map((subject) => ({ config, subject })).values(),
       signal,
-      onMeasured: ({ name }, results) => {
+      onResult: (results, { subject: { name } }) => {
         steps.finish(`sim ${name}`, results, jobs);
         measured.set(name, results);
         if (measured.size < subjects.length) report();

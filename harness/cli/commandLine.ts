@@ -5,7 +5,7 @@
 import type { Command } from 'commander';
 import { CommanderError } from 'commander';
 import { legible } from '../../reports/data/text.ts';
-import { exitCodes, HarnessError, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
+import { exitCodes, HarnessError, Interrupted, ProgramError, UsageError, stackOf } from '../contract/exit.ts';
 import { correctedLine } from './forgottenDashes.ts';
 import { release } from '../build/release.ts';
 import { spelled } from './spelling.ts';
@@ -29,8 +29,7 @@ function report(error: unknown): number {
     process.stderr.write(`error: system call failed: ${legible(error.message)}\n`);
     return exitCodes.harness;
   }
-  const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  process.stderr.write(`error: this is a bug in Ordeal; please report it:\n${legible(detail)}\n`);
+  process.stderr.write(`error: this is a bug in Ordeal; please report it:\n${legible(stackOf(error))}\n`);
   return exitCodes.harness;
 }
 

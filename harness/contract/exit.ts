@@ -42,3 +42,8 @@ export class Interrupted extends HarnessError {
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+/** The stack trace of what was thrown, for reporting a bug in Ordeal. */
+export function stackOf(error: unknown): string {
+  return error instanceof Error ? (error.stack ?? error.message) : String(error);
+}

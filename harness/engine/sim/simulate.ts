@@ -1,14 +1,16 @@
 /** Runs a campaign: many seeds in virtual time, each checked like a real run. */
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
+import { simJobProgram } from '../../build/processes.ts';
 import { release } from '../../build/release.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { Tally } from '../../runtime/sim/summary.ts';
 import type { Trial } from '../../runtime/sim/trial.ts';
+import { runInPool } from '../workerPool.ts';
 import { campaignOf, simDefaults, type CampaignOptions } from './campaign.ts';
-import { runSeeds } from './jobs.ts';
 import { simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { seedsOfShard } from './shards.ts';
+import type { Batch } from './simMain.ts';
 
 /** The flags of `sim` in camel case, plus `signal` and `onProgress`. */
 export interface SimOptions extends Partial<CampaignOptions> {
@@ -48,6 +50,9 @@ export const simBounds = {
 /** The upper bound of `timeLimit` and `faultInterval`. */
 export const simSecondsMax = 3600;
 
+/** Small enough for steady progress reports, large enough that workers rarely wait for the parent. */
+const seedsPerBatch = 8;
+
 /** Rejects with UsageError for invalid options. A violation is a result, not an error. */
 export async function simulate(options: SimOptions): Promise<SimResult> {
   validate(options);
@@ -73,20 +78,29 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
       elapsedMs: performance.now() - startedMs,
     });
   report();
-  await runSeeds({
-    options: flags,
-    seeds: range,
-    jobs: jobs ?? availableParallelism(),
+  await runInPool<Batch, readonly Trial[]>({
+    program: await simJobProgram(),
+    workers: Math.min(jobs ?? availableParallelism(), Math.ceil(range.count / seedsPerBatch)),
+    tasks: batchesOf(flags, range),
     signal: signal ?? new AbortController().signal,
-    onTrial: (trial) => {
-      tally.add(trial);
-      if (shard !== undefined) trials.push(trial);
-      report();
+    onResult: (batch) => {
+      for (const trial of batch) {
+        tally.add(trial);
+        if (shard !== undefined) trials.push(trial);
+        report();
+      }
     },
   });
   const seedsPerMinute = Math.round((tally.seeds / (performance.now() - startedMs)) * 60_000);
   const result = simResultOf(tally.summary(), seedsPerMinute, flags);
   return shard ? { ...result, shard: { ...shard, release: release(), flags, seeds: all, trials } } : result;
+}
+
+function* batchesOf(options: CampaignOptions, { first, count }: SeedRange): Generator<Batch> {
+  for (let done = 0; done < count; done += seedsPerBatch) {
+    const length = Math.min(seedsPerBatch, count - done);
+    yield { options, seeds: Array.from({ length }, (_, at) => first + done + at) };
+  }
 }
 
 function validate(options: SimOptions): void {
