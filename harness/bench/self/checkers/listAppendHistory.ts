@@ -3,11 +3,11 @@
  * few keys are in use at any time, and one that was appended to often enough is replaced by a new one, so that lists
  * stay short however long the history is.
  */
-import { createPrng, type Prng } from '../../../../nodes/kernel/prng.ts';
-import type { History } from '../../../history/columns/history.ts';
-import { takeTurns, type Behaviour } from './clients.ts';
-import { EventRecorder } from './eventRecorder.ts';
-import type { PlantedCycle, Transaction } from './plantedCycles.ts';
+import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { invokeType, okType } from '../../../history/columns/events.ts';
+import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
+import { record, takeTurns, transactionId } from './clients.ts';
+import type { PlantedCycle } from './plantedCycles.ts';
 
 export interface ListAppendLoad {
   readonly transactions: number;
@@ -15,14 +15,6 @@ export interface ListAppendLoad {
   readonly seed: number;
   /** In the middle of the history these transactions happen too, on keys and by clients of their own. */
   readonly planted?: PlantedCycle;
-}
-
-/** The history; deterministic. O(length of what is read). */
-export function listAppendHistory(load: ListAppendLoad): History {
-  const prng = createPrng(load.seed).fork('list-append');
-  const store = new Lists(load, prng);
-  takeTurns(prng.fork('turns'), load.clients, load.transactions, store);
-  return store.recorder.history();
 }
 
 const keysInUse = 10;
@@ -35,84 +27,64 @@ interface Micro {
   readonly element: number;
 }
 
-class Lists implements Behaviour {
-  readonly recorder: EventRecorder;
-  private readonly load: ListAppendLoad;
-  private readonly prng: Prng;
-  private readonly txn: number;
-  private readonly inUse = Array.from({ length: keysInUse }, (_, key) => key);
-  private keyCount = keysInUse;
-  /** By key: how many appends were invoked; and the elements of the list, with commas between them. */
-  private readonly appends: number[] = Array.from({ length: keysInUse }, () => 0);
-  private readonly elements: string[] = Array.from({ length: keysInUse }, () => '');
-  /** By client: what it asked, and the answer's id. */
-  private readonly asked: (readonly Micro[])[] = [];
-  private readonly answer: Int32Array;
-  private untilPlanted: number;
+/** The history; deterministic. O(length of what is read). */
+export function listAppendHistory({ transactions, clients, seed, planted }: ListAppendLoad): History {
+  const prng = createPrng(seed).fork('list-append');
+  const builder = new HistoryBuilder(2 * (transactions + microsMax));
+  const f = builder.fNames.idOf('txn');
+  const inUse = Array.from({ length: keysInUse }, (_, key) => key);
+  // By key: how many appends were invoked; and the elements of the list, separated by commas.
+  const appends = inUse.map(() => 0);
+  const lists = inUse.map(() => '');
+  let untilPlanted = transactions >> 1;
 
-  constructor(load: ListAppendLoad, prng: Prng) {
-    this.load = load;
-    this.prng = prng;
-    this.recorder = new EventRecorder(load.transactions + microsMax);
-    this.txn = this.recorder.builder.fNames.idOf('txn');
-    this.answer = new Int32Array(load.clients);
-    this.untilPlanted = load.transactions >> 1;
-  }
-
-  invoke(client: number): void {
-    if (this.untilPlanted-- === 0) this.plant();
-    const micros = Array.from({ length: this.prng.int(1, microsMax + 1) }, () => this.draw());
-    this.asked[client] = micros;
-    const texts = micros.map(({ key, element }) =>
-      element === 0 ? `["r",${key},null]` : `["append",${key},${element}]`,
-    );
-    this.recorder.invoke(client, this.txn, this.idOf(texts));
-  }
-
-  takeEffect(client: number): void {
-    const texts = (this.asked[client] ?? []).map(({ key, element }) => {
-      const before = this.elements[key] ?? '';
-      if (element === 0) return `["r",${key},[${before}]]`;
-      this.elements[key] = before === '' ? String(element) : `${before},${element}`;
-      return `["append",${key},${element}]`;
-    });
-    this.answer[client] = this.idOf(texts);
-  }
-
-  complete(client: number): void {
-    this.recorder.ok(client, this.txn, this.answer[client] ?? 0);
-  }
-
-  private draw(): Micro {
-    const place = this.prng.int(0, keysInUse);
-    const key = this.inUse[place] ?? 0;
-    if (this.prng.chance(0.5)) return { key, element: 0 };
-    const element = (this.appends[key] ?? 0) + 1;
-    this.appends[key] = element;
+  const draw = (): Micro => {
+    const slot = prng.int(0, keysInUse);
+    const key = inUse[slot] ?? 0;
+    if (prng.chance(0.5)) return { key, element: 0 };
+    const element = (appends[key] = (appends[key] ?? 0) + 1);
     if (element === appendsPerKey) {
-      this.inUse[place] = this.keyCount++;
-      this.appends.push(0);
-      this.elements.push('');
+      inUse[slot] = appends.length;
+      appends.push(0);
+      lists.push('');
     }
     return { key, element };
-  }
+  };
+  const perform = (micro: Micro): string => {
+    const { key, element } = micro;
+    if (element > 0) lists[key] += lists[key] === '' ? String(element) : `,${element}`;
+    return textOf(micro, `[${lists[key]}]`);
+  };
 
-  private plant(): void {
-    let client = this.load.clients;
-    const record = (type: 'invoke' | 'ok', by: number, micros: Transaction): void => {
-      const told = micros.map(([f, key, value]) => [f, key, f === 'r' && type === 'invoke' ? null : value]);
-      this.recorder[type](by, this.txn, this.recorder.builder.values.idOf(told));
+  return takeTurns(builder, prng, { clients, operations: transactions }, () => {
+    if (untilPlanted-- === 0 && planted !== undefined) plant(builder, f, planted, clients);
+    const micros = Array.from({ length: prng.int(1, microsMax + 1) }, draw);
+    const request = micros.map((micro) => textOf(micro, 'null'));
+    return {
+      f,
+      input: transactionId(builder, request),
+      apply: () => transactionId(builder, micros.map(perform)),
     };
-    for (const round of this.load.planted?.rounds ?? []) {
-      for (const [at, micros] of round.entries()) record('invoke', client + at, micros);
-      for (const [at, micros] of round.entries()) record('ok', client + at, micros);
-      client += round.length;
-    }
-  }
+  });
+}
 
-  /** The id of a transaction whose micro-operations are in canonical text, and so is the whole of it. */
-  private idOf(micros: readonly string[]): number {
-    const bytes = Buffer.from(`[${micros.join()}]`, 'latin1');
-    return this.recorder.builder.values.idOfCanonical(bytes, 0, bytes.length);
+/** `seen` is the JSON of what a read returned. */
+function textOf({ key, element }: Micro, seen: string): string {
+  return element === 0 ? `["r",${key},${seen}]` : `["append",${key},${element}]`;
+}
+
+function plant(builder: HistoryBuilder, f: number, { rounds }: PlantedCycle, firstClient: number): void {
+  let client = firstClient;
+  for (const round of rounds) {
+    for (const type of [invokeType, okType] as const)
+      for (const [at, micros] of round.entries()) {
+        const sent = micros.map(([kind, key, value]) => [
+          kind,
+          key,
+          kind === 'r' && type === invokeType ? null : value,
+        ]);
+        record(builder, type, client + at, { f }, builder.values.idOf(sent));
+      }
+    client += round.length;
   }
 }

@@ -4,8 +4,13 @@
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 
-/** Micro-operations as they were answered. */
-export type Transaction = readonly (readonly [f: 'append' | 'r', key: 'x' | 'y' | 'z' | 'u', value: Json])[];
+type Key = 'x' | 'y';
+/** A micro-operation, as in a response. */
+type Micro = readonly [f: 'append' | 'r', key: Key, value: Json];
+type Transaction = readonly Micro[];
+
+const append = (key: Key, element: number): Micro => ['append', key, element];
+const read = (key: Key, list: number[]): Micro => ['r', key, list];
 
 export interface PlantedCycle {
   readonly kind: string;
@@ -19,21 +24,10 @@ export const plantedCycles: readonly PlantedCycle[] = [
     kind: 'G0',
     rounds: [
       [
-        [
-          ['append', 'x', 1],
-          ['append', 'y', 1],
-        ],
-        [
-          ['append', 'x', 2],
-          ['append', 'y', 2],
-        ],
+        [append('x', 1), append('y', 1)],
+        [append('x', 2), append('y', 2)],
       ],
-      [
-        [
-          ['r', 'x', [1, 2]],
-          ['r', 'y', [2, 1]],
-        ],
-      ],
+      [[read('x', [1, 2]), read('y', [2, 1])]],
     ],
   },
   {
@@ -41,14 +35,8 @@ export const plantedCycles: readonly PlantedCycle[] = [
     kind: 'G1c',
     rounds: [
       [
-        [
-          ['append', 'x', 1],
-          ['r', 'y', [1]],
-        ],
-        [
-          ['append', 'y', 1],
-          ['r', 'x', [1]],
-        ],
+        [append('x', 1), read('y', [1])],
+        [append('y', 1), read('x', [1])],
       ],
     ],
   },
@@ -57,34 +45,17 @@ export const plantedCycles: readonly PlantedCycle[] = [
     kind: 'G-single',
     rounds: [
       [
-        [
-          ['r', 'x', []],
-          ['r', 'y', [1]],
-        ],
-        [
-          ['append', 'x', 1],
-          ['append', 'y', 1],
-        ],
+        [read('x', []), read('y', [1])],
+        [append('x', 1), append('y', 1)],
       ],
-      [[['r', 'x', [1]]]],
+      [[read('x', [1])]],
     ],
   },
   {
     // Two readers see two independent appends in opposite orders (a long fork).
     kind: 'G-nonadjacent',
     rounds: [
-      [
-        [
-          ['r', 'x', []],
-          ['r', 'y', [1]],
-        ],
-        [['append', 'x', 1]],
-        [
-          ['r', 'x', [1]],
-          ['r', 'y', []],
-        ],
-        [['append', 'y', 1]],
-      ],
+      [[read('x', []), read('y', [1])], [append('x', 1)], [read('x', [1]), read('y', [])], [append('y', 1)]],
     ],
   },
   {
@@ -92,26 +63,15 @@ export const plantedCycles: readonly PlantedCycle[] = [
     kind: 'G2-item',
     rounds: [
       [
-        [
-          ['r', 'x', []],
-          ['append', 'y', 1],
-        ],
-        [
-          ['r', 'y', []],
-          ['append', 'x', 1],
-        ],
+        [read('x', []), append('y', 1)],
+        [read('y', []), append('x', 1)],
       ],
-      [
-        [
-          ['r', 'x', [1]],
-          ['r', 'y', [1]],
-        ],
-      ],
+      [[read('x', [1]), read('y', [1])]],
     ],
   },
   {
     // A stale read: serializable, but against real time.
     kind: 'G-single-realtime',
-    rounds: [[[['append', 'x', 1]]], [[['r', 'x', []]]], [[['r', 'x', [1]]]]],
+    rounds: [[[append('x', 1)]], [[read('x', [])]], [[read('x', [1])]]],
   },
 ];
