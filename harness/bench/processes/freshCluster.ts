@@ -1,10 +1,10 @@
 /** Starts a new cluster for each measurement, so that no state carries over to the next. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
+import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
 import type { System } from '../system.ts';
 import { Unresponsive } from '../unresponsive.ts';
@@ -41,31 +41,32 @@ export async function withFreshCluster<T>(
 ): Promise<T> {
   const { target, model, config, network } = system;
   const { nodes, entrances, fronts } = rosterOf(model, config.options, config.nodes);
-  const folder = mkdtempSync(join(parent, 'bench-cluster-'));
-  let running: RunningSystem | undefined;
-  try {
-    running = await target.start({ ...config, seed, latency: network.name }, { folder, signal });
-    const leader = await waitForLeader(system, running, nodes, signal);
-    return await use({
-      running,
-      folder,
-      entrances: leader === null || fronts.length > 0 ? entrances : [leader],
-    });
-  } finally {
-    await Promise.resolve(running?.close()).finally(() => rmSync(folder, { recursive: true, force: true }));
-  }
+  return withTemporaryFolder(resolve(parent, 'bench-cluster-'), async (folder) => {
+    const running = await target.start({ ...config, seed, latency: network.name }, { folder, signal });
+    try {
+      const leader = await waitForLeader(system, running, nodes, signal);
+      return await use({
+        running,
+        folder,
+        entrances: leader === null || fronts.length > 0 ? entrances : [leader],
+      });
+    } finally {
+      await running.close();
+    }
+  });
 }
 
 /** Null for a system that does not report a leader. */
-async function waitForLeader(
-  { profile }: System,
+export async function waitForLeader(
+  { profile }: Pick<System, 'profile'>,
   running: RunningSystem,
   nodes: readonly NodeId[],
   signal: AbortSignal,
+  timeoutMs = electionMs,
 ): Promise<NodeId | null> {
   if (profile.leader === undefined) return null;
   const client = await running.connect();
-  const deadlineMs = performance.now() + electionMs;
+  const deadlineMs = performance.now() + timeoutMs;
   try {
     while (performance.now() < deadlineMs) {
       for (const node of nodes) {
@@ -79,5 +80,5 @@ async function waitForLeader(
   } finally {
     client.close();
   }
-  throw new Unresponsive(`no leader was elected within ${electionMs / 1000} s`);
+  throw new Unresponsive(`no leader was elected within ${timeoutMs / 1000} s`);
 }

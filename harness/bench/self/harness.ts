@@ -4,6 +4,7 @@
  */
 import autocannon from 'autocannon';
 import { join } from 'node:path';
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { HttpClient } from '../../runtime/process/httpClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
@@ -13,10 +14,11 @@ import { HarnessError } from '../../contract/exit.ts';
 import { HistoryWriter } from '../../history/historyWriter.ts';
 import { Runner } from '../../run/runner.ts';
 import { planRun, type Plan } from '../../engine/plan.ts';
+import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
+import { waitForLeader } from '../processes/freshCluster.ts';
 import { median } from '../statistics/median.ts';
 import { keyOf, mixedLoad, valueOf } from './mixedLoad.ts';
-import { withScratchFolder } from './scratchFolder.ts';
 
 export interface HarnessSettings {
   readonly rounds: number;
@@ -72,7 +74,9 @@ export async function benchHarness(settings: HarnessSettings): Promise<HarnessSu
       set: ['electionTimeoutMs=1000'],
     }),
   );
-  return summaryOf(await withScratchFolder((folder) => runRounds({ ...settings, ...plan, folder })));
+  return summaryOf(
+    await withTemporaryFolder('ordeal-bench-', (folder) => runRounds({ ...settings, ...plan, folder })),
+  );
 }
 
 export function summaryOf(rounds: readonly HarnessRound[]): HarnessSummary {
@@ -89,7 +93,8 @@ async function runRounds(settings: RoundsSettings): Promise<readonly HarnessRoun
     const rounds: HarnessRound[] = [];
     for (let number = 0; rounds.length < settings.rounds; number++) {
       signal.throwIfAborted();
-      const leader = await findLeader(cluster, client);
+      const leader = await waitForLeader(settings, running, cluster.nodes, signal, electionMs);
+      if (leader === null) throw new HarnessError('the cluster does not report its leader');
       const before = await syncsOf(cluster, client, leader);
       const driven = await drive({
         ...settings,
@@ -117,23 +122,8 @@ async function runRounds(settings: RoundsSettings): Promise<readonly HarnessRoun
   }
 }
 
-type Leader = ProcessCluster['nodes'][number];
-
-async function findLeader(cluster: ProcessCluster, client: HttpClient): Promise<Leader> {
-  const deadlineMs = performance.now() + electionMs;
-  while (performance.now() < deadlineMs) {
-    for (const node of cluster.nodes) {
-      const outcome = await client.send(cluster.endpoint(node), { method: 'GET', path: '/leader' }, 1000);
-      const { leader } = (outcome.kind === 'answer' ? outcome.body : {}) as { leader?: Leader | null };
-      if (leader) return leader;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
-  throw new HarnessError(`no leader was elected within ${electionMs / 1000} s`);
-}
-
 /** Completed fdatasyncs of a node since it started. */
-async function syncsOf(cluster: ProcessCluster, client: HttpClient, node: Leader): Promise<number> {
+async function syncsOf(cluster: ProcessCluster, client: HttpClient, node: NodeId): Promise<number> {
   const outcome = await client.send(cluster.endpoint(node), { method: 'GET', path: '/status' }, 5000);
   if (outcome.kind !== 'answer') throw new HarnessError(`${node} did not return its status: ${outcome.kind}`);
   return (outcome.body as unknown as { host: { journal: { syncs: number } } }).host.journal.syncs;

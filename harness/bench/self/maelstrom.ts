@@ -8,9 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { HarnessError } from '../../contract/exit.ts';
 import type { CarriedMessage } from '../../contract/carriedMessage.ts';
 import { runPaths } from '../../run/runFolder.ts';
+import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { dialects } from '../../targets/maelstrom/dialects.ts';
 import { startMaelstrom, type StartedProgram } from '../../targets/maelstrom/start.ts';
-import { withScratchFolder } from './scratchFolder.ts';
 
 export interface MaelstromBenchSettings {
   readonly nodes: number;
@@ -53,8 +53,12 @@ export async function benchMaelstrom(
   settings: Omit<MaelstromBenchSettings, 'folder'>,
 ): Promise<MaelstromBenchSummary> {
   const { nodes, latencyMs } = settings;
-  const throughput = await withScratchFolder((folder) => measureThroughput({ ...settings, folder }));
-  const exactness = await withScratchFolder((folder) => measureExactness({ ...settings, folder }));
+  const throughput = await withTemporaryFolder('ordeal-bench-', (folder) =>
+    measureThroughput({ ...settings, folder }),
+  );
+  const exactness = await withTemporaryFolder('ordeal-bench-', (folder) =>
+    measureExactness({ ...settings, folder }),
+  );
   return { nodes, latencyMs, ...throughput, ...exactness, messagesPerSecondAim: 20_000, lateMsAim: 5 };
 }
 

@@ -1,12 +1,13 @@
 /** `npm run jepsen -- doctor`: what this machine has, and what follows from it for runs and tests. */
-import { closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync, existsSync } from 'node:fs';
+import { closeSync, fdatasyncSync, openSync, writeSync, existsSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { faketimeLibrary } from '../../runtime/process/faketime.ts';
 import { freePort } from '../../runtime/process/freePort.ts';
 import { whyNoNamespaces, whyNoSandbox } from '../../runtime/netns/machine.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
+import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { databases } from '../../targets/database/index.ts';
 import { installLine, versionOf } from '../../targets/database/installed.ts';
 import type { Database } from '../../targets/database/database.ts';
@@ -51,8 +52,8 @@ async function examine(): Promise<readonly Finding[]> {
     nodeVersion(),
     cores(),
     load(),
-    syncLatency(tmpdir()),
-    syncLatency(process.cwd()),
+    await syncLatency(tmpdir()),
+    await syncLatency(process.cwd()),
     await ports(),
     processFiles(),
     ...programs.map(program),
@@ -96,10 +97,11 @@ function load(): Finding {
 }
 
 /** Median of some real ones: every acknowledged write of a node waits for one. */
-function syncLatency(folder: string): Finding {
+async function syncLatency(folder: string): Promise<Finding> {
   const name = `fdatasync in ${folder} (ms)`;
   try {
-    const value = Math.round(medianSyncMs(folder) * 100) / 100;
+    const ms = await withTemporaryFolder(resolve(folder, '.ordeal-doctor-'), medianSyncMs);
+    const value = Math.round(ms * 100) / 100;
     const isSlow = value > slowSyncMs;
     const so = isSlow ? 'a slow disk: writes will be slow' : 'the minimum latency of a durable write';
     return { name, value, state: isSlow ? 'note' : 'good', so };
@@ -108,21 +110,16 @@ function syncLatency(folder: string): Finding {
   }
 }
 
-function medianSyncMs(parent: string): number {
-  const folder = mkdtempSync(join(parent, '.ordeal-doctor-'));
-  try {
-    const file = openSync(join(folder, 'probe'), 'a');
-    const timesMs = Array.from({ length: syncCount }, () => {
-      const startedMs = performance.now();
-      writeSync(file, 'x'.repeat(256));
-      fdatasyncSync(file);
-      return performance.now() - startedMs;
-    });
-    closeSync(file);
-    return timesMs.sort((left, right) => left - right)[syncCount / 2] ?? 0;
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+function medianSyncMs(folder: string): number {
+  const file = openSync(join(folder, 'probe'), 'a');
+  const timesMs = Array.from({ length: syncCount }, () => {
+    const startedMs = performance.now();
+    writeSync(file, 'x'.repeat(256));
+    fdatasyncSync(file);
+    return performance.now() - startedMs;
+  });
+  closeSync(file);
+  return timesMs.sort((left, right) => left - right)[syncCount / 2] ?? 0;
 }
 
 async function ports(): Promise<Finding> {

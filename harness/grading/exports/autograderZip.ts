@@ -1,12 +1,12 @@
 /** Packs a Gradescope autograder: its scripts, the rubric and this release of Ordeal. */
 import { execFileSync } from 'node:child_process';
-import { createWriteStream, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { createWriteStream, existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { projectFile } from '../../build/projectFile.ts';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
+import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { loadRubric } from '../rubrics/select.ts';
 import { autograder } from './autograder.ts';
 
@@ -20,17 +20,14 @@ export interface AutograderOptions {
 /** Returns the absolute path of the zip. Throws UsageError for an invalid rubric. */
 export async function exportAutograder({ rubric, language, out }: AutograderOptions): Promise<string> {
   const files = autograder({ rubric: rubric === undefined ? undefined : loadRubric(rubric), language });
-  const temporary = mkdtempSync(join(tmpdir(), 'ordeal-export-'));
-  try {
+  await withTemporaryFolder('ordeal-export-', async (temporary) => {
     const zip = new ZipFile();
     for (const [name, text] of Object.entries(files))
       zip.addBuffer(Buffer.from(text), name, { mode: name.endsWith('.yaml') ? 0o644 : 0o755 });
     zip.addFile(packRelease(temporary), 'ordeal.tgz');
     zip.end();
     await pipeline(zip.outputStream, createWriteStream(out));
-  } finally {
-    rmSync(temporary, { recursive: true, force: true });
-  }
+  });
   return resolve(out);
 }
 

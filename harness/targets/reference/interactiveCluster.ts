@@ -1,7 +1,4 @@
 /** Starts a reference cluster in a temporary folder and attaches a console to it, for `ordeal cluster`. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import { processProgram } from '../../build/processes.ts';
@@ -11,6 +8,7 @@ import { networkNamed } from '../../latency/networks.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import { ClusterConsole } from '../../runtime/process/console.ts';
 import { startCluster, type ProcessCluster } from '../../runtime/process/processCluster.ts';
+import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { referenceProgram } from './program.ts';
 
 export interface InteractiveOptions extends Pick<RunConfig, 'nodes' | 'options' | 'bug'> {
@@ -32,8 +30,7 @@ export async function withInteractiveCluster(
 ): Promise<void> {
   const config = { nodes, options, seed: 1, bug };
   const { all, fronts } = rosterOf(model, options, nodes);
-  const folder = mkdtempSync(join(tmpdir(), 'ordeal-cluster-'));
-  try {
+  await withTemporaryFolder('ordeal-cluster-', async (folder) => {
     const cluster = await startCluster({
       ...(latency !== undefined && { latency: networkNamed(latency) }),
       ...(basePort !== undefined && { basePort }),
@@ -56,7 +53,5 @@ export async function withInteractiveCluster(
       console?.close();
       await cluster.close();
     }
-  } finally {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  }
+  });
 }

@@ -1,13 +1,12 @@
 /** Runs one reference node in this process, for `ordeal node`. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { folderDisk } from '../../../nodes/host/disk.ts';
 import { JournalCorrupt } from '../../../nodes/host/journalFormat.ts';
 import { PortInUse, startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { makeFolder } from '../../run/makeFolder.ts';
+import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 
 export interface StandaloneNode extends Omit<Parameters<typeof startNode<Protocol>>[0], 'disk' | 'onFatal'> {
   /** The folder of the journal. Without it a temporary folder is used, and removed afterwards. */
@@ -24,8 +23,7 @@ export async function runStandaloneNode({
   onStarted,
   ...settings
 }: StandaloneNode): Promise<void> {
-  const folder = data === undefined ? mkdtempSync(join(tmpdir(), 'ordeal-node-')) : createFolder(data);
-  try {
+  const runIn = async (folder: string): Promise<void> => {
     const outcome = await new Promise<RunningNode<Protocol> | Error>((end) => {
       startNode({ ...settings, disk: folderDisk(folder), onFatal: end }).then((node) => {
         onStarted(node, folder);
@@ -34,9 +32,8 @@ export async function runStandaloneNode({
     });
     if (outcome instanceof Error) throw explained(outcome, folder);
     await outcome.stop();
-  } finally {
-    if (data === undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  }
+  };
+  await (data === undefined ? withTemporaryFolder('ordeal-node-', runIn) : runIn(createFolder(data)));
 }
 
 function createFolder(name: string): string {

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { resolve } from 'node:path';
 import { UsageError } from '../../../contract/exit.ts';
-import { withScratchFolder } from '../scratchFolder.ts';
+import { withTemporaryFolder } from '../../../runtime/temporaryFolder.ts';
 import { benchCases, growths } from './cases.ts';
 import { runCase, type CaseSummary, type RoundSettings } from './rounds.ts';
 import { growthOf, type Growth } from './table.ts';
@@ -41,7 +41,7 @@ export async function benchCheckers(settings: CheckersSettings): Promise<Checker
       `no case matches '${only}'. Cases: ${benchCases.map(({ name }) => name).join(', ')}`,
     );
   const cases: CaseSummary[] = [];
-  await withScratchFolder(async (folder) => {
+  await withTemporaryFolder('ordeal-bench-', async (folder) => {
     const place = { folder, ...(histories !== undefined && { histories: resolve(histories) }) };
     for (const benchCase of selected) {
       if (benchCase.needsHistories && histories === undefined) {
