@@ -10,10 +10,10 @@
  *     environment.json   machine, commit and time
  *   runs/latest-bench    → the newest
  */
-import { appendFileSync, existsSync, readFileSync, realpathSync, truncateSync } from 'node:fs';
+import { appendFileSync, existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
-import { newFolder, writeWhole } from '../run/runFolder.ts';
+import { newFolder, writeWhole, recoverLines } from '../run/runFolder.ts';
 import type { BenchConfig } from './config.ts';
 
 const journalName = 'journal.jsonl';
@@ -94,23 +94,17 @@ export class BenchFolder {
   }
 }
 
-/** Truncates a last line that is incomplete because the benchmark was killed; that step is measured again. */
+/** A step whose line is incomplete, because the benchmark was killed, is measured again. */
 function readJournal(file: string): { readonly head: Head; readonly entries: readonly Entry[] } {
-  const text = readFileSync(file, 'utf8');
-  const whole = text.slice(0, text.lastIndexOf('\n') + 1);
-  if (whole.length < text.length) truncateSync(file, Buffer.byteLength(whole));
-  const [head, ...entries] = whole
-    .split('\n')
-    .slice(0, -1)
-    .map((line, at) => {
-      try {
-        return JSON.parse(line) as unknown;
-      } catch {
-        throw new UsageError(
-          `${file}:${at + 1} is corrupt, so the benchmark cannot be resumed. Start a new one`,
-        );
-      }
-    });
+  const [head, ...entries] = recoverLines(file).map((line, at) => {
+    try {
+      return JSON.parse(line) as unknown;
+    } catch {
+      throw new UsageError(
+        `${file}:${at + 1} is corrupt, so the benchmark cannot be resumed. Start a new one`,
+      );
+    }
+  });
   if ((head as Partial<Head> | undefined)?.version !== 1)
     throw new UsageError(`${file} is not a benchmark journal that this version of Ordeal can resume`);
   return { head: head as Head, entries: entries as Entry[] };

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { CarriedMessage } from '../contract/carriedMessage.ts';
 import type { FindMessages } from '../../reports/messages/transit.ts';
+import { orElse } from '../contract/orElse.ts';
 
 /** A picture of more is none. */
 const foundMax = 20_000;
@@ -9,12 +10,8 @@ const timeAt = '{"timeNs":'.length;
 
 /** Undefined where nothing was written down. */
 export function messagesIn(file: string): FindMessages | undefined {
-  let text: string;
-  try {
-    text = readFileSync(file, 'utf8');
-  } catch {
-    return undefined;
-  }
+  const text = orElse(() => readFileSync(file, 'utf8'), undefined);
+  if (text === undefined) return undefined;
   return (fromNs, toNs, isWanted) => {
     const found: CarriedMessage[] = [];
     for (let start = firstLineFrom(text, fromNs), end = 0; found.length < foundMax; start = end + 1) {

@@ -2,9 +2,11 @@
  * What nodes had printed by a moment of the run. Their output has no times, so this notes now and then how long the files
  * are. A line may be noted late by the time that it takes to be written, some milliseconds.
  */
-import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PrintedLines } from '../../reports/data/view.ts';
+import { orElse } from '../contract/orElse.ts';
+import { textBefore } from '../runtime/process/tailOf.ts';
 
 const streams = ['stdout', 'stderr'] as const;
 /** What follows so soon belongs to the moment. */
@@ -32,7 +34,7 @@ export class NodeOutput {
     for (const node of foldersIn(this.folder))
       for (const stream of streams) {
         const file = this.fileOf(node, stream);
-        const bytes = lengthOf(file);
+        const bytes = orElse(() => statSync(file).size, 0);
         const noted = this.lengths.get(file) ?? [];
         if (bytes === (noted.at(-1)?.bytes ?? 0)) continue;
         noted.push({ timeNs, bytes });
@@ -52,42 +54,13 @@ export class NodeOutput {
 
   private lastLines(file: string, timeNs: number): readonly string[] {
     const end = this.lengths.get(file)?.findLast((length) => length.timeNs <= timeNs + afterNs)?.bytes ?? 0;
-    const start = Math.max(0, end - bytesMax);
-    const lines = textBetween(file, start, end).split('\n');
+    const lines = textBefore(file, end, bytesMax).split('\n');
     // The first one may lack its beginning, and after the last there is nothing.
-    return lines.slice(start === 0 ? 0 : 1, lines.at(-1) === '' ? -1 : undefined).slice(-linesMax);
+    return lines.slice(end <= bytesMax ? 0 : 1, lines.at(-1) === '' ? -1 : undefined).slice(-linesMax);
   }
 }
 
 function foldersIn(folder: string): readonly string[] {
-  try {
-    const entries = readdirSync(folder, { withFileTypes: true });
-    return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
-  } catch {
-    return [];
-  }
-}
-
-function lengthOf(file: string): number {
-  try {
-    return statSync(file).size;
-  } catch {
-    return 0;
-  }
-}
-
-/** Empty if the file is gone. */
-function textBetween(path: string, start: number, end: number): string {
-  if (end === start) return '';
-  try {
-    const file = openSync(path, 'r');
-    try {
-      const bytes = Buffer.alloc(end - start);
-      return bytes.toString('utf8', 0, readSync(file, bytes, 0, bytes.length, start));
-    } finally {
-      closeSync(file);
-    }
-  } catch {
-    return '';
-  }
+  const entries = orElse(() => readdirSync(folder, { withFileTypes: true }), []);
+  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
 }

@@ -10,7 +10,15 @@
  *     nodes/<id>/     output and data of each node
  *   runs/latest       → the newest
  */
-import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { RunConfig } from '../contract/config.ts';
 import { textOf } from '../contract/encoding.ts';
@@ -165,6 +173,14 @@ export function writeWhole(file: string, text: string): void {
     writeFileSync(temporary, text);
     renameSync(temporary, file);
   });
+}
+
+/** The lines of an append-only file. Truncates a partial last line, left by a crash, so that appending can continue. */
+export function recoverLines(file: string): readonly string[] {
+  const text = readFileSync(file, 'utf8');
+  const whole = text.slice(0, text.lastIndexOf('\n') + 1);
+  if (whole.length < text.length) truncateSync(file, Buffer.byteLength(whole));
+  return whole.split('\n').slice(0, -1);
 }
 
 function writing<T>(path: string, write: () => T): T {

@@ -1,5 +1,6 @@
 /** Operations in a few characters, for lanes, tables and tooltips: `write 5`, `read → 3`, `cas 3 → 5`. */
 import type { Operation } from '../../harness/contract/event.ts';
+import { orElse } from '../../harness/contract/orElse.ts';
 import {
   describeAnswer,
   describeAsked,
@@ -75,11 +76,7 @@ export function valueInWords(value: Json): string {
 }
 
 function spelled(value: Json, spell: (value: Json) => string): string {
-  try {
-    return spell(value);
-  } catch {
-    return '(nested too deeply to be shown)';
-  }
+  return orElse(() => spell(value), '(nested too deeply to be shown)');
 }
 
 /** What the outcome means, in words. */

@@ -2,6 +2,7 @@
  * Sanitises untrusted text, such as values and error messages from nodes. Invisible and bidirectional characters are
  * written as escapes, and long text is visibly truncated. HTML escaping is left to the renderer.
  */
+import { orElse } from '../../harness/contract/orElse.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 
 export const valueLengthMax = 160;
@@ -65,11 +66,7 @@ function visibleLines(text: string): string[] {
 }
 
 function jsonText(value: Json): string {
-  try {
-    return JSON.stringify(value);
-  } catch {
-    return '(nested too deeply to be shown)';
-  }
+  return orElse(() => JSON.stringify(value), '(nested too deeply to be shown)');
 }
 
 function isHighSurrogate(unit: number): boolean {

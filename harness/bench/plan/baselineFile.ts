@@ -1,6 +1,7 @@
 /** Reads the bench.json of `--baseline`, and matches its subjects with those of the current benchmark. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { orElse } from '../../contract/orElse.ts';
 import { checkComparable } from './baseline.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import type { BenchResults, Subject } from '../../contract/bench.ts';
@@ -39,14 +40,8 @@ export function readBaseline(path: string): BenchResults {
 
 /** The first subject with a corrupt histogram. Checked now, so that the error does not come after minutes of measuring. */
 function damagedIn({ subjects }: BenchResults): string | undefined {
-  const isDamaged = (histogram: string): boolean => {
-    try {
-      LatencyHistogram.decode(histogram);
-      return false;
-    } catch {
-      return true;
-    }
-  };
+  const isDamaged = (histogram: string): boolean =>
+    orElse(() => LatencyHistogram.decode(histogram), null) === null;
   return subjects.find(({ sim, real }) =>
     [sim, real].some((measured) => measured?.loads.some(({ all }) => isDamaged(all.response.histogram))),
   )?.subject.name;

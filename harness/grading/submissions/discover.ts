@@ -5,6 +5,7 @@
 import { readdirSync, statSync, type Stats } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
+import { orElse } from '../../contract/orElse.ts';
 
 export interface SubmissionSource {
   readonly name: string;
@@ -115,11 +116,7 @@ function hasManifest(folder: string): boolean {
 
 /** Empty for a file or an unreadable folder. */
 function namesIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder).filter((name) => !ignored.test(name));
-  } catch {
-    return [];
-  }
+  return orElse(() => readdirSync(folder).filter((name) => !ignored.test(name)), []);
 }
 
 function distinct(found: readonly SubmissionSource[]): readonly SubmissionSource[] {

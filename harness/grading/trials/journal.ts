@@ -1,8 +1,10 @@
 /** The journal stores each trial durably before the next one starts, so grading into the same folder repeats no work. */
 import { createHash } from 'node:crypto';
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, truncateSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, writeSync } from 'node:fs';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
 import type { Trial } from '../../contract/grading.ts';
+import { orElse } from '../../contract/orElse.ts';
+import { recoverLines } from '../../run/runFolder.ts';
 
 interface Entry {
   readonly key: string;
@@ -64,18 +66,8 @@ function isInconclusive({ outcome }: Trial): boolean {
   return outcome === 'disturbed' || outcome === 'undecided';
 }
 
-/** Truncates a partial last line, left by a crash. Its trial runs again. */
+/** The trial of a partial or unreadable line runs again. */
 function entriesOf(file: string): readonly Entry[] {
   if (!existsSync(file)) return [];
-  const text = readFileSync(file, 'utf8');
-  const whole = text.slice(0, text.lastIndexOf('\n') + 1);
-  if (whole.length < text.length) truncateSync(file, Buffer.byteLength(whole));
-  return whole.split('\n').flatMap((line) => {
-    try {
-      return line === '' ? [] : [JSON.parse(line) as Entry];
-    } catch {
-      // The trial of an unreadable line runs again.
-      return [];
-    }
-  });
+  return recoverLines(file).flatMap((line) => orElse(() => [JSON.parse(line) as Entry], []));
 }

@@ -15,6 +15,7 @@ import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import { isObserver, type Action, type ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
+import { orElse } from '../../contract/orElse.ts';
 import type { Command, Report, Run, WireOutcome } from '../../contract/world.ts';
 import { Conversation, type SentRequest } from './conversation.ts';
 import { classify, type Rejection, type Classification } from './classify.ts';
@@ -226,9 +227,5 @@ function fingerprint({ method, path }: WireRequest, outcome: WireOutcome): strin
 
 /** Programs may echo the decoded path. A path from submission.json may contain a % that is not an escape. */
 function decoded(path: string): string {
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return path;
-  }
+  return orElse(() => decodeURIComponent(path), path);
 }

@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { orElse } from '../../contract/orElse.ts';
 import { findProgram, systemPath } from './systemPath.ts';
 import { translation } from './translation.ts';
 import { isolatedCommand } from './isolation.ts';
@@ -82,9 +83,5 @@ function permission(): string {
 }
 
 function valueOf(setting: string): string | null {
-  try {
-    return readFileSync(`/proc/sys/${setting.replaceAll('.', '/')}`, 'utf8').trim();
-  } catch {
-    return null;
-  }
+  return orElse(() => readFileSync(`/proc/sys/${setting.replaceAll('.', '/')}`, 'utf8').trim(), null);
 }

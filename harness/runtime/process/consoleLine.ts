@@ -2,6 +2,7 @@
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { closest } from '../../../nodes/kernel/options.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
+import { orElse } from '../../contract/orElse.ts';
 import type { LinkRule } from '../../contract/world.ts';
 import type { Action } from '../../contract/action.ts';
 
@@ -211,9 +212,5 @@ function parseNode(text: string): NodeId | null {
 }
 
 function json(text: string): Json {
-  try {
-    return JSON.parse(text) as Json;
-  } catch {
-    return text;
-  }
+  return orElse(() => JSON.parse(text) as Json, text);
 }

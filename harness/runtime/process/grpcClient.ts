@@ -12,6 +12,7 @@ import { NotJson } from '../../../nodes/host/grpc/messages.ts';
 import { answerOf, statuses } from '../../../nodes/host/grpc/statuses.ts';
 import { unkeepable } from '../../../nodes/host/jsonBounds.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
+import { orElse } from '../../contract/orElse.ts';
 import type { WireOutcome } from '../../contract/world.ts';
 import { answerBytesMax } from './responseParser.ts';
 import { HttpClient } from './httpClient.ts';
@@ -248,9 +249,5 @@ function textOf(value: unknown): string {
 
 /** Status messages are percent-encoded. */
 function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return orElse(() => decodeURIComponent(text), text);
 }

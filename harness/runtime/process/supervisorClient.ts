@@ -8,6 +8,7 @@ import type { Readable, Writable } from 'node:stream';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
+import { orElse } from '../../contract/orElse.ts';
 import {
   lineReader,
   lineWriter,
@@ -170,9 +171,5 @@ export class SupervisorClient {
 }
 
 function readLog(path: string): string {
-  try {
-    return readFileSync(path, 'utf8').trim().split('\n').slice(-20).join('\n');
-  } catch {
-    return '';
-  }
+  return orElse(() => readFileSync(path, 'utf8').trim().split('\n').slice(-20).join('\n'), '');
 }

@@ -1,21 +1,25 @@
 /** Reads the last lines of a log file. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { orElse } from '../../contract/orElse.ts';
 
 const tailBytes = 4096;
 const tailLines = 20;
 
 /** Its last lines; empty where nothing can be read. */
 export function tailOf(file: string): string {
-  let descriptor: number | undefined;
-  try {
-    descriptor = openSync(file, 'r');
-    const start = Math.max(0, fstatSync(descriptor).size - tailBytes);
-    const bytes = Buffer.alloc(tailBytes);
-    const text = bytes.toString('utf8', 0, readSync(descriptor, bytes, 0, tailBytes, start));
-    return text.trimEnd().split('\n').slice(-tailLines).join('\n');
-  } catch {
-    return '';
-  } finally {
-    if (descriptor !== undefined) closeSync(descriptor);
-  }
+  return textBefore(file, Infinity, tailBytes).trimEnd().split('\n').slice(-tailLines).join('\n');
+}
+
+/** At most `bytesMax` bytes before the offset `end`, or before the end of the file. Empty if it cannot be read. */
+export function textBefore(file: string, end: number, bytesMax: number): string {
+  return orElse(() => {
+    const descriptor = openSync(file, 'r');
+    try {
+      const stop = Math.min(end, fstatSync(descriptor).size);
+      const bytes = Buffer.alloc(Math.min(stop, bytesMax));
+      return bytes.toString('utf8', 0, readSync(descriptor, bytes, 0, bytes.length, stop - bytes.length));
+    } finally {
+      closeSync(descriptor);
+    }
+  }, '');
 }

@@ -4,6 +4,7 @@
  */
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { orElse } from '../../contract/orElse.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -139,11 +140,7 @@ class Reader {
 }
 
 function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return orElse(() => JSON.parse(text), undefined);
 }
 
 /** Nodes listen on 127.0.0.1, but `localhost` may resolve to ::1 first. */

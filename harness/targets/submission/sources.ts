@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import { orElse } from '../../contract/orElse.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
 
 const isSource = /\.(py|js|mjs|cjs|ts|go|java|kt|rs|c|cc|cpp|cs|rb|php|ex|scala)$/;
@@ -37,9 +38,5 @@ export function printedBy(nodesFolder: string, node: NodeId): string {
 }
 
 function attempt<T>(read: () => readonly T[]): readonly T[] {
-  try {
-    return read();
-  } catch {
-    return [];
-  }
+  return orElse(() => read(), []);
 }

@@ -6,6 +6,7 @@
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
+import { orElse } from '../../../contract/orElse.ts';
 
 export interface Limits {
   readonly memoryMiB: number;
@@ -127,11 +128,7 @@ function kibibytes(processId: number, file: string, field: string): number {
 
 /** Empty once the process is gone. */
 function read(file: string): string {
-  try {
-    return readFileSync(file, 'latin1');
-  } catch {
-    return '';
-  }
+  return orElse(() => readFileSync(file, 'latin1'), '');
 }
 
 async function diskMiB(folders: readonly string[]): Promise<number> {

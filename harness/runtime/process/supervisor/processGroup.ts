@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { orElse } from '../../../contract/orElse.ts';
 
 const pollMs = 2;
 
@@ -96,22 +97,11 @@ export function socketsOf(group: number): ReadonlySet<string> {
 
 function openSockets(processId: number): readonly string[] {
   const folder = `/proc/${processId}/fd`;
-  try {
-    return readdirSync(folder).flatMap(
-      (name) => /^socket:\[(\d+)\]$/.exec(linkAt(`${folder}/${name}`))?.[1] ?? [],
-    );
-  } catch {
-    return [];
-  }
-}
-
-/** Files may be closed while we look. */
-function linkAt(path: string): string {
-  try {
-    return readlinkSync(path);
-  } catch {
-    return '';
-  }
+  // Files may be closed while we look.
+  const links = orElse(() => readdirSync(folder), []).map((name) =>
+    orElse(() => readlinkSync(`${folder}/${name}`), ''),
+  );
+  return links.flatMap((link) => /^socket:\[(\d+)\]$/.exec(link)?.[1] ?? []);
 }
 
 /** Polls until `condition` holds. Returns false on timeout. */
@@ -148,19 +138,10 @@ export function stateOf(processId: number): { state: string; parent: number; gro
 
 /** All process ids; empty without /proc. */
 export function processIds(): number[] {
-  try {
-    return readdirSync('/proc')
-      .filter((name) => /^\d+$/.test(name))
-      .map(Number);
-  } catch {
-    return [];
-  }
+  const names = orElse(() => readdirSync('/proc'), []);
+  return names.filter((name) => /^\d+$/.test(name)).map(Number);
 }
 
 export function readProc(processId: number, file: string): string | null {
-  try {
-    return readFileSync(`/proc/${processId}/${file}`, 'latin1');
-  } catch {
-    return null;
-  }
+  return orElse(() => readFileSync(`/proc/${processId}/${file}`, 'latin1'), null);
 }

@@ -1,0 +1,10 @@
+/** For lookups where every failure means the same, such as a file that has disappeared or text that does not parse. */
+
+/** The result of `attempt`, or `fallback` if it throws. */
+export function orElse<T, Fallback>(attempt: () => T, fallback: Fallback): T | Fallback {
+  try {
+    return attempt();
+  } catch {
+    return fallback;
+  }
+}
