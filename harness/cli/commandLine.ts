@@ -16,12 +16,9 @@ import { spelled } from './spelling.ts';
  */
 function report(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.valid : exitCodes.usage;
-  if (error instanceof UsageError) {
+  if (error instanceof UsageError || error instanceof HarnessError) {
     process.stderr.write(`error: ${legible(spelled(error.message))}\n`);
-    return exitCodes.usage;
-  }
-  if (error instanceof HarnessError) {
-    process.stderr.write(`error: ${legible(spelled(error.message))}\n`);
+    if (error instanceof UsageError) return exitCodes.usage;
     if (error instanceof ProgramError) return exitCodes.program;
     return error instanceof Interrupted ? exitCodes.interrupted : exitCodes.harness;
   }

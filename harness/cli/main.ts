@@ -3,9 +3,9 @@
  * `check` has a program of its own (checkMain.ts).
  */
 import { relative } from 'node:path';
+import { projectFile } from '../build/projectFile.ts';
 import { runCommandLine } from './commandLine.ts';
 import { commandNamed, commandNames } from './commands.ts';
-import { projectFile } from './ownCommand.ts';
 
 /** What `--help` prints: each command in the words of its own help. */
 async function overview(): Promise<string> {

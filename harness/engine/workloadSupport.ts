@@ -1,6 +1,7 @@
 /** Which model runs which workload, and what is judged there of what the model claims with its default options. */
 import type { System, OptionValues } from '../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../nodes/kernel/options.ts';
+import { aligned } from '../../reports/data/format.ts';
 import { workloadNamed, workloads } from '../../workloads/index.ts';
 import { serviceOf } from '../client/profile.ts';
 import { clientProfileOf } from '../client/profiles/index.ts';
@@ -87,10 +88,5 @@ function rowOf(model: System, workload: Workload): WorkloadRow {
 
 /** The rows as lines: models, workloads and checkers in columns. */
 export function workloadLines(rows: readonly WorkloadRow[]): readonly string[] {
-  const width = (texts: readonly string[]): number => Math.max(0, ...texts.map(({ length }) => length));
-  const models = width(rows.map(({ model }) => model));
-  const names = width(rows.map(({ workload }) => workload));
-  return rows.map(({ model, workload, judged }) =>
-    `  ${model.padEnd(models)}  ${workload.padEnd(names)}  ${judged.join(', ')}`.trimEnd(),
-  );
+  return aligned(rows.map(({ model, workload, judged }) => [`  ${model}`, workload, judged.join(', ')]));
 }

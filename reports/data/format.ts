@@ -61,6 +61,20 @@ export function words(name: string): string {
   return apart.replace(/([a-z])-/g, '$1 ');
 }
 
+/** The rows as lines, with each column as wide as its longest cell. Cells are left-aligned unless `isRight` says otherwise. */
+export function aligned(
+  rows: readonly (readonly string[])[],
+  gap = '  ',
+  isRight: (column: number) => boolean = () => false,
+): string[] {
+  const widths: number[] = [];
+  for (const row of rows)
+    for (const [column, cell] of row.entries()) widths[column] = Math.max(widths[column] ?? 0, cell.length);
+  const pad = (cell: string, column: number): string =>
+    cell[isRight(column) ? 'padStart' : 'padEnd'](widths[column] ?? 0);
+  return rows.map((row) => row.map(pad).join(gap).trimEnd());
+}
+
 function digits(value: number): string {
   if (value >= 100) return value.toFixed(0);
   return value >= 10 ? String(Number(value.toFixed(1))) : String(Number(value.toFixed(2)));

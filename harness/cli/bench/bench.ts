@@ -15,13 +15,11 @@ import {
 } from '../../bench/runBench.ts';
 import { namesOf } from '../../contract/choice.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';
-import { wholeNumber } from '../flagValues.ts';
+import { wholeNumber, repeated } from '../flagValues.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { lasting, WorkProgress } from '../workProgress.ts';
 import { assessmentLines, benchSummary } from './summary.ts';
-
-const collect = (value: string, earlier: readonly string[] = []): readonly string[] => [...earlier, value];
 
 const epilogue = `
 Examples:
@@ -52,11 +50,11 @@ export function benchCommand(): Command {
       'your program; add --model or --compare to compare it with reference models',
     )
     .option('--nodes <n>', 'cluster size (default: depends on the model)', wholeNumber(...benchLimits.nodes))
-    .option('--set <option=value>', 'set a model option; repeatable (see npm run jepsen -- list)', collect)
+    .option('--set <option=value>', 'set a model option; repeatable (see npm run jepsen -- list)', repeated)
     .option(
       '--sweep <option=values>',
       'try each value of an option, a,b or a..b; repeat to try all combinations',
-      collect,
+      repeated,
     )
     .optionsGroup('How to measure:')
     .option('--sim', 'only in virtual time: fast and deterministic')
@@ -71,7 +69,7 @@ export function benchCommand(): Command {
     .option('--seed <n>', 'random seed (default: random)', wholeNumber(...benchLimits.seed))
     .option('--jobs <n>', 'simulator processes (default: one per core)', wholeNumber(...benchLimits.jobs))
     .optionsGroup('Pass or fail:')
-    .option('--fail-if <condition>', "exit 99 if it holds, such as 'p99>50ms'; repeatable", collect)
+    .option('--fail-if <condition>', "exit 99 if it holds, such as 'p99>50ms'; repeatable", repeated)
     .option('--baseline <file>', 'exit 99 on a regression against this bench.json')
     .optionsGroup('Output:')
     .option('--out <dir>', 'where result folders are created (default: runs)')

@@ -1,6 +1,6 @@
 /** The commands that benchmark Ordeal itself. Each loads its measuring code only when it runs. */
 import { Command } from 'commander';
-import { plural } from '../../../reports/data/format.ts';
+import { plural, aligned } from '../../../reports/data/format.ts';
 import type { RoundOrder } from '../../bench/self/checkers/benchCase.ts';
 import type { CheckersSettings } from '../../bench/self/checkers/benchCheckers.ts';
 import { benchCases } from '../../bench/self/checkers/cases.ts';
@@ -50,9 +50,8 @@ function print(json: boolean | undefined, summary: unknown, lines: readonly stri
 }
 
 export function benchCheckersCommand(): Command {
-  const width = Math.max(...benchCases.map(({ name }) => name.length));
-  const caseLines = benchCases.map(
-    ({ name, meaning, aimMs }) => `  ${name.padEnd(width)}  ${meaning} (target ${duration(aimMs)})`,
+  const caseLines = aligned(
+    benchCases.map(({ name, meaning, aimMs }) => [`  ${name}`, `${meaning} (target ${duration(aimMs)})`]),
   );
   return selfCommand(
     'checkers',

@@ -2,7 +2,7 @@
 import { styleText } from 'node:util';
 import { at, planesOf } from '../../../reports/bench/planes.ts';
 import { modeNames, viewOf, type SubjectView } from '../../../reports/bench/view.ts';
-import { listed, percent } from '../../../reports/data/format.ts';
+import { listed, percent, aligned } from '../../../reports/data/format.ts';
 import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
 
@@ -90,7 +90,7 @@ function tableLines(all: readonly SubjectView[], mode: 'sim' | 'real'): readonly
   return [
     '',
     `${modeNames[mode]}: p50/p99 latency, fresh reads ${freshAfterMs} ms after a write, ✓ if linearizable`,
-    ...aligned(rows),
+    ...aligned(rows, '   ').map((line) => `  ${line}`),
   ];
 }
 
@@ -108,13 +108,4 @@ function cell(measured: Measured | undefined): string {
 function rounded(ms: number | null | undefined): string {
   if (ms === null || ms === undefined) return '–';
   return ms < 10 ? ms.toFixed(1) : String(Math.round(ms));
-}
-
-function aligned(rows: readonly (readonly string[])[]): readonly string[] {
-  const widths: number[] = [];
-  for (const row of rows)
-    for (const [column, text] of row.entries()) widths[column] = Math.max(widths[column] ?? 0, text.length);
-  return rows.map((row) =>
-    `  ${row.map((text, column) => text.padEnd(widths[column] ?? 0)).join('   ')}`.trimEnd(),
-  );
 }

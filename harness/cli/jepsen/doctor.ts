@@ -3,6 +3,7 @@ import { closeSync, fdatasyncSync, openSync, writeSync, existsSync } from 'node:
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
+import { aligned } from '../../../reports/data/format.ts';
 import { faketimeLibrary } from '../../runtime/process/faketime.ts';
 import { freePort } from '../../runtime/process/freePort.ts';
 import { whyNoNamespaces, whyNoSandbox } from '../../runtime/netns/machine.ts';
@@ -175,10 +176,9 @@ function isolation(name: string, flag: string, why: string | null, good: string)
 
 function asText(findings: readonly Finding[]): string {
   const marks = { good: 'ok ', note: '-  ', bad: 'BAD' };
-  const width = Math.max(...findings.map(({ name }) => name.length)) + 2;
-  return findings
-    .map(
-      ({ name, value, state, so }) => `${marks[state]} ${name.padEnd(width)}${value ?? 'not found'}: ${so}`,
-    )
-    .join('\n');
+  const rows = findings.map(({ name, value, state, so }) => [
+    `${marks[state]} ${name}`,
+    `${value ?? 'not found'}: ${so}`,
+  ]);
+  return aligned(rows).join('\n');
 }

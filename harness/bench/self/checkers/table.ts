@@ -1,4 +1,5 @@
 /** What was measured, for people. */
+import { aligned } from '../../../../reports/data/format.ts';
 import type { CaseSummary } from './rounds.ts';
 
 /** How the time grows with the size of a case. */
@@ -13,18 +14,7 @@ const header = ['case', 'median', 'range', 'cpu', 'target', 'setup', 'peak', 're
 
 /** A table with a line for each case. */
 export function tableOf(summaries: readonly CaseSummary[]): string {
-  const rows = [header, ...summaries.map(rowOf)];
-  const widths = header.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return rows
-    .map((row) =>
-      row
-        .map((cell, column) =>
-          isNumeric(column) ? cell.padStart(widths[column] ?? 0) : cell.padEnd(widths[column] ?? 0),
-        )
-        .join('  ')
-        .trimEnd(),
-    )
-    .join('\n');
+  return aligned([header, ...summaries.map(rowOf)], '  ', isNumeric).join('\n');
 }
 
 const isNumeric = (column: number): boolean => column > 0 && column < header.length - 1;
