@@ -39,6 +39,14 @@ export interface Execution {
 const graceMs = 60_000;
 const viewIntervalMs = 100;
 
+/** How long a run may take before it counts as hung. */
+export function deadlineMsOf({ target, model, config }: Plan): number {
+  const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
+  // Both healing and recovery may wait for a node to start.
+  const restartsMs = 2 * (target.startupMs ?? 0);
+  return config.timeLimitSeconds * 1000 + graceMs + settlingMs + restartsMs;
+}
+
 /** Throws ProgramError if the system does not start. */
 export async function execute(
   plan: Plan,
@@ -68,16 +76,13 @@ export async function execute(
     const options = { config, workload, model, profile, ...target.runnerOptions?.(config) };
     const run = test === undefined ? new Runner(options) : directedRun(test, options);
     const preflight = target.preflight?.(run, plan, folder.paths);
-    const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
-    // Both healing and recovery may wait for a node to start.
-    const restartsMs = 2 * (target.startupMs ?? 0);
     let nextViewNs = 0;
     const { interrupted, durationMs } = await driveRun({
       run: preflight?.run ?? run,
       cluster,
       client,
       signal: AbortSignal.any([context.signal, writeFailed.signal]),
-      deadlineMs: config.timeLimitSeconds * 1000 + graceMs + settlingMs + restartsMs,
+      deadlineMs: deadlineMsOf(plan),
       record: (op) => {
         history.push(op);
         tryWrite(() => writer.append(op));

@@ -2,21 +2,18 @@
 import { deadlineBudget } from '../../checkers/budget.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
+import { deadlineMsOf } from '../../engine/execute.ts';
 import { Runner } from '../../run/runner.ts';
-import { settlingFor } from '../../run/sessions.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
 import { checkFaultyRun } from './checkHistory.ts';
 import { unfinished, withFreshCluster, type Workspace } from './freshCluster.ts';
 import type { System } from '../system.ts';
 
-/** Healing, recovery and final reads have deadlines of their own; a run that is later than this hangs. */
-const graceMs = 60_000;
 const checkBudgetMs = 20_000;
 
 /** The run is that of the system's configuration: `repro` repeats it. */
 export async function verdictOf(system: System, place: Workspace): Promise<BenchVerdict> {
   const { target, model, config, workload, profile } = system;
-  const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
   const history: Op[] = [];
   await withFreshCluster(system, place, config.seed, async ({ running }) => {
     const { interrupted } = await driveRun({
@@ -24,7 +21,7 @@ export async function verdictOf(system: System, place: Workspace): Promise<Bench
       cluster: running.cluster,
       client: await running.connect(),
       record: (op) => history.push(op),
-      deadlineMs: config.timeLimitSeconds * 1000 + settlingMs + graceMs + 2 * (target.startupMs ?? 0),
+      deadlineMs: deadlineMsOf(system),
       signal: place.signal,
     });
     if (interrupted) throw unfinished(place.signal, 'a run with faults');
