@@ -4,9 +4,8 @@
  * limit would kill Node, Go and Java, which reserve far more than they use.
  */
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { orElse } from '../../../contract/orElse.ts';
+import { allProcesses, familyOf, readProc, type ProcessState } from './processGroup.ts';
 
 export interface Limits {
   readonly memoryMiB: number;
@@ -56,7 +55,8 @@ export class LimitWatch {
   private look(): void {
     const all = allProcesses();
     for (const program of [...this.watched]) {
-      const broken = brokenLimit(program.limits, family(all, program.processId));
+      // The sandbox's init adopts orphans, so they stay in the family.
+      const broken = brokenLimit(program.limits, familyOf(program.processId, all));
       if (broken !== null) this.end(program, broken);
     }
   }
@@ -82,15 +82,9 @@ export class LimitWatch {
   }
 }
 
-interface Process {
-  readonly id: number;
-  readonly parent: number;
-  readonly cpuSeconds: number;
-}
-
-function brokenLimit(limits: Limits, processes: readonly Process[]): string | null {
+function brokenLimit(limits: Limits, processes: readonly ProcessState[]): string | null {
   if (processes.length > limits.processes) return `having more than ${limits.processes} processes`;
-  const cpuSeconds = processes.reduce((sum, process) => sum + process.cpuSeconds, 0);
+  const cpuSeconds = processes.reduce((sum, process) => sum + process.cpuTicks, 0) / ticksPerSecond;
   if (cpuSeconds > limits.cpuSeconds) return `using more than ${limits.cpuSeconds} s of CPU time`;
   const mebibytes = (file: string, field: string): number =>
     processes.reduce((sum, { id }) => sum + kibibytes(id, file, field), 0) / 1024;
@@ -100,35 +94,9 @@ function brokenLimit(limits: Limits, processes: readonly Process[]): string | nu
   return isOver ? `using more than ${limits.memoryMiB} MiB of memory` : null;
 }
 
-/** A process and its descendants. The sandbox's init adopts orphans, so they stay included. */
-function family(all: readonly Process[], first: number): readonly Process[] {
-  const found = all.filter(({ id }) => id === first);
-  for (const { id } of found) found.push(...all.filter(({ parent }) => parent === id));
-  return found;
-}
-
-function allProcesses(): readonly Process[] {
-  return readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
-    .flatMap((name) => {
-      const stat = read(`/proc/${name}/stat`);
-      const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-      if (fields.length < 15) return [];
-      // User and system time, of itself and of the children that it has waited for.
-      const ticks = fields.slice(11, 15).reduce((sum, time) => sum + Number(time), 0);
-      return [{ id: Number(name), parent: Number(fields[1]), cpuSeconds: ticks / ticksPerSecond }];
-    });
-}
-
 function kibibytes(processId: number, file: string, field: string): number {
-  const [, value = '0'] =
-    new RegExp(`^${field}:\\s+(\\d+)`, 'm').exec(read(`/proc/${processId}/${file}`)) ?? [];
+  const [, value = '0'] = new RegExp(`^${field}:\\s+(\\d+)`, 'm').exec(readProc(processId, file) ?? '') ?? [];
   return Number(value);
-}
-
-/** Empty once the process is gone. */
-function read(file: string): string {
-  return orElse(() => readFileSync(file, 'latin1'), '');
 }
 
 async function diskMiB(folders: readonly string[]): Promise<number> {

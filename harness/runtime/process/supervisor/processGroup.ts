@@ -21,10 +21,8 @@ export function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean 
 
 /** Sends a signal to every member but the leader. */
 export function signalFollowers(group: number, signal: NodeJS.Signals): void {
-  signalEach(
-    processIds().filter((id) => id !== group && stateOf(id)?.group === group),
-    signal,
-  );
+  const followers = membersOf(group).filter((id) => id !== group);
+  signalEach(followers, signal);
 }
 
 export function signalEach(processes: readonly number[], signal: NodeJS.Signals): void {
@@ -39,17 +37,16 @@ export function signalEach(processes: readonly number[], signal: NodeJS.Signals)
 
 /** The leader's descendants that have left its group. */
 export function escapeesOf(group: number): readonly number[] {
-  const all = processIds().flatMap((id) => {
-    const found = stateOf(id);
-    return found === null ? [] : [{ id, ...found }];
-  });
-  const family = new Set([group]);
-  // A child may have a lower number than its parent, so once is not enough.
-  for (let size = 0; size < family.size;) {
-    size = family.size;
-    for (const { id, parent } of all) if (family.has(parent)) family.add(id);
-  }
-  return all.filter((one) => one.group !== group && family.has(one.id)).map(({ id }) => id);
+  return familyOf(group, allProcesses())
+    .filter((one) => one.group !== group)
+    .map(({ id }) => id);
+}
+
+/** A process and its descendants. */
+export function familyOf(first: number, all: readonly ProcessState[]): readonly ProcessState[] {
+  const family = new Set(all.filter(({ id, parent }) => id === first || parent === first));
+  for (const { id } of family) for (const child of all) if (child.parent === id) family.add(child);
+  return [...family];
 }
 
 /** False for zombies. */
@@ -83,16 +80,14 @@ export function isGroupStopped(group: number): boolean {
 
 /** Whether every live member has mapped a file whose path contains `name`. Assumed true without /proc. */
 export function hasMapped(group: number, name: string): boolean {
-  return processIds()
-    .filter((processId) => stateOf(processId)?.group === group)
+  return membersOf(group)
     .map((processId) => readProc(processId, 'maps') ?? '')
     .every((maps) => maps === '' || maps.includes(name));
 }
 
 /** The inodes of the group's open sockets; empty without /proc. */
 export function socketsOf(group: number): ReadonlySet<string> {
-  const members = processIds().filter((processId) => stateOf(processId)?.group === group);
-  return new Set(members.flatMap(openSockets));
+  return new Set(membersOf(group).flatMap(openSockets));
 }
 
 function openSockets(processId: number): readonly string[] {
@@ -118,22 +113,35 @@ function isStoppedState(state: string): boolean {
   return 'TtZX'.includes(state);
 }
 
+function membersOf(group: number): readonly number[] {
+  return processIds().filter((id) => stateOf(id)?.group === group);
+}
+
 function statesOfGroup(group: number): string[] | null {
-  const all = processIds();
-  if (all.length === 0) return null;
-  return all.flatMap((processId) => {
-    const found = stateOf(processId);
-    return found?.group === group ? [found.state] : [];
-  });
+  const all = allProcesses();
+  return all.length === 0 ? null : all.filter((one) => one.group === group).map(({ state }) => state);
+}
+
+export interface ProcessState {
+  readonly id: number;
+  readonly state: string;
+  readonly parent: number;
+  readonly group: number;
+  /** User and system time, of itself and of the children that it has waited for. */
+  readonly cpuTicks: number;
 }
 
 /** From /proc/<id>/stat: `id (name) state parent group …`, where the name may hold anything. */
-export function stateOf(processId: number): { state: string; parent: number; group: number } | null {
-  const stat = readProc(processId, 'stat');
-  const fields = stat?.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return fields === undefined
-    ? null
-    : { state: fields[0] ?? '', parent: Number(fields[1]), group: Number(fields[2]) };
+export function stateOf(id: number): ProcessState | null {
+  const stat = readProc(id, 'stat');
+  if (stat === null) return null;
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  const cpuTicks = fields.slice(11, 15).reduce((sum, time) => sum + Number(time), 0);
+  return { id, state: fields[0] ?? '', parent: Number(fields[1]), group: Number(fields[2]), cpuTicks };
+}
+
+export function allProcesses(): readonly ProcessState[] {
+  return processIds().flatMap((id) => stateOf(id) ?? []);
 }
 
 /** All process ids; empty without /proc. */
