@@ -1,6 +1,7 @@
 /** The options that determine a benchmark's results, and the commands that reproduce or resume it. */
 import { relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
+import { flagWords } from '../contract/flags.ts';
 import { shellCommand } from '../contract/shellQuote.ts';
 
 /** The flags of `bench`. Plain JSON, because the journal stores it. */
@@ -26,10 +27,8 @@ export interface BenchConfig {
   readonly seed: number;
 }
 
-type Flag = keyof BenchConfig;
-
 /** In the order in which commands list them. */
-const flags: readonly Flag[] = [
+const flags: readonly (keyof BenchConfig)[] = [
   'sim',
   'real',
   'model',
@@ -47,7 +46,7 @@ const flags: readonly Flag[] = [
 
 /** `npm run bench -- --sim --seed 5` */
 export function reproCommand(config: BenchConfig): string {
-  return `npm run bench -- ${shellCommand(flags.flatMap((flag) => argumentsOf(flag, config)))}`;
+  return `npm run bench -- ${shellCommand(flagWords(config, flags))}`;
 }
 
 /** Names the folder, so that the command still works after a newer benchmark has run. */
@@ -56,16 +55,10 @@ export function resumeCommand(folder: string): string {
   return `npm run bench -- ${shellCommand(['--resume', '--out', path.startsWith('..') ? folder : path])}`;
 }
 
-function argumentsOf(flag: Flag, { [flag]: value }: Partial<BenchConfig>): readonly string[] {
-  if (value === undefined || value === false) return [];
-  if (value === true) return [`--${flag}`];
-  return [value].flat().flatMap((one) => [`--${flag}`, String(one)]);
-}
-
 /** Returns the stored configuration. Throws UsageError if a given option contradicts it, since the results would not fit together. */
 export function resumedConfig(stored: BenchConfig, given: Partial<BenchConfig>, folder: string): BenchConfig {
   const differences = flags.flatMap((flag) => {
-    const [now, before] = [given, stored].map((config) => shellCommand(argumentsOf(flag, config)));
+    const [now, before] = [given, stored].map((config) => shellCommand(flagWords(config, [flag])));
     return now === '' || now === before ? [] : [`${now} instead of ${before || `no --${flag}`}`];
   });
   if (differences.length === 0) return stored;

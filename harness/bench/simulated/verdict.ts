@@ -1,6 +1,7 @@
 /** Whether a system keeps its claim, and whether it is linearizable: by simulated runs with faults, as `npm run sim` does. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
-import type { BenchVerdict, Subject } from '../../contract/bench.ts';
+import type { BenchVerdict } from '../../contract/bench.ts';
+import { simReproLine } from '../../engine/sim/campaign.ts';
 import { runTrial, type Campaign, type Trial } from '../../runtime/sim/trial.ts';
 import type { System } from '../system.ts';
 import { verdictBy, type LevelVerdict } from '../verdicts.ts';
@@ -28,35 +29,23 @@ function judged({ subject, model, workload, config }: System, guarantee: Guarant
     guarantee,
     bug: null,
   };
+  const flags = {
+    model: subject.model,
+    workload: workload.name,
+    nodes: subject.nodes,
+    timeLimit: timeLimitSeconds,
+    set: Object.entries(subject.options).map(([name, value]) => `${name}=${value}`),
+    ...(guarantee !== null && { guarantee }),
+  };
   const open: Trial[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     const trial = runTrial(campaign, seed);
     if (trial.kind !== null)
-      return {
-        valid: false,
-        runs: seed,
-        why: trial.explanation,
-        repro: reproLine(subject, workload.name, guarantee, trial),
-      };
+      return { valid: false, runs: seed, why: trial.explanation, repro: simReproLine(flags, trial) };
     if (trial.unknown !== null || trial.vacuous) open.push(trial);
   }
   const undecided = open.find(({ unknown }) => unknown !== null);
   if (undecided === undefined && open.length < seeds) return { valid: true, runs: seeds };
   const why = undecided?.unknown ?? 'no run had successful operations of every kind';
   return { valid: 'unknown', runs: seeds, why };
-}
-
-function reproLine(
-  { model, nodes, options }: Subject,
-  workload: string,
-  guarantee: Guarantee | null,
-  { seed, profile }: Trial,
-): string {
-  const sets = Object.entries(options).map(([name, value]) => `--set ${name}=${value}`);
-  return [
-    `npm run sim -- --model ${model} --seeds 1 --seed ${seed} --profile ${profile}`,
-    `--workload ${workload} --nodes ${nodes}`,
-    ...sets,
-    ...(guarantee === null ? [] : [`--guarantee ${guarantee}`]),
-  ].join(' ');
 }

@@ -1,8 +1,9 @@
 /** Turns options into a campaign, and a failed trial into the command that reproduces it. */
+import { flagWords } from '../../contract/flags.ts';
 import { simProfiles } from '../../runtime/sim/profiles.ts';
 import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
 import { choose } from '../../contract/choice.ts';
-import { shellQuote } from '../../contract/shellQuote.ts';
+import { shellCommand } from '../../contract/shellQuote.ts';
 import { planRun } from '../plan.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 import { optionName } from '../../targets/modelOptions.ts';
@@ -64,21 +65,20 @@ export function simReproLine(
   flags: CampaignOptions,
   { seed, profile }: Pick<Trial, 'seed' | 'profile'>,
 ): string {
-  const words = [`--model ${flags.model ?? ''}`, `--seeds 1 --seed ${seed} --profile ${profile}`];
-  const add = (name: string, value: string | number | undefined, byDefault?: number): void => {
-    if (value !== undefined && value !== byDefault) words.push(`--${name} ${shellQuote(String(value))}`);
-  };
-  add('workload', flags.workload);
-  add('nodes', flags.nodes);
-  add('concurrency', flags.concurrency);
-  add('rate', flags.rate);
-  add('time-limit', flags.timeLimit, simDefaults.timeLimit);
-  add('faults', flags.faults);
-  add('fault-interval', flags.faultInterval);
-  add('schedule', flags.schedule);
-  add('latency', flags.latency);
-  for (const pair of flags.set) add('set', pair);
-  add('guarantee', flags.guarantee);
-  add('bug', flags.bug);
-  return `npm run sim -- ${words.join(' ')}`;
+  const timeLimit = flags.timeLimit === simDefaults.timeLimit ? undefined : flags.timeLimit;
+  const words = flagWords({ ...flags, seeds: 1, seed, profile, timeLimit }, [
+    ...([
+      'model',
+      'seeds',
+      'seed',
+      'profile',
+      'workload',
+      'nodes',
+      'concurrency',
+      'rate',
+      'timeLimit',
+    ] as const),
+    ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
+  ]);
+  return `npm run sim -- ${shellCommand(words)}`;
 }

@@ -1,35 +1,30 @@
 /** The test options that grading sets, and their spelling as `jepsen` flags. */
+import { flagWords } from '../../contract/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 
-export type TrialOptions = Pick<RunSettings, keyof typeof flags>;
+export type TrialOptions = Pick<RunSettings, (typeof flags)[number]>;
 
 /** Journal keys hash these flags. Changing their spelling or order invalidates every stored journal. */
-const flags = {
-  submission: '--submission',
-  rules: '--rules',
-  model: '--model',
-  bug: '--bug',
-  network: '--network',
-  sandbox: '--sandbox',
-  test: '--test',
-  seed: '--seed',
-  timeLimit: '--time-limit',
-  workload: '--workload',
-  faults: '--faults',
-  faultInterval: '--fault-interval',
-  nodes: '--nodes',
-  set: '--set',
-  guarantee: '--guarantee',
-} as const;
+const flags = [
+  'submission',
+  'rules',
+  'model',
+  'bug',
+  'network',
+  'sandbox',
+  'test',
+  'seed',
+  'timeLimit',
+  'workload',
+  'faults',
+  'faultInterval',
+  'nodes',
+  'set',
+  'guarantee',
+] as const;
 
 export function flagsOf(options: TrialOptions): readonly string[] {
-  return (Object.keys(flags) as (keyof TrialOptions)[]).flatMap((name) =>
-    [options[name] ?? []]
-      .flat()
-      .flatMap((value) =>
-        typeof value === 'boolean' ? (value ? [flags[name]] : []) : [flags[name], String(value)],
-      ),
-  );
+  return flagWords(options, flags);
 }
 
 /** The trial's options override the program's. */
