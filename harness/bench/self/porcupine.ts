@@ -2,10 +2,11 @@
  * Times `check` against Porcupine on the same Jepsen logs of a CAS register, as whole processes that alternate. The user supplies
  * the peer: an executable that takes log paths as arguments and prints one line for each, `true` or `false`.
  */
-import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { shellQuote } from '../../contract/shellQuote.ts';
+import { isExecutable } from '../../runtime/netns/systemPath.ts';
 import { median } from '../statistics/median.ts';
 import { timedProcess, type Times } from './timedProcess.ts';
 
@@ -86,11 +87,7 @@ function executableAt(path: string): string {
       `${path} is a folder, and Ordeal does not build Porcupine from a checkout. ${peerContract}. Build one, then run:\n` +
         `  npm run bench:porcupine -- PEER ${shellQuote(join(path, 'test_data', 'jepsen'))}`,
     );
-  try {
-    accessSync(path, constants.X_OK);
-  } catch {
-    throw new UsageError(`${path} is not executable. ${peerContract}`);
-  }
+  if (!isExecutable(path)) throw new UsageError(`${path} is not executable. ${peerContract}`);
   return resolve(path);
 }
 

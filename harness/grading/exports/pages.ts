@@ -2,12 +2,13 @@
  * Writes the HTML reports. They depend only on the gradebook and the stored runs, so they can be rewritten in
  * another language.
  */
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { renderClass } from '../../../reports/grade/class.tsx';
 import type { Evidence } from '../../../reports/grade/evidence.tsx';
 import { renderSubmission } from '../../../reports/grade/submission.tsx';
 import type { Gradebook, SubmissionGrade } from '../../contract/grading.ts';
+import { orElse } from '../../contract/orElse.ts';
 import type { Results } from '../../contract/results.ts';
 import { readHistory } from '../../history/readHistory.ts';
 import { readConfig, runPaths, writeWhole } from '../../run/runFolder.ts';
@@ -28,23 +29,16 @@ function evidenceOf(out: string, { items }: SubmissionGrade): ReadonlyMap<string
   const folders = items.flatMap(({ trials }) => trials.flatMap(({ evidence }) => evidence ?? []));
   return new Map(
     folders.flatMap((folder) => {
-      const evidence = evidenceIn(join(out, folder));
+      // If the run was deleted or recorded nothing, the report has no diagram.
+      const evidence = orElse(() => evidenceIn(join(out, folder)), undefined);
       return evidence === undefined ? [] : [[folder, evidence] as const];
     }),
   );
 }
 
-/** Undefined if the run was deleted or recorded nothing. The report then has no diagram. */
 function evidenceIn(folder: string): Evidence | undefined {
   const paths = runPaths(folder);
-  if (!existsSync(paths.history) || !existsSync(paths.results)) return undefined;
-  try {
-    const config = readConfig(folder);
-    const { history } = readHistory(paths.history);
-    const results = JSON.parse(readFileSync(paths.results, 'utf8')) as Results;
-    const ops = Array.from({ length: history.length }, (_, index) => history.op(index));
-    return config && { config, results, history: ops };
-  } catch {
-    return undefined;
-  }
+  const config = readConfig(folder);
+  const results = JSON.parse(readFileSync(paths.results, 'utf8')) as Results;
+  return config && { config, results, history: [...readHistory(paths.history).history.ops()] };
 }

@@ -6,6 +6,7 @@ import { languages } from '../../../reports/story/languages.ts';
 import type { Op } from '../../contract/event.ts';
 import { Interrupted, messageOf, UsageError } from '../../contract/exit.ts';
 import type { Trial } from '../../contract/grading.ts';
+import { orElse } from '../../contract/orElse.ts';
 import type { Results } from '../../contract/results.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
 import { shellCommand, shellQuote } from '../../contract/shellQuote.ts';
@@ -56,7 +57,8 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
     return { ...head, ...result, repeat: studentCommand(command, options) };
   }
   const { folder, ...results } = result;
-  const history = historyIn(folder);
+  // Empty if nothing was recorded.
+  const history = orElse(() => [...readHistory(runPaths(folder).history).history.ops()], []);
   // The grader's paths mean nothing to a student.
   const relativePaths = (text: string): string => text.replaceAll(`${folder}/`, '');
   const isDisturbed = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
@@ -110,16 +112,6 @@ async function execute(
   // A violation counts even if the run could not be stored. A pass does not: a full disk ends the run early.
   if (checked !== undefined && (error === undefined || checked.result.valid === false)) return checked.result;
   return { outcome: error instanceof UsageError ? 'undecided' : 'disturbed', why: messageOf(error) };
-}
-
-function historyIn(folder: string): readonly Op[] {
-  try {
-    const { history } = readHistory(runPaths(folder).history);
-    return Array.from({ length: history.length }, (_, index) => history.op(index));
-  } catch {
-    // Nothing was recorded.
-    return [];
-  }
 }
 
 /** In every language, so that the reports can later be written in another one. */

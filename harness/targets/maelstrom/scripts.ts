@@ -1,6 +1,8 @@
 /** Runs a script through its interpreter if it is not executable or has no shebang line. */
-import { accessSync, constants, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { extname } from 'node:path';
+import { orElse } from '../../contract/orElse.ts';
+import { isExecutable } from '../../runtime/netns/systemPath.ts';
 
 const interpreters: Readonly<Record<string, string>> = {
   '.py': 'python3',
@@ -17,10 +19,5 @@ export function commandFor(path: string): readonly string[] {
 }
 
 function startsItself(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return readFileSync(path, 'latin1').startsWith('#!');
-  } catch {
-    return false;
-  }
+  return isExecutable(path) && orElse(() => readFileSync(path, 'latin1'), '').startsWith('#!');
 }

@@ -1,5 +1,5 @@
 /** `--maelstrom PROGRAM -- ARGS`, or a submission with `"transport": "maelstrom"`: a program written for Maelstrom. */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { guarantees } from '../../../nodes/kernel/model.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
@@ -13,6 +13,7 @@ import { faultsOf, survivedBy } from '../../faults/index.ts';
 import { failureCause } from '../../run/preflight/failureCause.ts';
 import { Survivors } from '../../run/preflight/survivors.ts';
 import { missedOf, thresholdIn, trafficOf } from '../../run/traffic.ts';
+import { isFile } from '../submission/manifestFile.ts';
 import type { Preflight, RunPlan, SystemUnderTest } from '../systemUnderTest.ts';
 import { profileOf, systemOf } from './asSystem.ts';
 import { challenges, type Challenge } from './challenges.ts';
@@ -158,10 +159,6 @@ function dialectOf({ workload: name = 'lin-kv', guarantee }: RunSettings): Diale
   const level = guarantees.find((each) => each === guarantee);
   if (level === undefined) return dialect;
   return { ...dialect, claim: { ...dialect.claim, guarantees: [level], because: '--guarantee selected it' } };
-}
-
-function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
 
 function validateFaults(faults: readonly string[]): void {

@@ -5,6 +5,7 @@ import { closest } from '../../../nodes/kernel/options.ts';
 import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
 import { textOf } from '../../contract/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
+import { orElse } from '../../contract/orElse.ts';
 
 export const manifestName = 'submission.json';
 
@@ -26,14 +27,8 @@ export function findManifest(given: string): string {
   const here = manifestIn(root, names);
   if (here !== undefined) return here;
   const folders = names.map((name) => join(root, name)).filter(isFolder);
-  const deeper = folders.flatMap((folder) => {
-    try {
-      return manifestIn(folder, readdirSync(folder)) ?? [];
-    } catch {
-      // Skip unreadable folders.
-      return [];
-    }
-  });
+  // Unreadable folders are skipped.
+  const deeper = folders.flatMap((folder) => orElse(() => manifestIn(folder, readdirSync(folder)) ?? [], []));
   const [only, other] = deeper;
   if (only === undefined) throw missing(root, names);
   if (other === undefined) return only;
@@ -69,7 +64,7 @@ function isManifest(name: string): boolean {
   return name.toLowerCase() === manifestName;
 }
 
-function isFile(path: string): boolean {
+export function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
 

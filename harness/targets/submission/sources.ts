@@ -16,12 +16,12 @@ export function sourcesIn(folder: string): readonly string[] {
   return sourceFiles(folder, depthMax)
     .slice(0, filesMax)
     .flatMap((file) =>
-      attempt(() => (statSync(file).size > fileBytesMax ? [] : [readFileSync(file, 'utf8')])),
+      orElse(() => (statSync(file).size > fileBytesMax ? [] : [readFileSync(file, 'utf8')]), []),
     );
 }
 
 function sourceFiles(folder: string, depth: number): readonly string[] {
-  const entries = attempt(() => readdirSync(folder, { withFileTypes: true }));
+  const entries = orElse(() => readdirSync(folder, { withFileTypes: true }), []);
   const inside =
     depth === 1 ? [] : entries.filter((entry) => entry.isDirectory() && !isForeign.test(entry.name));
   return [
@@ -35,8 +35,4 @@ function sourceFiles(folder: string, depth: number): readonly string[] {
 /** The tail of a node's stdout, then of its stderr. */
 export function printedBy(nodesFolder: string, node: NodeId): string {
   return ['stdout.log', 'stderr.log'].map((name) => tailOf(join(nodesFolder, node, name))).join('\n');
-}
-
-function attempt<T>(read: () => readonly T[]): readonly T[] {
-  return orElse(() => read(), []);
 }
