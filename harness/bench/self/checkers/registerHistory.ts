@@ -21,20 +21,21 @@ export function registerHistory(load: RegisterLoad): History {
   const prng = createPrng(load.seed).fork('registers');
   const builder = new HistoryBuilder(2 * load.operations);
   const { fNames, keyNames, values } = builder;
+  const [readId, writeId, casId] = [fNames.idOf('read'), fNames.idOf('write'), fNames.idOf('cas')];
   /** By key id: the id of its value. */
   const store: number[] = [];
   const keys = Array.from({ length: load.keys }, (_, key) => keyNames.idOf(`k${key}`));
   let written = 0;
 
   const read = (key: number): Call => ({
-    f: fNames.idOf('read'),
+    f: readId,
     key,
     input: nullId,
     apply: () => store[key] ?? nullId,
   });
   const write = (key: number, value: number): Call => {
     const input = values.idOf(value);
-    return { f: fNames.idOf('write'), key, input, apply: () => (store[key] = input) };
+    return { f: writeId, key, input, apply: () => (store[key] = input) };
   };
   const cas = (key: number, from: number, to: number): Call => {
     const input = values.idOf([from, to]);
@@ -43,7 +44,7 @@ export function registerHistory(load: RegisterLoad): History {
       store[key] = values.idOf(to);
       return input;
     };
-    return { f: fNames.idOf('cas'), key, input, apply };
+    return { f: casId, key, input, apply };
   };
 
   return takeTurns(builder, prng, load, () => {

@@ -4,6 +4,7 @@
  */
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
+import { firstNotBelow } from '../../../history/columns/sorted.ts';
 import { takeTurns, transactionId } from './clients.ts';
 
 export interface RegisterTransactionsLoad {
@@ -38,8 +39,9 @@ export function registerTransactions({
   const f = builder.fNames.idOf('txn');
   const store = new Int32Array(keyCount);
   const cumulativeWeights = new Float64Array(keyCount);
-  for (let key = 0, sum = 0; key < keyCount; key++)
-    cumulativeWeights[key] = sum += keys === 'zipf' ? 1 / (key + 1) : 1;
+  let totalWeight = 0;
+  for (let key = 0; key < keyCount; key++)
+    cumulativeWeights[key] = totalWeight += keys === 'zipf' ? 1 / (key + 1) : 1;
   let written = 0;
 
   const perform = (micro: Micro): string => {
@@ -50,7 +52,7 @@ export function registerTransactions({
   return takeTurns(builder, prng, { clients, operations: transactions }, () => {
     const micros: Micro[] = [];
     for (let left = prng.int(microsMin, microsMax + 1); left > 0; left--) {
-      const key = weightedIndex(cumulativeWeights, prng.next());
+      const key = firstNotBelow(cumulativeWeights, prng.next() * totalWeight);
       const isKnown = micros.some((micro) => micro.key === key);
       const isWrite = prng.chance(writesPart);
       if (isWrite && !isKnown && !prng.chance(blindPart)) micros.push({ key, value: 0 });
@@ -63,18 +65,6 @@ export function registerTransactions({
       apply: () => transactionId(builder, micros.map(perform)),
     };
   });
-}
-
-/** The first index whose cumulative weight reaches this fraction of the total. */
-function weightedIndex(cumulative: Float64Array, fraction: number): number {
-  const target = fraction * (cumulative.at(-1) ?? 0);
-  let low = 0;
-  for (let high = cumulative.length - 1; low < high;) {
-    const middle = (low + high) >> 1;
-    if ((cumulative[middle] ?? 0) < target) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** What a read saw is 0 when it saw nothing, or is not answered yet. */
