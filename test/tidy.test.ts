@@ -89,6 +89,7 @@ const mayImport: Record<string, readonly string[]> = {
   reports: [
     'nodes/kernel',
     ...rooms('contract', 'specs', 'faults', 'checkers', 'verdict'),
+    'node:crypto',
     'preact',
     'd3-scale',
     'd3-shape',
@@ -175,7 +176,7 @@ describe('the tree is tidy', () => {
 
   it('pure code has no clock, no chance and no I/O', () => {
     const impure =
-      /\b(Date\.now|new Date\(\)|Math\.random|performance\.now|setTimeout|setInterval|setImmediate|(?<!(?:this|events)\.)\bprocess\.)/;
+      /\b(Date\.now|new Date\(\)|Math\.random|random(?:Int|Bytes|UUID|Fill)|getRandomValues|performance\.now|setTimeout|setInterval|setImmediate|(?<!(?:this|events)\.)\bprocess\.)/;
     const wrong = pure.flatMap((file) =>
       textOf(file)
         .split('\n')

@@ -2,10 +2,9 @@
  * The page around the panels. Its content security policy allows nothing but the page's own style and script, both by
  * hash: no network, and no script that a value could smuggle in past the escaping.
  */
+import { createHash } from 'node:crypto';
 import type { Columns } from '../data/columns.ts';
-import { base64 } from './base64.ts';
 import { script } from './script.ts';
-import { sha256 } from './sha256.ts';
 import { style as runStyle } from './style.ts';
 
 export interface DocumentParts {
@@ -56,7 +55,7 @@ export function documentOf(parts: DocumentParts): string {
 function tablesOf({ bytes, ...tables }: Columns): string[] {
   return [
     `<script type="application/json" id="tables">${embeddedJson(tables)}</script>`,
-    `<script type="application/octet-stream" id="columns">${base64(bytes)}</script>`,
+    `<script type="application/octet-stream" id="columns">${Buffer.from(bytes).toString('base64')}</script>`,
   ];
 }
 
@@ -69,7 +68,7 @@ export function embeddedJson(value: unknown): string {
 }
 
 function hashOf(text: string): string {
-  return `sha256-${base64(sha256(text))}`;
+  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }
 
 function escapeText(text: string): string {

@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
-import { base64 } from '../../reports/page/base64.ts';
-import { embeddedJson } from '../../reports/page/document.ts';
+import { documentOf, embeddedJson } from '../../reports/page/document.ts';
 import { dark, light, type Theme } from '../../reports/page/palette.ts';
-import { sha256 } from '../../reports/page/sha256.ts';
 
 const parameters = { seed: 20260101, numRuns: 200 };
 
@@ -21,18 +19,24 @@ describe('embedded JSON', () => {
   });
 });
 
-describe('SHA-256 and base64', () => {
-  it('agree with the platform', () => {
+describe('a document', () => {
+  it('names its style by SHA-256, and embeds its columns as base64', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 400 }), (text) => {
-        assert.equal(base64(sha256(text)), createHash('sha256').update(text).digest('base64'));
+        const hash = createHash('sha256').update(text).digest('base64');
+        assert(documentOf({ title: '', body: '', style: text }).includes(`style-src 'sha256-${hash}'`));
       }),
       parameters,
     );
     fc.assert(
-      fc.property(fc.uint8Array(), (bytes) =>
-        assert.equal(base64(bytes), Buffer.from(bytes).toString('base64')),
-      ),
+      fc.property(fc.uint8Array(), (bytes) => {
+        const html = documentOf({
+          title: '',
+          body: '',
+          columns: { count: 0, fs: [], keys: [], nodes: [], bytes },
+        });
+        assert(html.includes(`id="columns">${Buffer.from(bytes).toString('base64')}</script>`));
+      }),
       parameters,
     );
   });
