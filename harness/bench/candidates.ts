@@ -8,11 +8,10 @@ import {
   wasLinearizable,
   worstNodeDown,
 } from '../contract/benchFindings.ts';
-import { nsPerMs } from '../contract/event.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { implies } from '../verdict/levels.ts';
 import type { Guarantee } from '../../nodes/kernel/model.ts';
-import { duration } from '../../reports/data/format.ts';
+import { milliseconds } from '../../reports/data/format.ts';
 
 const aboutAsCheap = 0.05;
 
@@ -92,10 +91,9 @@ export function costOf({ load }: Candidate): string {
 
 /** The median, and the highest percentile up to the 99th that the sample carries. */
 function timesInWords({ response: { at, meanMs } }: Times): string {
-  const inWords = (ms: number): string => duration(ms * nsPerMs);
-  if (at.p50 === null) return `${inWords(meanMs ?? 0)} on average`;
+  if (at.p50 === null) return `${milliseconds(meanMs ?? 0)} on average`;
   const high = (['p99', 'p90'] as const).find((name) => at[name] !== null);
-  return `${inWords(at.p50)}${high === undefined ? '' : ` (${high} ${inWords(at[high] ?? 0)})`}`;
+  return `${milliseconds(at.p50)}${high === undefined ? '' : ` (${high} ${milliseconds(at[high] ?? 0)})`}`;
 }
 
 /** With their size where it is not the one that goes without saying. */

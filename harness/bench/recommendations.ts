@@ -9,8 +9,8 @@
  * Nothing is recommended without evidence. Runs without a violation prove nothing, so a subject counts as linearizable only if
  * it also claims to be. A share of fresh reads needs its confidence interval, a prediction or a guarantee to support it.
  */
-import type { Recommendation, Comparison, Measured, Staleness, SubjectResults } from '../contract/bench.ts';
-import { primaryMode, isBroken, wasLinearizable } from '../contract/benchFindings.ts';
+import type { Recommendation, Comparison, Staleness, SubjectResults } from '../contract/bench.ts';
+import { primaryMode, isBroken, wasLinearizable, measurementsOf } from '../contract/benchFindings.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { percent, share } from '../../reports/data/format.ts';
 import {
@@ -258,10 +258,6 @@ function pointOf(staleness: Staleness | null): Staleness['fresh'][number] | unde
 function leastFreshOf(results: SubjectResults): number | null {
   const found = measurementsOf(results).flatMap(({ staleness }) => pointOf(staleness)?.fresh ?? []);
   return found.length === 0 ? null : Math.min(...found);
-}
-
-function measurementsOf({ sim, real }: SubjectResults): Measured[] {
-  return [sim, real].filter((measured) => measured !== undefined);
 }
 
 /**

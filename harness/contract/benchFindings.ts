@@ -8,7 +8,7 @@ export function primaryMode(subjects: readonly SubjectResults[]): 'sim' | 'real'
   return measured('real') > measured('sim') ? 'real' : 'sim';
 }
 
-function measurementsOf({ sim, real }: SubjectResults): readonly Measured[] {
+export function measurementsOf({ sim, real }: SubjectResults): readonly Measured[] {
   return [sim, real].filter((measured) => measured !== undefined);
 }
 

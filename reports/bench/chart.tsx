@@ -1,8 +1,8 @@
 /** What the charts of the page share: frame, grid, axes, and names of lines that do not cover each other. */
 import type { ScaleLogarithmic } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
+import { milliseconds } from '../data/format.ts';
 import { round } from '../plots/frame.tsx';
-import { milliseconds } from './figures.ts';
 
 /** In units of the picture; the page scales it to the width of a column. */
 const chartWidth = 560;

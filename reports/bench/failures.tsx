@@ -2,8 +2,7 @@
 import type { JSX } from 'preact';
 import type { FailureResults } from '../../harness/contract/bench.ts';
 import { stoppedBy } from '../../harness/contract/benchFindings.ts';
-import { milliseconds } from './figures.ts';
-import { share } from '../data/format.ts';
+import { share, milliseconds } from '../data/format.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import type { SubjectView } from './view.ts';

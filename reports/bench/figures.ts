@@ -1,7 +1,7 @@
 /** The figures by which subjects are compared at a glance: how each is found, written, and which way is better. */
 import type { Times } from '../../harness/contract/bench.ts';
 import { stoppedBy, wasLinearizable, worstNodeDown } from '../../harness/contract/benchFindings.ts';
-import { count, duration, share } from '../data/format.ts';
+import { count, share, milliseconds } from '../data/format.ts';
 import type { SubjectView } from './view.ts';
 
 export interface Figure {
@@ -11,10 +11,6 @@ export interface Figure {
   /** Null: not measured, or the sample is too small. */
   of(subject: SubjectView): number | null;
   text(value: number): string;
-}
-
-export function milliseconds(ms: number | null | undefined): string {
-  return ms === null || ms === undefined ? '–' : duration(ms * 1e6);
 }
 
 function latency(id: string, name: string, of: (all: Times) => number | null): Figure {

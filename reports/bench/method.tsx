@@ -2,10 +2,9 @@
 import type { JSX } from 'preact';
 import type { LoadResults } from '../../harness/contract/bench.ts';
 import type { Distribution } from '../../harness/contract/latency.ts';
-import { count, listed, percent } from '../data/format.ts';
+import { count, listed, percent, milliseconds } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { Facts } from '../panels/environment.tsx';
-import { milliseconds } from './figures.ts';
 import { Table } from './table.tsx';
 import { modeNames, type BenchView } from './view.ts';
 

@@ -3,15 +3,8 @@
  * buttons and style alone, so it works without script: each cell holds every figure, and the style shows one.
  */
 import type { JSX } from 'preact';
-import { share } from '../data/format.ts';
-import {
-  linearizableInWords,
-  measuredFigures,
-  milliseconds,
-  shadeOf,
-  whenNodeDown,
-  type Figure,
-} from './figures.ts';
+import { share, milliseconds } from '../data/format.ts';
+import { linearizableInWords, measuredFigures, shadeOf, whenNodeDown, type Figure } from './figures.ts';
 import { FiguresTable } from './figuresTable.tsx';
 import { at, doesBothTwice, someOf, type Plane } from './planes.ts';
 import { Marks } from './subjectName.tsx';

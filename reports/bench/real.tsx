@@ -2,9 +2,8 @@
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Comparison, LoadResults } from '../../harness/contract/bench.ts';
-import { count, plural } from '../data/format.ts';
+import { count, plural, milliseconds } from '../data/format.ts';
 import { round } from '../plots/frame.tsx';
-import { milliseconds } from './figures.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import type { BenchView, SubjectView } from './view.ts';

@@ -1,7 +1,6 @@
 /** What more replicas cost, for quorums that grow with them: one, a majority, all. */
 import type { JSX } from 'preact';
-import { count } from '../data/format.ts';
-import { milliseconds } from './figures.ts';
+import { count, milliseconds } from '../data/format.ts';
 import { replicasOf, sizeOf } from './planes.ts';
 import { Table } from './table.tsx';
 import type { SubjectView } from './view.ts';

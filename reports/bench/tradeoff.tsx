@@ -1,10 +1,9 @@
 /** Latency against staleness: nobody should choose what lies off the front, since something is faster and at least as fresh. */
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
-import { listed, share } from '../data/format.ts';
+import { listed, share, milliseconds } from '../data/format.ts';
 import { round } from '../plots/frame.tsx';
 import { Chart, plotHeight, plotWidth } from './chart.tsx';
-import { milliseconds } from './figures.ts';
 import { lookOf } from './lines.tsx';
 import type { SubjectView } from './view.ts';
 

@@ -1,8 +1,7 @@
 /** How many versions reads are behind, over the whole load and not probes alone, and from when on nearly all show a write. */
 import type { JSX } from 'preact';
 import type { Staleness } from '../../harness/contract/bench.ts';
-import { listed, share } from '../data/format.ts';
-import { milliseconds } from './figures.ts';
+import { listed, share, milliseconds } from '../data/format.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import type { SubjectView } from './view.ts';

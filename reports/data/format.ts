@@ -27,6 +27,11 @@ export function duration(ns: number): string {
   return `${Math.floor(rounded / 60)} min ${rounded % 60} s`;
 }
 
+/** The same from milliseconds; a dash if there is no value. */
+export function milliseconds(ms: number | null | undefined): string {
+  return duration((ms ?? NaN) * 1e6);
+}
+
 /** A share as a percentage that never rounds something to 0 % or 100 %. */
 export function percent(part: number, whole: number): string {
   if (whole === 0) return '–';

@@ -1,10 +1,9 @@
 /** Parses thresholds (`--fail-if 'p99>50ms'`) and checks results against them. */
 import { closest } from '../../../nodes/kernel/options.ts';
-import { duration } from '../../../reports/data/format.ts';
+import { milliseconds } from '../../../reports/data/format.ts';
 import type { BenchResults, Measured, Percentiles, SubjectResults } from '../../contract/bench.ts';
 import { probedAfterMs } from '../load/loadPlan.ts';
 import { failedShare } from '../../contract/benchFindings.ts';
-import { nsPerMs } from '../../contract/event.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentileAt } from '../statistics/percentiles.ts';
@@ -209,7 +208,7 @@ function described(figure: Figure, value: number): string {
   switch (figure.kind) {
     case 'latency': {
       const name = figure.at === 'mean' ? 'mean' : `p${figure.at}`;
-      return `${figure.of === 'all' ? '' : `${figure.of}.`}${name} is ${duration(value * nsPerMs)}`;
+      return `${figure.of === 'all' ? '' : `${figure.of}.`}${name} is ${milliseconds(value)}`;
     }
     case 'throughput':
       return `throughput is ${Math.round(value)}/s`;

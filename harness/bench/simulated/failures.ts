@@ -23,9 +23,6 @@ export function failureOf(
     ...loadOf(mix, { kind: 'open', perSecond, openMax: 10_000 }, atMs + failsMs),
     failure: { failure, atMs, lastsMs: failsMs },
   };
-  simulateLoad(system, plan, failure, {
-    onOperation: availability.onOperation.bind(availability),
-    onFailure: availability.onFailure.bind(availability),
-  });
+  simulateLoad(system, plan, failure, availability);
   return availability.results(failure);
 }

@@ -2,7 +2,7 @@
  * What the live view of a run says, as lines of text: pure, so that it can be tested without a terminal. Whatever came
  * from nodes is made visible first (a terminal obeys escape sequences wherever they come from).
  */
-import { count, duration, listed } from '../../../reports/data/format.ts';
+import { count, listed, milliseconds } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { RunView } from '../../contract/runView.ts';
@@ -155,8 +155,4 @@ function painted(line: Line, paint: Paint): string {
 
 function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(1)} s`;
-}
-
-function milliseconds(ms: number): string {
-  return duration(ms * 1e6);
 }

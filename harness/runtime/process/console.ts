@@ -1,12 +1,12 @@
 /** Executes console commands against a cluster and formats their results. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { MembershipRequests } from '../../../nodes/kernel/model.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json, type WireRequest } from '../../../nodes/kernel/wire.ts';
 import { toWire } from '../../client/profile.ts';
 import { openLink, type ClusterAction, type LinkRule, type WireOutcome } from '../../contract/world.ts';
 import { continuePrompt, helpText, parseLine, type ConsoleCommand, type Prompt } from './consoleLine.ts';
 import { HttpClient } from './httpClient.ts';
-import { describeOutcome } from './introduce.ts';
+import { describeOutcome } from './hostRequests.ts';
 import type { NodeClient } from './nodeClient.ts';
 import type { ProcessCluster } from './processCluster.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
@@ -229,8 +229,5 @@ function describeLeader(outcome: WireOutcome): string {
 }
 
 function field(outcome: WireOutcome, name: string): Json | undefined {
-  if (outcome.kind !== 'answer') return undefined;
-  const { body } = outcome;
-  if (body === null || typeof body !== 'object' || Array.isArray(body)) return undefined;
-  return (body as { readonly [key: string]: Json })[name];
+  return outcome.kind === 'answer' ? fieldsOf(outcome.body)[name] : undefined;
 }

@@ -6,12 +6,9 @@
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clearFaketime } from './faketime.ts';
-import { HttpClient } from './httpClient.ts';
-import { describeOutcome } from './introduce.ts';
+import { postToHost } from './hostRequests.ts';
 import type { NodeProgram } from './program.ts';
 import type { Endpoint } from './nodeClient.ts';
-
-const tellTimeoutMs = 2_000;
 
 export class NodeClock {
   private readonly file: string;
@@ -45,14 +42,10 @@ export class NodeClock {
   async settle(endpoint: Endpoint): Promise<void> {
     const { wantedMs } = this;
     if (wantedMs === this.currentMs) return;
-    const client = new HttpClient();
-    const request = { method: 'POST', path: '/host/clock', body: { offsetMs: wantedMs } } as const;
     // After a timeout the offset is unknown, so the next one must be sent in any case.
     this.currentMs = null;
-    const outcome = await client.send(endpoint, request, tellTimeoutMs);
-    client.close();
-    if (outcome.kind !== 'answer' || outcome.status !== 200)
-      throw new Error(`the node did not change its clock: ${describeOutcome(outcome)}`);
+    const problem = await postToHost(endpoint, '/host/clock', { offsetMs: wantedMs });
+    if (problem !== null) throw new Error(`the node did not change its clock: ${problem}`);
     this.currentMs = wantedMs;
   }
 

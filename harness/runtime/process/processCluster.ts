@@ -15,7 +15,7 @@ import { processProgram } from '../../build/processes.ts';
 import { freePort, isPortFree } from './freePort.ts';
 import type { LinkTraffic } from './links/link.ts';
 import { LinkedNodes } from './links/linkedNodes.ts';
-import { introduce } from './introduce.ts';
+import { postToHost } from './hostRequests.ts';
 import { NodeSlot, type Handshake, type NodeState } from './nodeSlot.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, ProgramOf } from './program.ts';
@@ -277,7 +277,8 @@ export class ProcessCluster implements DrivenCluster {
 
   /** A node that starts again knows only the peers of its command line. */
   private async introducePeers(node: NodeId): Promise<string | null> {
-    const problem = await introduce(this.endpoint(node), this.wiring.peersOf(node));
+    const urls = Object.fromEntries(this.wiring.peersOf(node).map(({ number, url }) => [number, url]));
+    const problem = await postToHost(this.endpoint(node), '/host/peers', urls);
     return problem === null ? null : `the new peers could not be announced to ${node}: ${problem}`;
   }
 

@@ -1,16 +1,19 @@
-/** Tells a running reference node where its peers are: `POST /host/peers` (nodes/host/hostApi.ts). */
+/** Requests to the host of a running reference node (nodes/host/hostApi.ts). */
+import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { WireOutcome } from '../../contract/world.ts';
 import { HttpClient } from './httpClient.ts';
-import type { NodePlace } from './program.ts';
 import type { Endpoint } from './nodeClient.ts';
 
 const timeoutMs = 2_000;
 
 /** Returns an error message, or null on success. */
-export async function introduce(endpoint: Endpoint, peers: NodePlace['peers']): Promise<string | null> {
+export async function postToHost(
+  endpoint: Endpoint,
+  path: `/host/${string}`,
+  body: Json,
+): Promise<string | null> {
   const client = new HttpClient();
-  const body = Object.fromEntries(peers.map(({ number, url }) => [String(number), url]));
-  const outcome = await client.send(endpoint, { method: 'POST', path: '/host/peers', body }, timeoutMs);
+  const outcome = await client.send(endpoint, { method: 'POST', path, body }, timeoutMs);
   client.close();
   return outcome.kind === 'answer' && outcome.status === 200 ? null : describeOutcome(outcome);
 }
