@@ -12,8 +12,8 @@ import { Timers } from './timers.ts';
 export type TimerName = number | FaultTimer | 'phase' | 'generator' | 'recovery';
 export type FaultTimer = 'nemesis' | 'perform' | 'leader' | 'members';
 
-export class WorldPort {
-  readonly timers = new Timers<TimerName>();
+export class WorldPort<Name = TimerName> {
+  readonly timers = new Timers<Name>();
   private latestNs = 0;
   private startNs = 0;
   private commands: Command[] = [];

@@ -15,7 +15,7 @@ import type { ApiProfile } from '../../contract/apiProfile.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Command, Report, Run } from '../../contract/world.ts';
 import type { Nemesis, NemesisStep } from '../../faults/nemesis.ts';
-import { Timers } from '../../run/timers.ts';
+import { WorldPort } from '../../run/worldPort.ts';
 import { Unresponsive } from '../unresponsive.ts';
 import { Clients, type Alarm } from './clients.ts';
 import { nemesisOf, nodesHit } from './failures.ts';
@@ -45,7 +45,8 @@ export class LoadRun implements Run {
   private readonly options: LoadOptions;
   private readonly nodes: readonly NodeId[];
   private readonly prng: Prng;
-  private readonly timers = new Timers<Alarm>();
+  private readonly world = new WorldPort<Alarm>();
+  private readonly timers = this.world.timers;
   private readonly routes: Routes;
   private readonly clients: Clients;
   private readonly load: OfferedLoad;
@@ -54,22 +55,17 @@ export class LoadRun implements Run {
   private nemesis: Nemesis | null = null;
   private isHealing = false;
   private performId: number | null = null;
-  private commands: Command[] = [];
   private phase: 'preload' | TimedOperation['phase'] | 'ending' | 'done' = 'preload';
   /** Keys that nobody has begun to write. */
   private readonly unwritten: string[];
   private measuredFromNs = Infinity;
-  private nowNs = 0;
-  private nextId = 0;
   private lastValue = 0;
-  /** The wake that the world knows of. */
-  private armedNs: number | null = null;
 
   constructor(options: LoadOptions) {
     const { model, plan, profile, observer } = options;
     const prng = createPrng(options.seed).fork('load');
     const { nodes, entrances, fronts } = rosterOf(model, options.options, options.nodes);
-    const { timers } = this;
+    const { world, timers } = this;
     const nextValue = (): number => ++this.lastValue;
     this.options = options;
     this.prng = prng;
@@ -85,12 +81,8 @@ export class LoadRun implements Run {
       timeoutMs: plan.timeoutMs,
       prng: prng.fork('clients'),
       timers,
-      record: (op) => this.commands.push({ kind: 'record', op }),
-      send: (node, request, timeoutMs) => {
-        const id = this.nextId++;
-        this.commands.push({ kind: 'send', id, node, request, timeoutMs });
-        return id;
-      },
+      record: (op) => world.record(op),
+      send: (node, request, timeoutMs) => world.send(node, request, timeoutMs),
     });
     this.clients = clients;
     const keys = new Keys(plan.keys, plan.keyChoice, prng.fork('keys'));
@@ -106,14 +98,13 @@ export class LoadRun implements Run {
 
   on(report: Report, nowNs: number): readonly Command[] {
     if (this.phase === 'done') return [];
-    this.nowNs = Math.max(this.nowNs, nowNs);
-    this.commands = [];
+    const { world, timers } = this;
+    world.advance(nowNs);
     this.take(report);
-    for (let alarm = this.timers.takeDue(this.nowNs); alarm !== null; alarm = this.timers.takeDue(this.nowNs))
-      alarm(this.nowNs);
+    for (let alarm = timers.takeDue(world.nowNs); alarm !== null; alarm = timers.takeDue(world.nowNs))
+      alarm(world.nowNs);
     if (this.phase === 'ending') this.maybeFinish();
-    this.arm();
-    return this.commands;
+    return world.take();
   }
 
   private take(report: Report): void {
@@ -121,10 +112,9 @@ export class LoadRun implements Run {
       case 'start':
         return this.preload();
       case 'wake':
-        this.armedNs = null;
-        return;
+        return this.world.woken();
       case 'outcome':
-        return this.clients.onOutcome(report.id, report.outcome, this.nowNs);
+        return this.clients.onOutcome(report.id, report.outcome, this.world.nowNs);
       case 'performed':
         if (report.id === this.performId && this.nemesis !== null)
           this.follow(this.nemesis.performed(report.problems));
@@ -140,7 +130,7 @@ export class LoadRun implements Run {
 
   /** Writes every key once. The service may still be on its way up: what is not acknowledged is written again. */
   private preload(): void {
-    this.timers.set(this.giveUp, this.nowNs + preloadTimeoutMs * 1e6);
+    this.timers.set(this.giveUp, this.world.inMs(preloadTimeoutMs));
     for (let width = Math.min(preloadWidth, this.unwritten.length); width > 0; width--) this.preloadNext();
   }
 
@@ -150,7 +140,7 @@ export class LoadRun implements Run {
       if (this.clients.open === 0) this.warmUp();
       return;
     }
-    this.clients.begin({ kind: 'write', key, value: ++this.lastValue }, this.nowNs, ({ type }) => {
+    this.clients.begin({ kind: 'write', key, value: ++this.lastValue }, this.world.nowNs, ({ type }) => {
       if (type !== 'ok') this.unwritten.push(key);
       if (this.phase === 'preload') this.preloadNext();
     });
@@ -166,7 +156,8 @@ export class LoadRun implements Run {
 
   private warmUp(): void {
     const { atLeastMs, atMostMs } = this.options.plan.warmUp;
-    const { timers, nowNs } = this;
+    const { timers } = this;
+    const { nowNs } = this.world;
     this.phase = 'warm-up';
     timers.set(this.giveUp, null);
     this.routes.forgive();
@@ -181,7 +172,7 @@ export class LoadRun implements Run {
       if (this.steadiness.endWindow() && nowNs >= notBeforeNs) this.measure(nowNs);
       else this.timers.set(endWindow, nowNs + steadinessWindowMs * 1e6);
     };
-    this.timers.set(endWindow, this.nowNs + steadinessWindowMs * 1e6);
+    this.timers.set(endWindow, this.world.inMs(steadinessWindowMs));
   }
 
   private readonly measure: Alarm = (nowNs) => {
@@ -217,24 +208,23 @@ export class LoadRun implements Run {
   };
 
   private follow({ events, actions }: NemesisStep): void {
-    for (const { f, value } of events) this.clients.recordNemesis(f, value, this.nowNs);
-    this.performId = actions.length === 0 ? null : this.nextId++;
-    if (this.performId !== null) this.commands.push({ kind: 'perform', id: this.performId, actions });
+    for (const { f, value } of events) this.clients.recordNemesis(f, value, this.world.nowNs);
+    this.performId = actions.length === 0 ? null : this.world.perform(actions);
   }
 
   private readonly end = (): void => {
-    if (this.phase === 'measured') this.options.observer.onMeasured?.('end', this.nowNs);
+    if (this.phase === 'measured') this.options.observer.onMeasured?.('end', this.world.nowNs);
     this.phase = 'ending';
     this.load.stop();
     this.probes?.stop();
     for (const alarm of [this.giveUp, this.measure, this.fail, this.end]) this.timers.set(alarm, null);
-    this.heal(this.nowNs);
+    this.heal(this.world.nowNs);
   };
 
   private maybeFinish(): void {
     if (this.clients.open > 0 || (this.probes?.waiting ?? 0) > 0 || this.nemesis?.healed === false) return;
     this.phase = 'done';
-    this.commands.push({ kind: 'finish' });
+    this.world.finish();
   }
 
   private onOperation(operation: Omit<TimedOperation, 'phase'>): void {
@@ -242,14 +232,5 @@ export class LoadRun implements Run {
     const phase = intendedNs < this.measuredFromNs ? 'warm-up' : 'measured';
     if (phase === 'warm-up' && outcome === 'ok') this.steadiness.add(endNs - startNs);
     this.options.observer.onOperation({ ...operation, phase });
-  }
-
-  /** Keeps the world's wake at, or before, the earliest timer. */
-  private arm(): void {
-    const { earliestNs } = this.timers;
-    if (this.phase === 'done' || earliestNs === null) return;
-    if (this.armedNs !== null && this.armedNs <= earliestNs) return;
-    this.armedNs = earliestNs;
-    this.commands.push({ kind: 'wake', atNs: earliestNs });
   }
 }
