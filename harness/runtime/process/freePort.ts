@@ -3,10 +3,12 @@
  * outgoing connection while its node is down, and the restart would fail.
  */
 import { randomInt } from 'node:crypto';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../../contract/exit.ts';
+import { orElse } from '../../contract/orElse.ts';
 
 const host = '127.0.0.1';
 const lowestPort = 10_240;
@@ -52,21 +54,15 @@ export async function isPortFree(port: number): Promise<boolean> {
   return true;
 }
 
-function tryListen(server: Server, port: number): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const onError = (error: NodeJS.ErrnoException): void => {
-      server.off('listening', onListening);
-      if (error.code === 'EADDRINUSE' || error.code === 'EACCES') resolve(false);
-      else reject(error);
-    };
-    const onListening = (): void => {
-      server.off('error', onError);
-      resolve(true);
-    };
-    server.once('error', onError);
-    server.once('listening', onListening);
-    server.listen({ port, host });
-  });
+async function tryListen(server: Server, port: number): Promise<boolean> {
+  try {
+    await once(server.listen({ port, host }), 'listening');
+    return true;
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'EADDRINUSE' || code === 'EACCES') return false;
+    throw error;
+  }
 }
 
 function portOf(server: Server): number {
@@ -78,12 +74,6 @@ let outgoing: number | undefined;
 
 /** The start of the ephemeral range; 32768 if it cannot be read. */
 function firstOutgoingPort(): number {
-  if (outgoing !== undefined) return outgoing;
-  try {
-    const range = readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8');
-    outgoing = Number.parseInt(range, 10);
-  } catch {
-    outgoing = 32_768;
-  }
-  return outgoing;
+  const read = (): string => readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8');
+  return (outgoing ??= Number.parseInt(orElse(read, '32768'), 10));
 }

@@ -3,12 +3,11 @@
  * processes, which it finds by their marker variable.
  */
 import { spawn, type ChildProcessByStdio } from 'node:child_process';
-import { closeSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, openSync } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
-import { orElse } from '../../contract/orElse.ts';
 import {
   lineReader,
   lineWriter,
@@ -20,6 +19,7 @@ import {
 } from './supervisor/control.ts';
 import { Marked } from './supervisor/marked.ts';
 import { within } from './supervisor/processGroup.ts';
+import { tailOf } from './tailOf.ts';
 
 export interface SupervisorOptions {
   /** The bundled supervisor.ts. */
@@ -51,7 +51,6 @@ export class SupervisorClient {
   private readonly options: SupervisorOptions;
   private readonly child: ChildProcessByStdio<Writable, Readable, null>;
   private readonly waiting = new Map<number, Waiting>();
-  private readonly groups = new Set<number>();
   private readonly started: Promise<void>;
   private readonly write: (line: string) => void;
   private onReady: () => void = () => undefined;
@@ -129,7 +128,6 @@ export class SupervisorClient {
       case 'ready':
         return this.onReady();
       case 'exited':
-        this.groups.delete(news.exit.processId);
         return this.options.onExit(news.exit);
       case 'done':
         return this.settle(news.id)?.resolve(news.result);
@@ -163,13 +161,9 @@ export class SupervisorClient {
   }
 
   private deathError(why: string): HarnessError {
-    const log = readLog(this.options.logFile);
+    const log = tailOf(this.options.logFile).trim();
     return new HarnessError(
       `the supervisor of the cluster died (${why}); its nodes were killed` + (log === '' ? '' : `:\n${log}`),
     );
   }
-}
-
-function readLog(path: string): string {
-  return orElse(() => readFileSync(path, 'utf8').trim().split('\n').slice(-20).join('\n'), '');
 }

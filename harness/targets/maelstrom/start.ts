@@ -1,5 +1,5 @@
 /** Starts the nodes of a program that speaks Maelstrom's protocol. */
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { messageOf, ProgramError } from '../../contract/exit.ts';
@@ -9,7 +9,7 @@ import { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import { build, runsOf } from '../submission/build.ts';
 import { SharedPackages } from '../submission/sharedPackages.ts';
-import { copyFolder } from '../submission/workingCopies.ts';
+import { copyFolder, copyOf } from '../submission/workingCopies.ts';
 import { firstNumber } from './asSystem.ts';
 import type { Dialect } from './dialects.ts';
 import { MaelstromNodes } from './maelstromNodes.ts';
@@ -88,8 +88,4 @@ async function copyForAll(
   const built = await build({ submission, folder, signal, runJob: (job) => cluster.runJob(job) });
   const shared = new SharedPackages(dirname(folder), built !== submission.folder);
   for (const node of nodes) copyFolder(built, copyOf(folder, node), runsOf(folder), shared);
-}
-
-function copyOf(folder: string, node: NodeId): string {
-  return join(folder, 'nodes', node, 'copy');
 }

@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { prepareFaketime } from '../../runtime/process/faketime.ts';
 import type { NodeNetwork } from '../../runtime/process/nodeIsolation.ts';
 import type { RunJob } from '../../runtime/process/job.ts';
@@ -16,7 +16,7 @@ import { build, packagesFor, runsOf } from './build.ts';
 import { keepPackageScope } from './packageScope.ts';
 import { filled, leaderNumber, type ClusterPlace } from './placeholders.ts';
 import { SharedPackages } from './sharedPackages.ts';
-import { copyFolder, makeRunnable } from './workingCopies.ts';
+import { copyFolder, makeRunnable, copyOf } from './workingCopies.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 
@@ -67,7 +67,7 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
     seed,
     program: (place) => {
       const program = programOf(manifest, seated(place, nodes), options.options);
-      const workingDirectory = copyOf(nodesFolder, place.node);
+      const workingDirectory = copyOf(folder, place.node);
       return { ...program, env: { ...packages, ...program.env }, ...clock, workingDirectory, reads };
     },
     readyMs: readyMsOf(manifest),
@@ -83,7 +83,7 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
     isBuilt = true;
     const shared = new SharedPackages(dirname(folder), built !== submission.folder);
     for (let number = 1; number <= all; number++) {
-      const copy = copyOf(nodesFolder, nodeId(number));
+      const copy = copyOf(folder, nodeId(number));
       copyFolder(built, copy, runsOf(folder), shared);
       for (const { run } of [manifest, manifest.leader, manifest.proxy].flatMap((one) => one ?? []))
         makeRunnable(copy, run);
@@ -116,8 +116,4 @@ export function programOf(
     env: Object.fromEntries(Object.entries(env).map(([name, text]) => [name, fill(text)])),
     ...(stdin !== undefined && { stdin: fill(stdin) }),
   };
-}
-
-function copyOf(nodesFolder: string, node: NodeId): string {
-  return join(nodesFolder, node, 'copy');
 }

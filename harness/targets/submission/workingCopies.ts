@@ -99,3 +99,8 @@ function copyOne(from: string, to: string, found: Stats, copying: Copying): void
   // Caches such as Python bytecode depend on modification times.
   utimesSync(to, found.atimeMs / 1000, found.mtimeMs / 1000);
 }
+
+/** The working copy of a node in a run folder. */
+export function copyOf(runFolder: string, node: string): string {
+  return join(runFolder, 'nodes', node, 'copy');
+}
