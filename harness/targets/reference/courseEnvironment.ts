@@ -140,7 +140,7 @@ class Reader {
 }
 
 function jsonOf(text: string): unknown {
-  return orElse(() => JSON.parse(text), undefined);
+  return orElse(() => JSON.parse(text) as unknown, undefined);
 }
 
 /** Nodes listen on 127.0.0.1, but `localhost` may resolve to ::1 first. */
