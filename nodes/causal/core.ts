@@ -63,7 +63,7 @@ export class CausalCore implements ProtocolCore<CausalProtocol> {
     this.prng = prng;
     this.replica = new Replica(this.rules);
     this.log = new Log(this.options.keptWrites);
-    this.waiting = new Waiting(this.options.waitTimeoutMs, this.out);
+    this.waiting = new Waiting(this.options.waitTimeout, this.out);
     for (const record of recovered) this.recover(record);
   }
 
@@ -109,7 +109,7 @@ export class CausalCore implements ProtocolCore<CausalProtocol> {
     switch (event.kind) {
       case 'start':
         // A node that was away asks soon what it has missed; nodes that start together do not ask in step.
-        this.out.setTimer('sync', this.prng.int(1, this.options.syncIntervalMs + 1));
+        this.out.setTimer('sync', this.prng.int(1, this.options.syncInterval + 1));
         return;
       case 'timeout':
         if (event.timer === 'wait') this.waiting.giveUp(nowMs);
@@ -129,7 +129,7 @@ export class CausalCore implements ProtocolCore<CausalProtocol> {
   private beginSync(): void {
     const { applied } = this.replica;
     for (const peer of this.peers) this.out.send(peer, { type: 'have', applied });
-    this.out.setTimer('sync', this.options.syncIntervalMs);
+    this.out.setTimer('sync', this.options.syncInterval);
   }
 
   private onMessage(from: NodeId, message: Message): void {

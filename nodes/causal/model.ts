@@ -15,7 +15,7 @@ const deadlineMsMin = 10_000;
 const intervalsMax = 10;
 
 function claim(values: OptionValues): Claim {
-  const { sessions, syncIntervalMs } = parseOptions(values);
+  const { sessions, syncInterval } = parseOptions(values);
   const rule =
     sessions === 'sticky'
       ? 'a session stays on one node'
@@ -25,8 +25,8 @@ function claim(values: OptionValues): Claim {
     because: `a write is applied after all its dependencies, ${rule}, and conflicts are resolved by a total order that extends causality`,
     sessions: sessions === 'sticky' ? 'one-node' : 'roaming',
     converges: {
-      intervalMs: Math.max(syncIntervalMs, intervalMsMin),
-      deadlineMs: Math.max(intervalsMax * syncIntervalMs, deadlineMsMin),
+      intervalMs: Math.max(syncInterval, intervalMsMin),
+      deadlineMs: Math.max(intervalsMax * syncInterval, deadlineMsMin),
     },
   };
 }

@@ -1,15 +1,8 @@
 /** The options of a node (`--set name=value`), and their typed form. */
-import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { defaultOptions } from '../kernel/options.ts';
+import type { OptionSpec } from '../kernel/model.ts';
+import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 
-export interface CausalOptions {
-  readonly sessions: 'sticky' | 'roaming';
-  readonly syncIntervalMs: number;
-  readonly waitTimeoutMs: number;
-  readonly keptWrites: number;
-}
-
-export const optionSpecs: readonly OptionSpec[] = [
+export const optionSpecs = [
   {
     name: 'sessions',
     type: 'choice',
@@ -46,17 +39,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     meaning:
       'writes kept per origin for lagging nodes; a node further behind gets the whole state. Also the journal compaction threshold',
   },
-];
+] as const satisfies readonly OptionSpec[];
 
-const defaults = defaultOptions({ options: optionSpecs });
-
-/** Types the values, and fills in the defaults. */
-export function parseOptions(given: OptionValues): CausalOptions {
-  const values = Object.assign({}, defaults, given);
-  return {
-    sessions: values['sessions'] as CausalOptions['sessions'],
-    syncIntervalMs: Number(values['syncInterval']),
-    waitTimeoutMs: Number(values['waitTimeout']),
-    keptWrites: Number(values['keptWrites']),
-  };
-}
+export type CausalOptions = TypedOptions<typeof optionSpecs>;
+export const parseOptions = optionsParser(optionSpecs);

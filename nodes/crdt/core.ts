@@ -47,11 +47,11 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
     this.prng = prng;
     this.type = dataTypeNamed(this.options.type);
     const { out, rules, size, type } = this;
-    const { isDurable } = this.options;
+    const isDurable = this.options.durable;
     this.objects = new Objects(type, rules, { isDurable, recovered, self: this.self });
     const { objects } = this;
     const sync = { peers, dataType: type.name, objects, out, size };
-    this.sync = this.options.isDelta ? new DeltaSync(sync, rules) : new StateSync(sync);
+    this.sync = this.options.sync === 'delta' ? new DeltaSync(sync, rules) : new StateSync(sync);
     const retry = this.retry.bind(this);
     this.escrow = new Escrow({ self: this.self, peers, objects, rules, out, retry });
   }
@@ -84,7 +84,7 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
     switch (event.kind) {
       case 'start':
         // Nodes that start together do not sync in step.
-        this.out.setTimer('sync', this.prng.int(1, this.options.syncIntervalMs + 1));
+        this.out.setTimer('sync', this.prng.int(1, this.options.syncInterval + 1));
         return;
       case 'timeout':
         this.onTimeout(event.timer, nowMs);
@@ -106,7 +106,7 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
       return;
     }
     this.sync.begin();
-    this.out.setTimer('sync', this.options.syncIntervalMs);
+    this.out.setTimer('sync', this.options.syncInterval);
   }
 
   private onMessage(from: NodeId, message: Message): void {
@@ -198,7 +198,7 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
       return;
     }
     this.objects.absorb(entries);
-    this.out.reply(id, { type: 'sync-received', kept: this.options.isDurable });
+    this.out.reply(id, { type: 'sync-received', kept: this.options.durable });
   }
 
   private foreign(family: Family): Refusal {

@@ -23,7 +23,7 @@ const typeFor: Readonly<Record<string, string>> = {
 };
 
 function claim(values: OptionValues): Claim {
-  const { type, syncIntervalMs } = parseOptions(values);
+  const { type, syncInterval } = parseOptions(values);
   const isBounded = type === 'bounded-counter';
   return {
     guarantees: ['convergence', 'no-lost-writes', ...(isBounded ? (['never-oversold'] as const) : [])],
@@ -31,8 +31,8 @@ function claim(values: OptionValues): Claim {
       ? 'merges are commutative, associative and idempotent, and a decrement consumes rights that only its replica holds'
       : 'merges are commutative, associative and idempotent, and every operation only grows the state',
     converges: {
-      intervalMs: Math.max(syncIntervalMs, intervalMsMin),
-      deadlineMs: Math.max(intervalsMax * syncIntervalMs, deadlineMsMin),
+      intervalMs: Math.max(syncInterval, intervalMsMin),
+      deadlineMs: Math.max(intervalsMax * syncInterval, deadlineMsMin),
     },
     showsOwn: true,
     ...(type === 'mv-register' && { siblings: true }),
@@ -40,10 +40,10 @@ function claim(values: OptionValues): Claim {
 }
 
 function survives(values: OptionValues): readonly FaultKind[] {
-  const { isDurable } = parseOptions(values);
+  const { durable } = parseOptions(values);
   return [
     'partitions',
-    ...(isDurable ? (['crashes', 'disks'] as const) : []),
+    ...(durable ? (['crashes', 'disks'] as const) : []),
     'pauses',
     'poor-links',
     'clocks',

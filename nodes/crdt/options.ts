@@ -1,16 +1,9 @@
 /** The options of a node (`--set name=value`), and their typed form. */
-import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { defaultOptions } from '../kernel/options.ts';
+import type { OptionSpec } from '../kernel/model.ts';
+import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 import { dataTypes } from './dataTypes.ts';
 
-export interface CrdtOptions {
-  readonly type: string;
-  readonly syncIntervalMs: number;
-  readonly isDelta: boolean;
-  readonly isDurable: boolean;
-}
-
-export const optionSpecs: readonly OptionSpec[] = [
+export const optionSpecs = [
   {
     name: 'type',
     type: 'choice',
@@ -44,17 +37,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     default: 'on',
     meaning: 'persist the state in a journal; if off, a killed node restarts empty',
   },
-];
+] as const satisfies readonly OptionSpec[];
 
-const defaults = defaultOptions({ options: optionSpecs });
-
-/** Types the values, and fills in the defaults. */
-export function parseOptions(given: OptionValues): CrdtOptions {
-  const values = Object.assign({}, defaults, given);
-  return {
-    type: String(values['type']),
-    syncIntervalMs: Number(values['syncInterval']),
-    isDelta: values['sync'] === 'delta',
-    isDurable: values['durable'] === 'on',
-  };
-}
+export type CrdtOptions = TypedOptions<typeof optionSpecs>;
+export const parseOptions = optionsParser(optionSpecs);

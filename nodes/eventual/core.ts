@@ -82,11 +82,11 @@ export class EventualCore implements ProtocolCore<EventualProtocol> {
     switch (event.kind) {
       case 'start':
         // Nodes that start together do not sync in step.
-        this.out.setTimer('sync', this.prng.int(1, this.options.syncIntervalMs + 1));
+        this.out.setTimer('sync', this.prng.int(1, this.options.syncInterval + 1));
         return;
       case 'timeout':
         this.antiEntropy.begin();
-        this.out.setTimer('sync', this.options.syncIntervalMs);
+        this.out.setTimer('sync', this.options.syncInterval);
         return;
       case 'message':
         this.onMessage(event.from, event.message);

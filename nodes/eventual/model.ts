@@ -15,14 +15,14 @@ const deadlineMsMin = 10_000;
 const intervalsMax = 10;
 
 function claim(values: OptionValues): Claim {
-  const { syncIntervalMs, resolve } = parseOptions(values);
+  const { syncInterval, resolve } = parseOptions(values);
   return {
     guarantees: ['convergence', 'no-lost-writes'],
     because:
       'replicas exchange all versions and merge them in an order-independent way; a write is replaced only by a causally later write, or by a concurrent one that wins on every node',
     converges: {
-      intervalMs: Math.max(syncIntervalMs, intervalMsMin),
-      deadlineMs: Math.max(intervalsMax * syncIntervalMs, deadlineMsMin),
+      intervalMs: Math.max(syncInterval, intervalMsMin),
+      deadlineMs: Math.max(intervalsMax * syncInterval, deadlineMsMin),
     },
     ...(resolve === 'siblings' && { siblings: true }),
   };

@@ -1,14 +1,8 @@
 /** The options of a node (`--set name=value`), and their typed form. */
-import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { defaultOptions } from '../kernel/options.ts';
+import type { OptionSpec } from '../kernel/model.ts';
+import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 
-export interface EventualOptions {
-  readonly resolve: 'lww' | 'siblings';
-  readonly sync: 'full' | 'digest';
-  readonly syncIntervalMs: number;
-}
-
-export const optionSpecs: readonly OptionSpec[] = [
+export const optionSpecs = [
   {
     name: 'resolve',
     type: 'choice',
@@ -35,16 +29,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     vary: [50, 200],
     meaning: 'time between anti-entropy rounds',
   },
-];
+] as const satisfies readonly OptionSpec[];
 
-const defaults = defaultOptions({ options: optionSpecs });
-
-/** Types the values, and fills in the defaults. */
-export function parseOptions(given: OptionValues): EventualOptions {
-  const values = Object.assign({}, defaults, given);
-  return {
-    resolve: values['resolve'] as EventualOptions['resolve'],
-    sync: values['sync'] as EventualOptions['sync'],
-    syncIntervalMs: Number(values['syncInterval']),
-  };
-}
+export type EventualOptions = TypedOptions<typeof optionSpecs>;
+export const parseOptions = optionsParser(optionSpecs);

@@ -19,6 +19,33 @@ export function defaultOptions(model: Pick<Declared, 'options'>): OptionValues {
   return Object.fromEntries(model.options.map((option) => [option.name, option.default]));
 }
 
+/** A choice between `on` and `off` is a boolean, and any other choice is the union of its values. */
+type TypedValue<Spec> = Spec extends { readonly choices: readonly (infer Choice)[] }
+  ? [Choice] extends ['on' | 'off']
+    ? boolean
+    : Choice
+  : number;
+
+/** The options as a core reads them, derived from specs that are declared `as const`. */
+export type TypedOptions<Specs extends readonly OptionSpec[]> = {
+  readonly [Spec in Specs[number] as Spec['name']]: TypedValue<Spec>;
+};
+
+/** Returns a function that converts validated values to their types and fills in the defaults. */
+export function optionsParser<Specs extends readonly OptionSpec[]>(
+  specs: Specs,
+): (given: OptionValues) => TypedOptions<Specs> {
+  return (given) =>
+    Object.fromEntries(
+      specs.map((spec) => [spec.name, typedValue(spec, given[spec.name] ?? spec.default)]),
+    ) as TypedOptions<Specs>;
+}
+
+function typedValue(spec: OptionSpec, value: string | number): string | number | boolean {
+  if (spec.type === 'number') return Number(value);
+  return spec.choices.every((choice) => choice === 'on' || choice === 'off') ? value === 'on' : value;
+}
+
 /** Reads `name=value` pairs; what is not given has its default. Throws `OptionsError` with all problems. */
 export function parseOptions(model: Declared, pairs: readonly string[]): OptionValues {
   const given: Record<string, string> = {};

@@ -1,30 +1,16 @@
 /** The options of a node (`--set name=value`), and their typed form. */
 import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { defaultOptions } from '../kernel/options.ts';
-import {
-  logOptionsOf,
-  proxyOptions,
-  sessionLimitOption,
-  snapshotEntriesOption,
-  type LogOptions,
-} from '../log/options.ts';
+import { optionsParser, type TypedOptions } from '../kernel/options.ts';
+import { proxyOption, proxyReadsOption, sessionLimitOption, snapshotEntriesOption } from '../log/options.ts';
 import { machineOption } from '../machines/index.ts';
 
 /** How many followers confirm a write before its client hears of it. */
 export type Ack = 'none' | 'majority' | 'all' | number;
 
-export interface LeaderFollowerOptions extends LogOptions {
-  readonly ack: Ack;
-  readonly failover: 'none' | 'highest-log';
-  readonly reads: 'leader' | 'any';
-  readonly heartbeatInterval: number;
-  readonly heartbeatTimeout: number;
-}
-
 /** More than any cluster that is tried by hand; who wants all of a larger one says so. */
 const confirmations = ['1', '2', '3', '4', '5', '6'] as const;
 
-export const optionSpecs: readonly OptionSpec[] = [
+export const optionSpecs = [
   machineOption,
   {
     name: 'ack',
@@ -47,7 +33,8 @@ export const optionSpecs: readonly OptionSpec[] = [
     default: 'leader',
     meaning: 'which nodes serve reads: the leader, or any node from local state',
   },
-  ...proxyOptions('any'),
+  proxyOption,
+  proxyReadsOption('any'),
   {
     name: 'heartbeatInterval',
     type: 'number',
@@ -68,20 +55,13 @@ export const optionSpecs: readonly OptionSpec[] = [
   },
   snapshotEntriesOption,
   sessionLimitOption,
-];
+] as const satisfies readonly OptionSpec[];
 
-const defaults = defaultOptions({ options: optionSpecs });
+export type LeaderFollowerOptions = Omit<TypedOptions<typeof optionSpecs>, 'ack'> & { readonly ack: Ack };
 
-/** Types the values, and fills in the defaults. */
+const typed = optionsParser(optionSpecs);
+
 export function parseOptions(given: OptionValues): LeaderFollowerOptions {
-  const values = Object.assign({}, defaults, given);
-  const ack = String(values['ack']);
-  return {
-    ...logOptionsOf(values),
-    ack: ack === 'none' || ack === 'majority' || ack === 'all' ? ack : Number(ack),
-    failover: values['failover'] as LeaderFollowerOptions['failover'],
-    reads: values['reads'] as LeaderFollowerOptions['reads'],
-    heartbeatInterval: Number(values['heartbeatInterval']),
-    heartbeatTimeout: Number(values['heartbeatTimeout']),
-  };
+  const { ack, ...others } = typed(given);
+  return { ...others, ack: ack === 'none' || ack === 'majority' || ack === 'all' ? ack : Number(ack) };
 }

@@ -7,7 +7,7 @@ import type { Now } from '../kernel/protocol.ts';
 import type { Machine, Query } from '../machines/index.ts';
 import { unavailable, type MachineResult } from '../machines/machine.ts';
 import type { Index } from './log.ts';
-import type { LogOptions } from './options.ts';
+import type { ProxyChoices } from './options.ts';
 
 /** Identifies a read across restarts, so that a late response cannot serve a newer read. */
 export interface Ticket {
@@ -32,7 +32,7 @@ export interface WaitingReads<End> {
 }
 
 interface ReadingNode<End> {
-  readonly options: LogOptions;
+  readonly options: ProxyChoices;
   readonly rules: { readonly followersAskForIndex: boolean };
   readonly leader: NodeId | null;
   readonly leadership: object | null;

@@ -1,37 +1,31 @@
-/** Options that every model with a log has (`--set name=value`), and their typed form. */
-import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { machineOf, type MachineName } from '../machines/index.ts';
+/** Options that every model with a log has (`--set name=value`). */
+import type { OptionSpec } from '../kernel/model.ts';
+import type { TypedOptions } from '../kernel/options.ts';
 
-export interface LogOptions {
-  readonly machine: MachineName;
-  readonly proxy: boolean;
-  /** Where proxies take reads to. */
-  readonly proxyReads: 'follower' | 'leader' | 'quorum';
-  readonly snapshotEntries: number;
-  readonly sessionLimit: number;
-}
+export const proxyOption = {
+  name: 'proxy',
+  type: 'choice',
+  choices: ['off', 'on'],
+  default: 'off',
+  meaning: 'put two proxies in front of the nodes; clients talk only to the proxies',
+} as const satisfies OptionSpec;
+
+const proxyReads = {
+  name: 'proxyReads',
+  type: 'choice',
+  choices: ['follower', 'leader', 'quorum'],
+  default: 'follower',
+} as const;
 
 /** `localReads` is the model's value of `reads` with which any node reads local state. */
-export function proxyOptions(localReads: string): readonly OptionSpec[] {
-  return [
-    {
-      name: 'proxy',
-      type: 'choice',
-      choices: ['off', 'on'],
-      default: 'off',
-      meaning: 'put two proxies in front of the nodes; clients talk only to the proxies',
-    },
-    {
-      name: 'proxyReads',
-      type: 'choice',
-      choices: ['follower', 'leader', 'quorum'],
-      default: 'follower',
-      meaning: `where proxies send reads: to a follower, which gets a read index from the leader (unless reads=${localReads}); to the leader; or to any node, which queries a quorum`,
-    },
-  ];
+export function proxyReadsOption(localReads: string): typeof proxyReads & { readonly meaning: string } {
+  const meaning = `where proxies send reads: to a follower, which gets a read index from the leader (unless reads=${localReads}); to the leader; or to any node, which queries a quorum`;
+  return { ...proxyReads, meaning };
 }
 
-export const snapshotEntriesOption: OptionSpec = {
+export type ProxyChoices = TypedOptions<[typeof proxyOption, ReturnType<typeof proxyReadsOption>]>;
+
+export const snapshotEntriesOption = {
   name: 'snapshotEntries',
   type: 'number',
   min: 2,
@@ -39,9 +33,9 @@ export const snapshotEntriesOption: OptionSpec = {
   default: 1000,
   vary: [4, 20, 100],
   meaning: 'entries between snapshots; half as many stay in the log for lagging followers',
-};
+} as const satisfies OptionSpec;
 
-export const sessionLimitOption: OptionSpec = {
+export const sessionLimitOption = {
   name: 'sessionLimit',
   type: 'number',
   // With fewer, the clients that come between a request and its repetition could evict its session, and it would take
@@ -50,15 +44,4 @@ export const sessionLimitOption: OptionSpec = {
   max: 1_000_000,
   default: 4096,
   meaning: 'clients in the deduplication table; the least recently used is evicted',
-};
-
-/** Types the values; all must be there. */
-export function logOptionsOf(values: OptionValues): LogOptions {
-  return {
-    machine: machineOf(values),
-    proxy: values['proxy'] === 'on',
-    proxyReads: values['proxyReads'] as LogOptions['proxyReads'],
-    snapshotEntries: Number(values['snapshotEntries']),
-    sessionLimit: Number(values['sessionLimit']),
-  };
-}
+} as const satisfies OptionSpec;

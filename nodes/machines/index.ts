@@ -29,7 +29,7 @@ export type MachineRequest =
   /** Passed the schema, and still makes no sense. */
   | { readonly type: 'malformed'; readonly why: string };
 
-export const machineOption: OptionSpec = {
+export const machineOption = {
   name: 'machine',
   type: 'choice',
   choices: ['kv', 'sql'],
@@ -37,7 +37,7 @@ export const machineOption: OptionSpec = {
   isKept: true,
   meaning:
     'the replicated state machine: a key–value store, or SQLite (POST /sql; workloads register, bank, session, leader)',
-};
+} as const satisfies OptionSpec;
 
 /** The machine that a node with these options has; only of models with a log. */
 export function machineOf(options: OptionValues): MachineName {

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Leading } from './messages.ts';
-import type { ReadTarget } from './options.ts';
+import type { ProxyOptions } from './options.ts';
 import type { Rules } from './rules.ts';
 
 /** Below what a host carries to one node at a time: what is beyond that would be given up unsent. */
@@ -55,7 +55,7 @@ export class NodesKnown {
   }
 
   /** Where to take a read; null while all are busy. */
-  reader(target: ReadTarget, nowMs: number): NodeId | null {
+  reader(target: ProxyOptions['reads'], nowMs: number): NodeId | null {
     if (target === 'leader') return this.leader();
     const leader = target === 'follower' ? this.leading?.leader : undefined;
     const isSound = (node: NodeId): boolean =>

@@ -1,19 +1,8 @@
 /** The options of a proxy (`--set name=value`), and their typed form. */
-import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { defaultOptions } from '../kernel/options.ts';
+import type { OptionSpec } from '../kernel/model.ts';
+import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 
-/** Where reads are taken to. */
-export type ReadTarget = 'follower' | 'leader' | 'any';
-
-export interface ProxyOptions {
-  readonly reads: ReadTarget;
-  readonly resend: boolean;
-  readonly pollMs: number;
-  readonly attemptMs: number;
-  readonly patienceMs: number;
-}
-
-export const optionSpecs: readonly OptionSpec[] = [
+export const optionSpecs = [
   {
     name: 'reads',
     type: 'choice',
@@ -53,18 +42,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     default: 800,
     meaning: 'timeout of a request including retries, in milliseconds',
   },
-];
+] as const satisfies readonly OptionSpec[];
 
-const defaults = defaultOptions({ options: optionSpecs });
-
-/** Types the values, and fills in the defaults. */
-export function parseOptions(given: OptionValues): ProxyOptions {
-  const values = Object.assign({}, defaults, given);
-  return {
-    reads: values['reads'] as ReadTarget,
-    resend: values['resend'] === 'on',
-    pollMs: Number(values['pollMs']),
-    attemptMs: Number(values['attemptMs']),
-    patienceMs: Number(values['patienceMs']),
-  };
-}
+export type ProxyOptions = TypedOptions<typeof optionSpecs>;
+export const parseOptions = optionsParser(optionSpecs);

@@ -1,31 +1,13 @@
 /** The options of a quorum node (`--set name=value`), their typed form, and what they are in a cluster of some size. */
 import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { OptionsError } from '../kernel/options.ts';
+import { OptionsError, optionsParser, type TypedOptions } from '../kernel/options.ts';
 import { majority } from '../kernel/quorum.ts';
 import type { Level } from './messages.ts';
-
-/** When a read brings replicas that lag up to date: before it answers, afterwards, or not at all. */
-export type ReadRepair = 'sync' | 'async' | 'off';
-
-export interface QuorumOptions {
-  readonly n: number;
-  readonly r: number;
-  readonly w: number;
-  readonly level: Level;
-  readonly sloppy: boolean;
-  readonly handoff: boolean;
-  readonly readRepair: ReadRepair;
-  readonly timestamps: 'logical' | 'wall';
-  /** 0: never. */
-  readonly antiEntropyInterval: number;
-  readonly handoffInterval: number;
-  readonly requestTimeoutMs: number;
-}
 
 /** More than any cluster has nodes. */
 const nodesMax = 1000;
 
-const quorumSizes: readonly OptionSpec[] = [
+const quorumSizes = [
   {
     name: 'n',
     type: 'number',
@@ -57,9 +39,9 @@ const quorumSizes: readonly OptionSpec[] = [
     default: 'QUORUM',
     meaning: 'default consistency level: ONE replica, a QUORUM (r or w), or ALL n',
   },
-];
+] as const satisfies readonly OptionSpec[];
 
-export const optionSpecs: readonly OptionSpec[] = [
+export const optionSpecs = [
   ...quorumSizes,
   {
     name: 'sloppy',
@@ -119,28 +101,12 @@ export const optionSpecs: readonly OptionSpec[] = [
     vary: [200, 350],
     meaning: 'how long a coordinator waits for a quorum',
   },
-];
+] as const satisfies readonly OptionSpec[];
 
-/** Types the values, and fills in the defaults. Sizes may still be 0. */
-function typed(values: OptionValues): QuorumOptions {
-  const valueOf = (name: keyof QuorumOptions): string | number => {
-    const spec = optionSpecs.find((candidate) => candidate.name === name);
-    return values[name] ?? spec?.default ?? '';
-  };
-  return {
-    n: Number(valueOf('n')),
-    r: Number(valueOf('r')),
-    w: Number(valueOf('w')),
-    level: valueOf('level') as Level,
-    sloppy: valueOf('sloppy') === 'on',
-    handoff: valueOf('handoff') === 'on',
-    readRepair: valueOf('readRepair') as ReadRepair,
-    timestamps: valueOf('timestamps') as QuorumOptions['timestamps'],
-    antiEntropyInterval: Number(valueOf('antiEntropyInterval')),
-    handoffInterval: Number(valueOf('handoffInterval')),
-    requestTimeoutMs: Number(valueOf('requestTimeoutMs')),
-  };
-}
+export type QuorumOptions = TypedOptions<typeof optionSpecs>;
+
+/** Sizes may still be 0. */
+const typed = optionsParser(optionSpecs);
 
 /** The options in a cluster of so many nodes: n, r and w are what they stand for. */
 export function parseOptions(values: OptionValues, nodes: number): QuorumOptions {

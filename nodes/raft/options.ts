@@ -1,31 +1,13 @@
 /** The options of a Raft node (`--set name=value`), and their typed form. */
-import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { defaultOptions } from '../kernel/options.ts';
-import {
-  logOptionsOf,
-  proxyOptions,
-  sessionLimitOption,
-  snapshotEntriesOption,
-  type LogOptions,
-} from '../log/options.ts';
+import type { OptionSpec } from '../kernel/model.ts';
+import { optionsParser, type TypedOptions } from '../kernel/options.ts';
+import { proxyOption, proxyReadsOption, sessionLimitOption, snapshotEntriesOption } from '../log/options.ts';
 import { machineOption } from '../machines/index.ts';
-
-/** How reads are served: see reads.ts. */
-export type ReadMode = 'read-index' | 'lease' | 'leader' | 'follower';
-
-export interface RaftOptions extends LogOptions {
-  readonly reads: ReadMode;
-  readonly checkQuorum: boolean;
-  readonly heartbeatMs: number;
-  /** Timeouts are drawn from [electionTimeoutMs, 2 · electionTimeoutMs). */
-  readonly electionTimeoutMs: number;
-  readonly snapshotChunkBytes: number;
-}
 
 /** ρ: how much faster or slower than another a monotonic clock may run. Leases rest on it (§6.4.1). */
 export const clockDriftRatio = 0.1;
 
-export const optionSpecs: readonly OptionSpec[] = [
+export const optionSpecs = [
   machineOption,
   {
     name: 'reads',
@@ -42,7 +24,8 @@ export const optionSpecs: readonly OptionSpec[] = [
     default: 'on',
     meaning: 'a leader steps down after two election timeouts without contact with a majority',
   },
-  ...proxyOptions('follower'),
+  proxyOption,
+  proxyReadsOption('follower'),
   {
     name: 'heartbeatMs',
     type: 'number',
@@ -72,19 +55,7 @@ export const optionSpecs: readonly OptionSpec[] = [
     meaning: 'size of the chunks in which a snapshot is sent',
   },
   sessionLimitOption,
-];
+] as const satisfies readonly OptionSpec[];
 
-const defaults = defaultOptions({ options: optionSpecs });
-
-/** Types the values, and fills in the defaults. */
-export function parseOptions(given: OptionValues): RaftOptions {
-  const values = Object.assign({}, defaults, given);
-  return {
-    reads: values['reads'] as ReadMode,
-    checkQuorum: values['checkQuorum'] === 'on',
-    heartbeatMs: Number(values['heartbeatMs']),
-    electionTimeoutMs: Number(values['electionTimeoutMs']),
-    snapshotChunkBytes: Number(values['snapshotChunkBytes']),
-    ...logOptionsOf(values),
-  };
-}
+export type RaftOptions = TypedOptions<typeof optionSpecs>;
+export const parseOptions = optionsParser(optionSpecs);
