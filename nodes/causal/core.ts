@@ -8,11 +8,9 @@
  *     every interval: `have` to all ──▶ who has more sends the writes that lack, or the whole state
  */
 import { assertNever } from '../kernel/assert.ts';
+import { GossipCore } from '../kernel/gossip.ts';
 import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import { Outbox } from '../kernel/outbox.ts';
-import type { Prng } from '../kernel/prng.ts';
-import type { Effects, NodeEvent, Now, ProtocolCore } from '../kernel/protocol.ts';
 import { Buffer } from './buffer.ts';
 import { rulesOf } from './bugs.ts';
 import { Log } from './log.ts';
@@ -36,14 +34,12 @@ import { Waiting } from './waiting.ts';
 /** The journal is compacted when it holds this many writes for each key, and not before `keptWrites`. */
 const journalRatioMax = 4;
 
-export class CausalCore implements ProtocolCore<CausalProtocol> {
-  private readonly out = new Outbox<CausalProtocol>();
+export class CausalCore extends GossipCore<CausalProtocol> {
   /** The name of this node in vectors. */
   private readonly self: string;
   private readonly peers: readonly NodeId[];
-  private readonly options: CausalOptions;
+  protected readonly options: CausalOptions;
   private readonly rules: Rules;
-  private readonly prng: Prng;
   private readonly replica: Replica;
   private readonly buffer = new Buffer();
   private readonly log: Log;
@@ -53,29 +49,18 @@ export class CausalCore implements ProtocolCore<CausalProtocol> {
   /** What the present step has applied, and which keys it has changed. */
   private writes: Write[] = [];
   private changed = new Set<string>();
-  private isFirst = false;
+  private appliedBefore: Vector = {};
 
   constructor({ self, peers, prng, recovered, options, bug }: CoreInit<CausalProtocol>) {
+    super(prng);
     this.self = String(nodeNumber(self));
     this.peers = peers;
     this.options = parseOptions(options);
     this.rules = rulesOf(bug);
-    this.prng = prng;
     this.replica = new Replica(this.rules);
     this.log = new Log(this.options.keptWrites);
     this.waiting = new Waiting(this.options.waitTimeout, this.out);
     for (const record of recovered) this.recover(record);
-  }
-
-  step(event: NodeEvent<CausalProtocol>, { monotonicMs }: Now): Effects<CausalProtocol> {
-    this.writes = [];
-    this.changed = new Set();
-    this.isFirst = event.kind === 'start';
-    const { applied } = this.replica;
-    this.dispatch(event, monotonicMs);
-    if (this.replica.applied !== applied) this.serveWaiting();
-    this.journal();
-    return this.out.drain();
   }
 
   status(): Status {
@@ -105,34 +90,28 @@ export class CausalCore implements ProtocolCore<CausalProtocol> {
     }
   }
 
-  private dispatch(event: NodeEvent<CausalProtocol>, nowMs: number): void {
-    switch (event.kind) {
-      case 'start':
-        // A node that was away asks soon what it has missed; nodes that start together do not ask in step.
-        this.out.setTimer('sync', this.prng.int(1, this.options.syncInterval + 1));
-        return;
-      case 'timeout':
-        if (event.timer === 'wait') this.waiting.giveUp(nowMs);
-        else this.beginSync();
-        return;
-      case 'message':
-        this.onMessage(event.from, event.message);
-        return;
-      case 'request':
-        this.onRequest(event.id, event.request, nowMs);
-        return;
-      default:
-        assertNever(event);
-    }
+  protected beginStep(): void {
+    this.writes = [];
+    this.changed = new Set();
+    this.appliedBefore = this.replica.applied;
   }
 
-  private beginSync(): void {
+  protected settle(): void {
+    if (this.replica.applied !== this.appliedBefore) this.serveWaiting();
+    this.journal();
+  }
+
+  protected override onTimeout(timer: CausalProtocol['timer']): void {
+    if (timer === 'wait') this.waiting.giveUp(this.state.now.monotonicMs);
+    else super.onTimeout(timer);
+  }
+
+  protected beginSync(): void {
     const { applied } = this.replica;
     for (const peer of this.peers) this.out.send(peer, { type: 'have', applied });
-    this.out.setTimer('sync', this.options.syncInterval);
   }
 
-  private onMessage(from: NodeId, message: Message): void {
+  protected onMessage(from: NodeId, message: Message): void {
     switch (message.type) {
       case 'writes':
         this.onWrites(message.writes);
@@ -181,9 +160,9 @@ export class CausalCore implements ProtocolCore<CausalProtocol> {
     this.applyBuffered();
   }
 
-  private onRequest(id: RequestId, request: Request, nowMs: number): void {
+  protected onRequest(id: RequestId, request: Request): void {
     if (this.rules.mayAnswer(request.session, this.replica.applied)) this.answer(id, request);
-    else this.waiting.add(id, request, nowMs);
+    else this.waiting.add(id, request, this.state.now.monotonicMs);
   }
 
   private serveWaiting(): void {

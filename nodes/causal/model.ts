@@ -1,4 +1,5 @@
 /** The causal store as a model: what it claims with which options, what it survives, and how to make a node. */
+import { gossipSettling } from '../kernel/gossip.ts';
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
@@ -8,11 +9,6 @@ import { invariants } from './invariants.ts';
 import type { CausalProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
 import { optionSpecs, parseOptions } from './options.ts';
-
-/** A link that was cut may take a while until it carries messages again: shorter intervals make nobody agree sooner. */
-const intervalMsMin = 500;
-const deadlineMsMin = 10_000;
-const intervalsMax = 10;
 
 function claim(values: OptionValues): Claim {
   const { sessions, syncInterval } = parseOptions(values);
@@ -24,10 +20,7 @@ function claim(values: OptionValues): Claim {
     guarantees: ['ccv', 'convergence', 'no-lost-writes'],
     because: `a write is applied after all its dependencies, ${rule}, and conflicts are resolved by a total order that extends causality`,
     sessions: sessions === 'sticky' ? 'one-node' : 'roaming',
-    converges: {
-      intervalMs: Math.max(syncInterval, intervalMsMin),
-      deadlineMs: Math.max(intervalsMax * syncInterval, deadlineMsMin),
-    },
+    converges: gossipSettling(syncInterval),
   };
 }
 

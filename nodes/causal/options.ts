@@ -1,4 +1,5 @@
 /** The options of a node (`--set name=value`), and their typed form. */
+import { syncIntervalOption } from '../kernel/gossip.ts';
 import type { OptionSpec } from '../kernel/model.ts';
 import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 
@@ -11,11 +12,7 @@ export const optionSpecs = [
     meaning: 'sticky: a session stays on one node; roaming: it carries a session token and may use any node',
   },
   {
-    name: 'syncInterval',
-    type: 'number',
-    unit: 'ms',
-    min: 10,
-    max: 600_000,
+    ...syncIntervalOption,
     default: 100,
     vary: [20, 300],
     meaning: 'time between anti-entropy rounds, in which nodes fetch missing writes',

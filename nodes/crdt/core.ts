@@ -4,11 +4,9 @@
  * Generic over the type.
  */
 import { assertNever } from '../kernel/assert.ts';
+import { GossipCore } from '../kernel/gossip.ts';
 import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import { Outbox } from '../kernel/outbox.ts';
-import type { Prng } from '../kernel/prng.ts';
-import type { Effects, NodeEvent, Now, ProtocolCore } from '../kernel/protocol.ts';
 import { boundedCounter, lacksRights } from './boundedCounter.ts';
 import { rulesOf } from './bugs.ts';
 import type { Family, Operation, Refusal } from './dataType.ts';
@@ -23,28 +21,25 @@ import { StateSync } from './stateSync.ts';
 
 type RequestOf<Type extends Request['type']> = Extract<Request, { type: Type }>;
 
-export class CrdtCore implements ProtocolCore<CrdtProtocol> {
-  private readonly out = new Outbox<CrdtProtocol>();
+export class CrdtCore extends GossipCore<CrdtProtocol> {
   /** The index of this replica, from 0. */
   private readonly self: number;
   /** How many nodes the cluster has. */
   private readonly size: number;
-  private readonly options: CrdtOptions;
+  protected readonly options: CrdtOptions;
   private readonly rules: Rules;
-  private readonly prng: Prng;
   private readonly type: AnyType;
   private readonly objects: Objects;
   private readonly sync: StateSync | DeltaSync;
   private readonly escrow: Escrow;
-  private isFirst = false;
   private isOwn = false;
 
   constructor({ self, peers, prng, recovered, options, bug }: CoreInit<CrdtProtocol>) {
+    super(prng);
     this.self = nodeNumber(self) - 1;
     this.size = Math.max(...[self, ...peers].map(nodeNumber));
     this.options = parseOptions(options);
     this.rules = rulesOf(bug);
-    this.prng = prng;
     this.type = dataTypeNamed(this.options.type);
     const { out, rules, size, type } = this;
     const isDurable = this.options.durable;
@@ -54,16 +49,6 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
     this.sync = this.options.sync === 'delta' ? new DeltaSync(sync, rules) : new StateSync(sync);
     const retry = this.retry.bind(this);
     this.escrow = new Escrow({ self: this.self, peers, objects, rules, out, retry });
-  }
-
-  step(event: NodeEvent<CrdtProtocol>, { monotonicMs }: Now): Effects<CrdtProtocol> {
-    this.objects.begin();
-    this.isFirst = event.kind === 'start';
-    this.isOwn = false;
-    this.dispatch(event, monotonicMs);
-    if (this.sync instanceof DeltaSync) this.sync.onAdded(this.objects.additions());
-    this.objects.journal(this.out);
-    return this.out.drain();
   }
 
   status(): Status {
@@ -80,36 +65,26 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
     };
   }
 
-  private dispatch(event: NodeEvent<CrdtProtocol>, nowMs: number): void {
-    switch (event.kind) {
-      case 'start':
-        // Nodes that start together do not sync in step.
-        this.out.setTimer('sync', this.prng.int(1, this.options.syncInterval + 1));
-        return;
-      case 'timeout':
-        this.onTimeout(event.timer, nowMs);
-        return;
-      case 'message':
-        this.onMessage(event.from, event.message);
-        return;
-      case 'request':
-        this.onRequest(event.id, event.request, nowMs);
-        return;
-      default:
-        assertNever(event);
-    }
+  protected beginStep(): void {
+    this.objects.begin();
+    this.isOwn = false;
   }
 
-  private onTimeout(timer: CrdtProtocol['timer'], nowMs: number): void {
-    if (timer === 'patience') {
-      this.escrow.onPatience(nowMs);
-      return;
-    }
+  protected settle(): void {
+    if (this.sync instanceof DeltaSync) this.sync.onAdded(this.objects.additions());
+    this.objects.journal(this.out);
+  }
+
+  protected override onTimeout(timer: CrdtProtocol['timer']): void {
+    if (timer === 'patience') this.escrow.onPatience(this.state.now.monotonicMs);
+    else super.onTimeout(timer);
+  }
+
+  protected beginSync(): void {
     this.sync.begin();
-    this.out.setTimer('sync', this.options.syncInterval);
   }
 
-  private onMessage(from: NodeId, message: Message): void {
+  protected onMessage(from: NodeId, message: Message): void {
     switch (message.type) {
       case 'sync':
         this.objects.absorb(message.entries);
@@ -136,13 +111,13 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
     return type.name === boundedCounter.name && nodeNumber(from) <= size && type.width(state) <= size;
   }
 
-  private onRequest(id: RequestId, request: Request, nowMs: number): void {
+  protected onRequest(id: RequestId, request: Request): void {
     switch (request.type) {
       case 'read':
         this.onRead(id, request);
         return;
       case 'operate':
-        this.onOperate(id, request, nowMs);
+        this.onOperate(id, request);
         return;
       case 'sync':
         this.onSync(id, request);
@@ -160,7 +135,7 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
     else this.out.reply(id, { type: 'view', body: this.type.view(this.objects.stateOf(key), this.size) });
   }
 
-  private onOperate(id: RequestId, { family, key, operation }: RequestOf<'operate'>, nowMs: number): void {
+  private onOperate(id: RequestId, { family, key, operation }: RequestOf<'operate'>): void {
     if (family !== this.type.family) {
       this.refuse(id, this.foreign(family));
       return;
@@ -168,7 +143,7 @@ export class CrdtCore implements ProtocolCore<CrdtProtocol> {
     const refusal = this.operate(id, key, operation);
     if (refusal === null) return;
     const amount = refusal === lacksRights ? amountTaken(operation) : 0;
-    if (amount > 0) this.escrow.park(id, key, amount, nowMs);
+    if (amount > 0) this.escrow.park(id, key, amount, this.state.now.monotonicMs);
     else this.refuse(id, refusal);
   }
 

@@ -1,4 +1,5 @@
 /** Replicated data types as a model: what it claims with which options, what it survives, and how to make a node. */
+import { gossipSettling } from '../kernel/gossip.ts';
 import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
@@ -8,11 +9,6 @@ import { invariants } from './invariants.ts';
 import type { CrdtProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
 import { optionSpecs, parseOptions } from './options.ts';
-
-/** A push into a cut is given up after a second (nodes/host/carrier.ts): shorter intervals make nobody agree sooner. */
-const intervalMsMin = 500;
-const deadlineMsMin = 10_000;
-const intervalsMax = 10;
 
 /** What a workload needs, where the default does not serve it. */
 const typeFor: Readonly<Record<string, string>> = {
@@ -30,10 +26,7 @@ function claim(values: OptionValues): Claim {
     because: isBounded
       ? 'merges are commutative, associative and idempotent, and a decrement consumes rights that only its replica holds'
       : 'merges are commutative, associative and idempotent, and every operation only grows the state',
-    converges: {
-      intervalMs: Math.max(syncInterval, intervalMsMin),
-      deadlineMs: Math.max(intervalsMax * syncInterval, deadlineMsMin),
-    },
+    converges: gossipSettling(syncInterval),
     showsOwn: true,
     ...(type === 'mv-register' && { siblings: true }),
   };

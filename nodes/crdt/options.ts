@@ -1,4 +1,5 @@
 /** The options of a node (`--set name=value`), and their typed form. */
+import { syncIntervalOption } from '../kernel/gossip.ts';
 import type { OptionSpec } from '../kernel/model.ts';
 import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 import { dataTypes } from './dataTypes.ts';
@@ -12,16 +13,7 @@ export const optionSpecs = [
     isKept: true,
     meaning: 'the data type; if it is not set, the workload chooses one',
   },
-  {
-    name: 'syncInterval',
-    type: 'number',
-    unit: 'ms',
-    min: 10,
-    max: 600_000,
-    default: 500,
-    vary: [50, 200],
-    meaning: 'time between anti-entropy rounds',
-  },
+  syncIntervalOption,
   {
     name: 'sync',
     type: 'choice',

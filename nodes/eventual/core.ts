@@ -4,11 +4,9 @@
  * answer when it is durable (law 2).
  */
 import { assertNever } from '../kernel/assert.ts';
+import { GossipCore } from '../kernel/gossip.ts';
 import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import { Outbox } from '../kernel/outbox.ts';
-import type { Prng } from '../kernel/prng.ts';
-import type { Effects, NodeEvent, ProtocolCore } from '../kernel/protocol.ts';
 import { AntiEntropy } from './antiEntropy.ts';
 import { rulesOf } from './bugs.ts';
 import { counterMax, counterOf, entriesMax, sizeOf, withEntry } from './clock.ts';
@@ -34,27 +32,24 @@ const journaledMin = 200;
 /** How many keys share a record of a compacted journal. */
 const keysPerRecord = 500;
 
-export class EventualCore implements ProtocolCore<EventualProtocol> {
-  private readonly out = new Outbox<EventualProtocol>();
+export class EventualCore extends GossipCore<EventualProtocol> {
   private readonly store = new Store();
   /** The name of this node in clocks. */
   private readonly self: string;
-  private readonly options: EventualOptions;
+  protected readonly options: EventualOptions;
   private readonly rules: Rules;
-  private readonly prng: Prng;
   private readonly antiEntropy: AntiEntropy;
   /** How many states of keys the journal holds. */
   private journaled = 0;
   /** What the present step has changed. */
   private changed: Map<string, Versions> = new Map();
   private write: Write | null = null;
-  private isFirst = false;
 
   constructor({ self, peers, prng, recovered, options, bug }: CoreInit<EventualProtocol>) {
+    super(prng);
     this.self = String(nodeNumber(self));
     this.options = parseOptions(options);
     this.rules = rulesOf(bug);
-    this.prng = prng;
     const { store, out, rules } = this;
     this.antiEntropy = new AntiEntropy({ peers, options: this.options, rules, store, out });
     for (const { entries } of recovered) {
@@ -63,43 +58,22 @@ export class EventualCore implements ProtocolCore<EventualProtocol> {
     }
   }
 
-  step(event: NodeEvent<EventualProtocol>): Effects<EventualProtocol> {
-    this.changed = new Map();
-    this.write = null;
-    this.isFirst = event.kind === 'start';
-    this.dispatch(event);
-    this.journal();
-    return this.out.drain();
-  }
-
   status(): Status {
     const { size: keys, deleted, conflicts } = this.store;
     const changed = this.isFirst ? this.store.entries() : [...this.changed];
     return { keys, deleted, conflicts, isFirst: this.isFirst, changed, write: this.write };
   }
 
-  private dispatch(event: NodeEvent<EventualProtocol>): void {
-    switch (event.kind) {
-      case 'start':
-        // Nodes that start together do not sync in step.
-        this.out.setTimer('sync', this.prng.int(1, this.options.syncInterval + 1));
-        return;
-      case 'timeout':
-        this.antiEntropy.begin();
-        this.out.setTimer('sync', this.options.syncInterval);
-        return;
-      case 'message':
-        this.onMessage(event.from, event.message);
-        return;
-      case 'request':
-        this.onRequest(event.id, event.request);
-        return;
-      default:
-        assertNever(event);
-    }
+  protected beginStep(): void {
+    this.changed = new Map();
+    this.write = null;
   }
 
-  private onMessage(from: NodeId, message: Message): void {
+  protected beginSync(): void {
+    this.antiEntropy.begin();
+  }
+
+  protected onMessage(from: NodeId, message: Message): void {
     switch (message.type) {
       case 'sync':
         this.mergeAll(message.entries);
@@ -118,7 +92,7 @@ export class EventualCore implements ProtocolCore<EventualProtocol> {
     }
   }
 
-  private onRequest(id: RequestId, request: Request): void {
+  protected onRequest(id: RequestId, request: Request): void {
     switch (request.type) {
       case 'get':
         this.onGet(id, request.key);
@@ -192,7 +166,8 @@ export class EventualCore implements ProtocolCore<EventualProtocol> {
     this.changed.set(key, kept);
   }
 
-  private journal(): void {
+  /** Journals what the step changed. */
+  protected settle(): void {
     const { changed, store, out, rules } = this;
     if (changed.size === 0) return;
     const forJournal = (entries: Entries): JournalRecord => ({

@@ -1,4 +1,5 @@
 /** The eventual store as a model: what it claims with which options, what it survives, and how to make a node. */
+import { gossipSettling } from '../kernel/gossip.ts';
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
@@ -9,21 +10,13 @@ import type { EventualProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
 import { optionSpecs, parseOptions } from './options.ts';
 
-/** A push into a cut is given up after a second (nodes/host/carrier.ts): shorter intervals make nobody agree sooner. */
-const intervalMsMin = 500;
-const deadlineMsMin = 10_000;
-const intervalsMax = 10;
-
 function claim(values: OptionValues): Claim {
   const { syncInterval, resolve } = parseOptions(values);
   return {
     guarantees: ['convergence', 'no-lost-writes'],
     because:
       'replicas exchange all versions and merge them in an order-independent way; a write is replaced only by a causally later write, or by a concurrent one that wins on every node',
-    converges: {
-      intervalMs: Math.max(syncInterval, intervalMsMin),
-      deadlineMs: Math.max(intervalsMax * syncInterval, deadlineMsMin),
-    },
+    converges: gossipSettling(syncInterval),
     ...(resolve === 'siblings' && { siblings: true }),
   };
 }

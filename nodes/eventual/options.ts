@@ -1,4 +1,5 @@
 /** The options of a node (`--set name=value`), and their typed form. */
+import { syncIntervalOption } from '../kernel/gossip.ts';
 import type { OptionSpec } from '../kernel/model.ts';
 import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 
@@ -19,16 +20,7 @@ export const optionSpecs = [
     vary: ['digest'],
     meaning: 'send the whole state (full), or compare hashes and send only the differences (digest)',
   },
-  {
-    name: 'syncInterval',
-    type: 'number',
-    unit: 'ms',
-    min: 10,
-    max: 600_000,
-    default: 500,
-    vary: [50, 200],
-    meaning: 'time between anti-entropy rounds',
-  },
+  syncIntervalOption,
 ] as const satisfies readonly OptionSpec[];
 
 export type EventualOptions = TypedOptions<typeof optionSpecs>;

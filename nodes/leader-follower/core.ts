@@ -3,9 +3,9 @@
  * respond, replicate, compact. So each step's messages to a follower are batched, and each decision is made in one place.
  */
 import { assert, assertNever } from '../kernel/assert.ts';
+import { Core } from '../kernel/core.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import { LogCore } from '../log/core.ts';
 import { expireFollowerReads, onReadIndex, serveFollowerReads } from '../log/followerReads.ts';
 import { onLeader } from './following.ts';
 import { advance, answerWrites, onAnswer, onHeartbeatTimeout, replicate } from './leading.ts';
@@ -18,7 +18,7 @@ import { enterEpoch, lead, watchForSilence } from './roles.ts';
 import { maybeCompact } from './snapshot.ts';
 import { onAsk, onLead, onPromise, onSilence } from './takeover.ts';
 
-export class LeaderFollowerCore extends LogCore<LeaderFollowerProtocol, Replica> {
+export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
   private readonly isFresh: boolean;
 
   constructor(init: CoreInit<LeaderFollowerProtocol>) {

@@ -1,8 +1,8 @@
 /** The quorum node: an event goes in, effects come out. What each message and request means is in the other files. */
 import { assert, assertNever } from '../kernel/assert.ts';
+import { Core } from '../kernel/core.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import type { Effects, NodeEvent, Now, ProtocolCore } from '../kernel/protocol.ts';
 import { onAntiEntropyTimeout, onCompare, onSummaries, onVersions } from './antiEntropy.ts';
 import { coordinate, onHeld, onStored, onSweep } from './coordination.ts';
 import { onDelivered, onHandoffTimeout } from './handoff.ts';
@@ -15,26 +15,15 @@ type Write = Extract<Message, { type: 'write' }>;
 type Written = Extract<Message, { type: 'written' }>;
 type Put = Extract<Request, { type: 'put' }>;
 
-export class QuorumCore implements ProtocolCore<QuorumProtocol> {
-  private readonly replica: Replica;
+export class QuorumCore extends Core<QuorumProtocol, Replica> {
   private changes: readonly Change[] = [];
 
   constructor(init: CoreInit<QuorumProtocol>) {
-    this.replica = recover(init);
-  }
-
-  step(event: NodeEvent<QuorumProtocol>, now: Now): Effects<QuorumProtocol> {
-    const { replica } = this;
-    replica.now = now;
-    this.dispatch(event);
-    maybeCompact(replica);
-    this.changes = replica.changes;
-    replica.changes = [];
-    return replica.out.drain();
+    super(recover(init));
   }
 
   status(): Status {
-    const { incarnation, versions, hints, coordinations } = this.replica;
+    const { incarnation, versions, hints, coordinations } = this.state;
     return {
       incarnation,
       keys: versions.size,
@@ -44,82 +33,99 @@ export class QuorumCore implements ProtocolCore<QuorumProtocol> {
     };
   }
 
-  private dispatch(event: NodeEvent<QuorumProtocol>): void {
-    switch (event.kind) {
-      case 'start':
-        onStart(this.replica);
+  protected settle(): void {
+    const replica = this.state;
+    maybeCompact(replica);
+    this.changes = replica.changes;
+    replica.changes = [];
+  }
+
+  /** A new life: the numbers of its operations follow those of all lives before, and it says so before anything else. */
+  protected onStart(): void {
+    const replica = this.state;
+    const { out, options, hints, trees } = replica;
+    replica.incarnation++;
+    replica.recordCount++;
+    out.persist({ type: 'incarnation', number: replica.incarnation });
+    if (hints.size > 0 && options.handoff) out.setTimer('handoff', options.handoffInterval);
+    if (trees.size > 0) out.setTimer('anti-entropy', options.antiEntropyInterval);
+  }
+
+  protected onTimeout(timer: Timer): void {
+    const replica = this.state;
+    switch (timer) {
+      case 'sweep':
+        onSweep(replica);
         return;
-      case 'message':
-        onMessage(this.replica, event.from, event.message);
+      case 'handoff':
+        onHandoffTimeout(replica);
         return;
-      case 'request':
-        onRequest(this.replica, event.id, event.request);
-        return;
-      case 'timeout':
-        onTimeout(this.replica, event.timer);
+      case 'anti-entropy':
+        onAntiEntropyTimeout(replica);
         return;
       default:
-        assertNever(event);
+        assertNever(timer);
     }
   }
-}
 
-/** A new life: the numbers of its operations follow those of all lives before, and it says so before anything else. */
-function onStart(replica: Replica): void {
-  const { out, options, hints, trees } = replica;
-  replica.incarnation++;
-  replica.recordCount++;
-  out.persist({ type: 'incarnation', number: replica.incarnation });
-  if (hints.size > 0 && options.handoff) out.setTimer('handoff', options.handoffInterval);
-  if (trees.size > 0) out.setTimer('anti-entropy', options.antiEntropyInterval);
-}
-
-function onTimeout(replica: Replica, timer: Timer): void {
-  switch (timer) {
-    case 'sweep':
-      onSweep(replica);
-      return;
-    case 'handoff':
-      onHandoffTimeout(replica);
-      return;
-    case 'anti-entropy':
-      onAntiEntropyTimeout(replica);
-      return;
-    default:
-      assertNever(timer);
+  protected onMessage(from: NodeId, message: Message): void {
+    const replica = this.state;
+    assert(from !== replica.self, 'a node does not write to itself');
+    switch (message.type) {
+      case 'read': {
+        const { operation, key } = message;
+        replica.out.send(from, { type: 'version', operation, key, version: newestHere(replica, key) });
+        return;
+      }
+      case 'version': {
+        const coordination = replica.coordinations.get(message.operation);
+        if (coordination !== undefined) onHeld(replica, coordination, from, message.version);
+        return;
+      }
+      case 'write':
+        onWrite(replica, from, message);
+        return;
+      case 'written':
+        onWritten(replica, from, message);
+        return;
+      case 'compare':
+        onCompare(replica, from, message);
+        return;
+      case 'summaries':
+        onSummaries(replica, from, message);
+        return;
+      case 'versions':
+        onVersions(replica, from, message);
+        return;
+      default:
+        assertNever(message);
+    }
   }
-}
 
-function onMessage(replica: Replica, from: NodeId, message: Message): void {
-  assert(from !== replica.self, 'a node does not write to itself');
-  switch (message.type) {
-    case 'read': {
-      const { operation, key } = message;
-      replica.out.send(from, { type: 'version', operation, key, version: newestHere(replica, key) });
-      return;
+  protected onRequest(id: RequestId, request: Request): void {
+    const replica = this.state;
+    const { out, versions } = replica;
+    switch (request.type) {
+      case 'read':
+        coordinate(replica, id, { ...request, write: null });
+        return;
+      case 'write': {
+        const { value, ...rest } = request;
+        coordinate(replica, id, { ...rest, write: { value } });
+        return;
+      }
+      case 'local-read':
+        out.reply(id, { type: 'value', key: request.key, version: versions.get(request.key) ?? null });
+        return;
+      case 'put':
+        onPut(replica, id, request);
+        return;
+      case 'replica-write':
+        out.reply(id, { type: 'replica-written', status: store(replica, request.key, request.version) });
+        return;
+      default:
+        assertNever(request);
     }
-    case 'version': {
-      const coordination = replica.coordinations.get(message.operation);
-      if (coordination !== undefined) onHeld(replica, coordination, from, message.version);
-      return;
-    }
-    case 'write':
-      onWrite(replica, from, message);
-      return;
-    case 'written':
-      onWritten(replica, from, message);
-      return;
-    case 'compare':
-      onCompare(replica, from, message);
-      return;
-    case 'summaries':
-      onSummaries(replica, from, message);
-      return;
-    case 'versions':
-      onVersions(replica, from, message);
-      return;
-    default:
-      assertNever(message);
   }
 }
 
@@ -139,31 +145,6 @@ function onWritten(replica: Replica, from: NodeId, { key, timestamp }: Written):
     const { version } = coordination;
     if (version !== null && compareTimestamps(version.timestamp, timestamp) <= 0)
       onStored(replica, coordination, from);
-  }
-}
-
-function onRequest(replica: Replica, id: RequestId, request: Request): void {
-  const { out, versions } = replica;
-  switch (request.type) {
-    case 'read':
-      coordinate(replica, id, { ...request, write: null });
-      return;
-    case 'write': {
-      const { value, ...rest } = request;
-      coordinate(replica, id, { ...rest, write: { value } });
-      return;
-    }
-    case 'local-read':
-      out.reply(id, { type: 'value', key: request.key, version: versions.get(request.key) ?? null });
-      return;
-    case 'put':
-      onPut(replica, id, request);
-      return;
-    case 'replica-write':
-      out.reply(id, { type: 'replica-written', status: store(replica, request.key, request.version) });
-      return;
-    default:
-      assertNever(request);
   }
 }
 

@@ -3,9 +3,9 @@
  * compact. So each step's messages to a follower are batched, and each decision is made in one place.
  */
 import { assert, assertNever } from '../kernel/assert.ts';
+import { Core } from '../kernel/core.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import { LogCore } from '../log/core.ts';
 import { expireFollowerReads, onReadIndex, serveFollowerReads } from '../log/followerReads.ts';
 import { advanceChange, isRemoved } from './changes.ts';
 import { onElectionTimeout, onRequestVote, onTimeoutNow, onVote } from './election.ts';
@@ -23,7 +23,7 @@ import { advanceTransfer, onTransferTimeout, resolveTransfer } from './transfer.
 type FromLeader = Extract<Message, { type: 'append-entries' | 'install-snapshot' }>;
 type FromFollower = Extract<Message, { type: 'appended' | 'snapshot-received' }>;
 
-export class RaftCore extends LogCore<RaftProtocol, Raft> {
+export class RaftCore extends Core<RaftProtocol, Raft> {
   private readonly isRestart: boolean;
   private shown: Status | null = null;
 

@@ -1,9 +1,9 @@
-/** The step of a model with a log: run the handler for the event, then act on the new state in `settle`. */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
-import type { Outbox } from '../kernel/outbox.ts';
-import type { Effects, NodeEvent, Now, Protocol, ProtocolCore } from '../kernel/protocol.ts';
+/** The step of a protocol core: run the handler for the event, then act on the new state in `settle`. */
+import type { NodeId, RequestId } from './ids.ts';
+import type { Outbox } from './outbox.ts';
+import type { Effects, NodeEvent, Now, Protocol, ProtocolCore } from './protocol.ts';
 
-export abstract class LogCore<
+export abstract class Core<
   P extends Protocol,
   State extends { now: Now; readonly out: Outbox<P> },
 > implements ProtocolCore<P> {

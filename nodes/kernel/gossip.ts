@@ -1,0 +1,57 @@
+/** What the models that converge by periodic anti-entropy have in common: causal, crdt and eventual. */
+import { Core } from './core.ts';
+import type { OptionSpec, Settling } from './model.ts';
+import { Outbox } from './outbox.ts';
+import type { Prng } from './prng.ts';
+import type { Effects, NodeEvent, Now, Protocol } from './protocol.ts';
+
+export const syncIntervalOption = {
+  name: 'syncInterval',
+  type: 'number',
+  unit: 'ms',
+  min: 10,
+  max: 600_000,
+  default: 500,
+  vary: [50, 200],
+  meaning: 'time between anti-entropy rounds',
+} as const satisfies OptionSpec;
+
+/** A message into a partition times out after a second (nodes/host/carrier.ts), so shorter intervals gain nothing. */
+export function gossipSettling(intervalMs: number): Settling {
+  return { intervalMs: Math.max(intervalMs, 500), deadlineMs: Math.max(10 * intervalMs, 10_000) };
+}
+
+/** A core that starts an anti-entropy round on its `sync` timer, every `syncInterval` milliseconds. */
+export abstract class GossipCore<P extends Protocol> extends Core<P, { now: Now; readonly out: Outbox<P> }> {
+  protected abstract readonly options: { readonly syncInterval: number };
+  protected readonly out = this.state.out;
+  /** Whether the current step is the first of this incarnation. */
+  protected isFirst = false;
+  private readonly prng: Prng;
+
+  constructor(prng: Prng) {
+    super({ now: { monotonicMs: 0, wallMs: 0 }, out: new Outbox<P>() });
+    this.prng = prng;
+  }
+
+  override step(event: NodeEvent<P>, now: Now): Effects<P> {
+    this.isFirst = event.kind === 'start';
+    this.beginStep();
+    return super.step(event, now);
+  }
+
+  /** The first round comes at a random time, so that nodes that start together do not sync in lockstep. */
+  protected onStart(): void {
+    this.out.setTimer('sync', this.prng.int(1, this.options.syncInterval + 1));
+  }
+
+  /** A core with other timers overrides this, and passes `sync` on. */
+  protected onTimeout(_timer: P['timer']): void {
+    this.beginSync();
+    this.out.setTimer('sync', this.options.syncInterval);
+  }
+
+  /** Clears what `status` reports of the previous step. */
+  protected abstract beginStep(): void;
+  protected abstract beginSync(): void;
+}
