@@ -1,22 +1,12 @@
 /** The client API. Pure mapping. */
 import { assertNever } from '../kernel/assert.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
+import { anyJson, key, members } from '../kernel/schemas.ts';
 import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
 import type { CausalProtocol, Request, Response } from './messages.ts';
 import { textOfVector, vectorOf, vectorPattern, type Vector } from './vector.ts';
 
-const anyJson: JsonSchema = {};
-const key: JsonSchema = { type: 'string', minLength: 1 };
 const session: JsonSchema = { type: 'string', maxLength: 2200, pattern: vectorPattern };
-
-function fields(properties: Readonly<Record<string, JsonSchema>>): JsonSchema {
-  return {
-    type: 'object',
-    properties: { ...properties, session },
-    required: Object.keys(properties),
-    additionalProperties: false,
-  };
-}
 
 /** Bodies have passed their schema; this is where they get their types. */
 function put(body: Json): Request {
@@ -34,7 +24,7 @@ export const routes: readonly Route<CausalProtocol>[] = [
   {
     method: 'GET',
     path: '/get/:key',
-    schema: fields({}),
+    schema: members({}, { session }),
     meaning: 'reads a key once this node has caught up with ?session=; 404 if absent',
     example: { path: '/get/k1' },
     toRequest: ({ params }) => ({
@@ -46,7 +36,7 @@ export const routes: readonly Route<CausalProtocol>[] = [
   {
     method: 'POST',
     path: '/put',
-    schema: fields({ key, value: anyJson }),
+    schema: members({ key, value: anyJson }, { session }),
     meaning: 'writes a key once this node has caught up with the session; null deletes it',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => put(body),
@@ -54,7 +44,7 @@ export const routes: readonly Route<CausalProtocol>[] = [
   {
     method: 'POST',
     path: '/delete',
-    schema: fields({ key }),
+    schema: members({ key }, { session }),
     meaning: 'deletes a key on this node',
     example: { path: '/delete', body: { key: 'k1' } },
     toRequest: ({ body }) => put({ ...(body as { readonly key: string }), value: null }),

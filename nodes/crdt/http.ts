@@ -3,7 +3,9 @@
  * written for that can take part. Pure mapping.
  */
 import { assertNever } from '../kernel/assert.ts';
+import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
+import { anyJson, members } from '../kernel/schemas.ts';
 import { errorAnswer, type Json, type WireAnswer, type WireRequest } from '../kernel/wire.ts';
 import {
   elementSchema,
@@ -30,13 +32,6 @@ const amountMax = 1_000_000_000;
 const anyAmount: JsonSchema = { type: 'integer', minimum: -amountMax, maximum: amountMax };
 const someAmount: JsonSchema = { type: 'integer', minimum: 1, maximum: amountMax };
 
-function body(
-  properties: Readonly<Record<string, JsonSchema>>,
-  required: readonly string[] = [],
-): JsonSchema {
-  return { type: 'object', properties, required, additionalProperties: false };
-}
-
 /** Bodies have passed their schema; this is where they get their types. */
 interface Fields {
   readonly amount?: number;
@@ -45,17 +40,6 @@ interface Fields {
   readonly context?: Vector;
 }
 const fields = (value: Json): Fields => value as unknown as Fields;
-
-/**
- * How deep a value may be nested: no body is taken that is nested more than a hundred deep (nodes/host/jsonBounds.ts),
- * and in `/sync` a value lies deeper than in `/register`. What was taken once must get through to the others.
- */
-const valueDepthMax = 90;
-
-function isTooDeep(value: Json, depthLeft = valueDepthMax): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return depthLeft === 0 || Object.values(value).some((item: Json) => isTooDeep(item, depthLeft - 1));
-}
 
 /** What `/sync` takes: the counter without a name by its own members, objects with names by the name of their type. */
 const syncSchema: JsonSchema = {
@@ -76,18 +60,18 @@ const syncSchema: JsonSchema = {
 const counters = dataTypes.filter(({ family }) => family === 'counter');
 
 function syncRequest(given: Json): Request {
-  const members = given as Readonly<Record<string, Json>>;
+  const body = given as Readonly<Record<string, Json>>;
   const states = new Map<string, Entries>();
   for (const { name } of dataTypes) {
-    const objects = members[name];
+    const objects = body[name];
     if (objects === undefined || objects === null) continue;
     states.set(name, Object.entries(objects));
   }
   let width = greatestOf(
     dataTypes.flatMap((type) => (states.get(type.name) ?? []).map(([, state]) => type.width(state))),
   );
-  if (members['values'] !== undefined) {
-    const state = { ...boundedCounter.bottom, ...members };
+  if (body['values'] !== undefined) {
+    const state = { ...boundedCounter.bottom, ...body };
     width = Math.max(width, boundedCounter.width(state));
     for (const { name, bottom, merge } of counters)
       states.set(name, [[unnamed, merge(bottom, state)], ...(states.get(name) ?? [])]);
@@ -141,7 +125,7 @@ function counterRoute(path: string, kind: 'increment' | 'take', meaning: string)
   return {
     method: 'POST',
     path,
-    schema: body({ amount: kind === 'take' ? someAmount : anyAmount }),
+    schema: members({}, { amount: kind === 'take' ? someAmount : anyAmount }),
     meaning,
     example: { path: path.replace(':key', 'k1'), body: { amount: 1 } },
     toRequest: ({ params, body: given }) =>
@@ -153,7 +137,7 @@ function setRoute(kind: 'add' | 'remove', meaning: string): Route<CrdtProtocol> 
   return {
     method: 'POST',
     path: `/set/:key/${kind}`,
-    schema: body({ element: elementSchema }, ['element']),
+    schema: members({ element: elementSchema }),
     meaning,
     example: { path: `/set/k1/${kind}`, body: { element: 'a' } },
     toRequest: ({ params, body: given }) =>
@@ -162,9 +146,7 @@ function setRoute(kind: 'add' | 'remove', meaning: string): Route<CrdtProtocol> 
 }
 
 function writeRequest(key: string, { value, context = [] }: Fields): Request {
-  return isTooDeep(value)
-    ? { type: 'malformed', why: `a value is nested more than ${valueDepthMax} levels deep` }
-    : operate('register', key, { kind: 'write', value, context });
+  return isTooDeep(value) ? tooDeep : operate('register', key, { kind: 'write', value, context });
 }
 
 export const routes: readonly Route<CrdtProtocol>[] = [
@@ -183,7 +165,7 @@ export const routes: readonly Route<CrdtProtocol>[] = [
   {
     method: 'POST',
     path: '/register/:key',
-    schema: body({ value: {}, context: vectorSchema }, ['value']),
+    schema: members({ value: anyJson }, { context: vectorSchema }),
     meaning: 'writes a register; `context` comes from an earlier response',
     example: { path: '/register/k1', body: { value: 1 } },
     toRequest: ({ params, body: given }) => writeRequest(keyOf(params), fields(given)),

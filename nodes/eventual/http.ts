@@ -1,13 +1,13 @@
 /** The client API, and `/sync` between replicas, as the course has them. Pure mapping. */
 import { assertNever } from '../kernel/assert.ts';
+import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
+import { anyJson, key, members } from '../kernel/schemas.ts';
 import { errorAnswer, type Json, type WireAnswer, type WireRequest } from '../kernel/wire.ts';
 import { counterMax, counterOf, entriesMax, nodeNumberPattern, sizeOf, type Clock } from './clock.ts';
 import type { Entries, EventualProtocol, Message, Request, Response } from './messages.ts';
 import { clockOf, type Version, type Versions } from './versions.ts';
 
-const anyJson: JsonSchema = {};
-const key: JsonSchema = { type: 'string', minLength: 1 };
 const counter: JsonSchema = { type: 'integer', minimum: 0, maximum: counterMax };
 const anyClock: JsonSchema = {
   type: 'object',
@@ -16,21 +16,16 @@ const anyClock: JsonSchema = {
 };
 const clock: JsonSchema = { ...anyClock, maxProperties: entriesMax.written };
 
+const versionFields = { value: anyJson, vector_clock: anyClock, by: { type: 'string' }, since: counter };
 /** Members that this node does not know are left alone: other programs may have more to say. */
 const version: JsonSchema = {
   type: 'object',
-  properties: { value: anyJson, vector_clock: anyClock, by: { type: 'string' }, since: counter },
+  properties: versionFields,
   required: ['value', 'vector_clock'],
 };
 const entry: JsonSchema = {
   ...version,
-  properties: {
-    value: anyJson,
-    vector_clock: anyClock,
-    by: { type: 'string' },
-    since: counter,
-    versions: { type: 'array', minItems: 1, items: version },
-  },
+  properties: { ...versionFields, versions: { type: 'array', minItems: 1, items: version } },
 };
 
 /** A version on the wire; of several, an entry has the winner under the clock of all, and `versions` tell the truth. */
@@ -50,21 +45,6 @@ interface Fields {
 }
 const fields = (value: Json): Fields => value as unknown as Fields;
 
-/**
- * How deep a value may be nested: no body is taken that is nested more than a hundred deep (nodes/host/jsonBounds.ts),
- * and in `/sync` a value lies deeper than in `/put`. What was taken once must get through to the others.
- */
-const valueDepthMax = 90;
-
-function isTooDeep(value: Json, depthLeft = valueDepthMax): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return depthLeft === 0 || Object.values(value).some((item: Json) => isTooDeep(item, depthLeft - 1));
-}
-
-const tooDeep: Request = {
-  type: 'malformed',
-  why: `a value is nested more than ${valueDepthMax} levels deep`,
-};
 const tooManyEntries: Request = {
   type: 'malformed',
   why: `the clock of a version has more than ${entriesMax.synced} entries`,
@@ -134,12 +114,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
   {
     method: 'POST',
     path: '/put',
-    schema: {
-      type: 'object',
-      properties: { key, value: anyJson, vector_clock: clock },
-      required: ['key', 'value'],
-      additionalProperties: false,
-    },
+    schema: members({ key, value: anyJson }, { vector_clock: clock }),
     meaning: 'writes a key on this node; null deletes it; `vector_clock` comes from an earlier response',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => putRequest(fields(body)),
@@ -147,12 +122,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
   {
     method: 'POST',
     path: '/delete',
-    schema: {
-      type: 'object',
-      properties: { key, vector_clock: clock },
-      required: ['key'],
-      additionalProperties: false,
-    },
+    schema: members({ key }, { vector_clock: clock }),
     meaning: 'deletes a key on this node',
     example: { path: '/delete', body: { key: 'k1' } },
     toRequest: ({ body }) => putRequest({ ...fields(body), value: null }),

@@ -4,6 +4,7 @@ import type { OptionSpec, Settling } from './model.ts';
 import { Outbox } from './outbox.ts';
 import type { Prng } from './prng.ts';
 import type { Effects, NodeEvent, Now, Protocol } from './protocol.ts';
+import type { Json } from './wire.ts';
 
 export const syncIntervalOption = {
   name: 'syncInterval',
@@ -20,6 +21,22 @@ export const syncIntervalOption = {
 export function gossipSettling(intervalMs: number): Settling {
   return { intervalMs: Math.max(intervalMs, 500), deadlineMs: Math.max(10 * intervalMs, 10_000) };
 }
+
+/**
+ * Hosts reject bodies nested more than 100 levels deep (nodes/host/jsonBounds.ts), and a value lies deeper in `/sync` than
+ * in a client's write. A value that one node accepted must reach the others.
+ */
+const valueDepthMax = 90;
+
+export function isTooDeep(value: Json, depthLeft = valueDepthMax): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return depthLeft === 0 || Object.values(value).some((item: Json) => isTooDeep(item, depthLeft - 1));
+}
+
+export const tooDeep = {
+  type: 'malformed',
+  why: `a value is nested more than ${valueDepthMax} levels deep`,
+} as const;
 
 /** A core that starts an anti-entropy round on its `sync` timer, every `syncInterval` milliseconds. */
 export abstract class GossipCore<P extends Protocol> extends Core<P, { now: Now; readonly out: Outbox<P> }> {

@@ -1,5 +1,5 @@
 /**
- * What schemas of messages are made of. They are on the path of every message, so that they say what costs little to
+ * What schemas of messages and requests are made of. They are on the path of every message, so that they say what costs little to
  * look at: alternatives are told apart by a tag, and tried one only.
  */
 import type { JsonSchema } from './model.ts';
@@ -11,6 +11,8 @@ export const anyJson: JsonSchema = {};
 export const text: JsonSchema = { type: 'string' };
 export const flag: JsonSchema = { type: 'boolean' };
 export const count: JsonSchema = { type: 'integer', minimum: 0, maximum: Number.MAX_SAFE_INTEGER };
+/** A key in a client request. */
+export const key: JsonSchema = { type: 'string', minLength: 1 };
 /** The name of a node. */
 export const node: JsonSchema = { type: 'string', pattern: '^n[1-9][0-9]*$' };
 

@@ -4,10 +4,12 @@
  */
 import { errorKind } from '../kernel/errors.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
+import { key } from '../kernel/schemas.ts';
 import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
-import { answerOfResult, key, operationRequest, redirectAnswer } from '../machines/http.ts';
+import { answerOfResult, redirectAnswer } from '../machines/http.ts';
 import { machineRoutes, routesOfMachine, type MachineName } from '../machines/index.ts';
 import type { KeyValues } from '../machines/keyValue.ts';
+import { operationRequest } from '../machines/requests.ts';
 import type { LeaderFollowerProtocol, Outcome, Request, Response } from './messages.ts';
 
 /** `{<key>: <value>, …}`. */

@@ -7,9 +7,10 @@ import type { Protocol } from '../kernel/protocol.ts';
 import type { Json } from '../kernel/wire.ts';
 import type { Index, LogView } from '../log/log.ts';
 import type { Ticket } from '../log/followerReads.ts';
-import type { MachineRequest, MachineState, Operation } from '../machines/index.ts';
+import type { MachineState, Operation } from '../machines/index.ts';
 import type { KeyValues } from '../machines/keyValue.ts';
 import type { MachineResult } from '../machines/machine.ts';
+import type { MachineRequest } from '../machines/requests.ts';
 import type { SavedSessions, Serial } from '../machines/sessions.ts';
 
 export type { Index };

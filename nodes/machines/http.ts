@@ -5,39 +5,12 @@
 import { assertNever } from '../kernel/assert.ts';
 import { errorKind } from '../kernel/errors.ts';
 import type { NodeId } from '../kernel/ids.ts';
-import type { JsonSchema, Route } from '../kernel/model.ts';
+import type { JsonSchema } from '../kernel/model.ts';
+import { anyJson, key, members, tuple } from '../kernel/schemas.ts';
 import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
-import { isReadOnly, type Operation, type Query } from './keyValue.ts';
+import { isReadOnly, type Operation } from './keyValue.ts';
 import type { MachineResult, MicroOperation } from './machine.ts';
-import { parseSerial, type Serial } from './sessions.ts';
-
-export type KeyValueRequest =
-  | { readonly type: 'query'; readonly query: Query }
-  | { readonly type: 'operation'; readonly operation: Operation; readonly serial?: Serial }
-  /** Passed the schema, and still makes no sense. */
-  | { readonly type: 'malformed'; readonly why: string };
-
-/** The least of a protocol with these routes: what it is asked beyond this, and all else, is its own. */
-interface KeyValueProtocol {
-  request: KeyValueRequest;
-  message: never;
-  response: never;
-  timer: never;
-  record: never;
-  status: never;
-}
-
-const anyJson: JsonSchema = {};
-export const key: JsonSchema = { type: 'string', minLength: 1 };
-
-/** An object with exactly these members. */
-export function body(properties: { [name: string]: JsonSchema }): JsonSchema {
-  return { type: 'object', properties, required: Object.keys(properties), additionalProperties: false };
-}
-
-function tuple(...items: JsonSchema[]): JsonSchema {
-  return { type: 'array', items, minItems: items.length, maxItems: items.length, additionalItems: false };
-}
+import { operationRequest, type MachineRequest, type MachineRoute } from './requests.ts';
 
 const microOperation: JsonSchema = {
   anyOf: [
@@ -63,22 +36,13 @@ const fields = (value: Json): Fields => value as unknown as Fields;
 const put = ({ key, value }: Fields): Operation => ({ type: 'put', key, value });
 const cas = ({ key, from, to }: Fields): Operation => ({ type: 'cas', key, from, to });
 
-/** An operation with the number that its client gave it, if it gave any. */
-export function operationRequest(operation: Operation, requestId: string | undefined): KeyValueRequest {
-  if (requestId === undefined) return { type: 'operation', operation };
-  const serial = parseSerial(requestId);
-  if (serial === null)
-    return { type: 'malformed', why: 'Request-Id must be <client>/<n>, where n is an integer' };
-  return { type: 'operation', operation, serial };
-}
-
 /** A transaction that only reads is a query: it need not go through a log. */
-function transactionRequest(txn: readonly MicroOperation[], requestId: string | undefined): KeyValueRequest {
+function transactionRequest(txn: readonly MicroOperation[], requestId: string | undefined): MachineRequest {
   if (isReadOnly(txn)) return { type: 'query', query: { type: 'txn', txn } };
   return operationRequest({ type: 'txn', txn }, requestId);
 }
 
-export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
+export const keyValueRoutes: readonly MachineRoute[] = [
   {
     method: 'GET',
     path: '/get/:key',
@@ -89,7 +53,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
   {
     method: 'POST',
     path: '/put',
-    schema: body({ key, value: anyJson }),
+    schema: members({ key, value: anyJson }),
     meaning: 'writes a key; null deletes it',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body, requestId }) => operationRequest(put(fields(body)), requestId),
@@ -97,7 +61,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
   {
     method: 'POST',
     path: '/delete',
-    schema: body({ key }),
+    schema: members({ key }),
     meaning: 'deletes a key',
     example: { path: '/delete', body: { key: 'k1' } },
     toRequest: (input) => operationRequest({ type: 'delete', key: fields(input.body).key }, input.requestId),
@@ -105,7 +69,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
   {
     method: 'POST',
     path: '/cas',
-    schema: body({ key, from: anyJson, to: anyJson }),
+    schema: members({ key, from: anyJson, to: anyJson }),
     meaning: 'compare-and-set; `from` null means absent; 409 on a mismatch',
     example: { path: '/cas', body: { key: 'k1', from: 1, to: 2 } },
     toRequest: ({ body, requestId }) => operationRequest(cas(fields(body)), requestId),
@@ -113,7 +77,7 @@ export const keyValueRoutes: readonly Route<KeyValueProtocol>[] = [
   {
     method: 'POST',
     path: '/txn',
-    schema: body({ txn: { type: 'array', items: microOperation } }),
+    schema: members({ txn: { type: 'array', items: microOperation } }),
     meaning: 'runs micro-operations atomically; 409 if the transaction aborts',
     example: {
       path: '/txn',

@@ -1,6 +1,6 @@
 /** The registry of machines: what a model with a log can replicate (`--set machine=NAME`). */
 import { OptionsError } from '../kernel/options.ts';
-import type { OptionSpec, OptionValues, Route } from '../kernel/model.ts';
+import type { OptionSpec, OptionValues } from '../kernel/model.ts';
 import { keyValueRoutes } from './http.ts';
 import {
   KeyValueMachine,
@@ -9,7 +9,7 @@ import {
   type Query as KeyValueQuery,
 } from './keyValue.ts';
 import type { StateMachine } from './machine.ts';
-import type { Serial } from './sessions.ts';
+import type { MachineRoute } from './requests.ts';
 import { loadSqlite } from './sql/databases.ts';
 import { sqlRoute } from './sql/http.ts';
 import { SqlMachine, warmUp, type SqlRequest, type SqlState } from './sql/sqlMachine.ts';
@@ -21,13 +21,6 @@ export type Operation = KeyValueOperation | SqlRequest;
 export type Query = KeyValueQuery | SqlRequest;
 export type MachineState = KeyValues | SqlState;
 export type Machine = StateMachine<Operation, Query, MachineState>;
-
-/** What a client may ask for of a machine. */
-export type MachineRequest =
-  | { readonly type: 'query'; readonly query: Query }
-  | { readonly type: 'operation'; readonly operation: Operation; readonly serial?: Serial }
-  /** Passed the schema, and still makes no sense. */
-  | { readonly type: 'malformed'; readonly why: string };
 
 export const machineOption = {
   name: 'machine',
@@ -74,19 +67,9 @@ export function createMachine({ name, isAtomic }: MachineSettings, state: Machin
 }
 
 /** The client routes of a machine. */
-export function routesOfMachine(name: MachineName): readonly Route<MachineProtocol>[] {
+export function routesOfMachine(name: MachineName): readonly MachineRoute[] {
   return name === 'sql' ? [sqlRoute] : keyValueRoutes;
 }
 
 /** The client routes of all machines: a node refuses those of the machines that it has not. */
-export const machineRoutes: readonly Route<MachineProtocol>[] = [...keyValueRoutes, sqlRoute];
-
-/** The least of a protocol with these routes. */
-interface MachineProtocol {
-  request: MachineRequest;
-  message: never;
-  response: never;
-  timer: never;
-  record: never;
-  status: never;
-}
+export const machineRoutes: readonly MachineRoute[] = [...keyValueRoutes, sqlRoute];

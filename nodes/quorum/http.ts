@@ -2,37 +2,22 @@
 import { assertNever } from '../kernel/assert.ts';
 import { errorKind } from '../kernel/errors.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
+import { anyJson, key, members, tuple } from '../kernel/schemas.ts';
 import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
 import { levels, type Level, type QuorumProtocol, type Response, type Timestamp } from './messages.ts';
 
-const anyJson: JsonSchema = {};
-const key: JsonSchema = { type: 'string', minLength: 1 };
 const level: JsonSchema = { enum: levels };
 /** Far below what a number can hold exactly, so that there is always room for a later one. */
 const counterMax = 2 ** 52;
 const timestamp: JsonSchema = {
   anyOf: [
     { type: 'number', minimum: 0, maximum: counterMax },
-    {
-      type: 'array',
-      items: [
-        { type: 'integer', minimum: 0, maximum: counterMax },
-        { type: 'integer', minimum: 1, maximum: counterMax },
-      ],
-      minItems: 2,
-      maxItems: 2,
-      additionalItems: false,
-    },
+    tuple(
+      { type: 'integer', minimum: 0, maximum: counterMax },
+      { type: 'integer', minimum: 1, maximum: counterMax },
+    ),
   ],
 };
-
-function body(
-  required: { readonly [name: string]: JsonSchema },
-  optional: { readonly [name: string]: JsonSchema } = {},
-): JsonSchema {
-  const properties = { ...required, ...optional };
-  return { type: 'object', properties, required: Object.keys(required), additionalProperties: false };
-}
 
 /** Bodies have passed their schema; this is where they get their types. */
 interface Fields {
@@ -47,7 +32,7 @@ const quorumRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'GET',
     path: '/client_read/:key',
-    schema: body({}, { level }),
+    schema: members({}, { level }),
     meaning: 'quorum read; ?level= overrides r; 404 if absent',
     example: { path: '/client_read/k1?level=QUORUM' },
     toRequest: ({ params }) => {
@@ -58,7 +43,7 @@ const quorumRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'POST',
     path: '/client_write',
-    schema: body({ key, value: anyJson }, { level }),
+    schema: members({ key, value: anyJson }, { level }),
     meaning: 'quorum write; `level` overrides w; null deletes the key',
     example: { path: '/client_write', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => {
@@ -79,7 +64,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'POST',
     path: '/write_request',
-    schema: body({ key, value: anyJson, timestamp }),
+    schema: members({ key, value: anyJson, timestamp }),
     meaning: 'stores a version, or responds "outdated" if this replica has a newer one',
     example: { path: '/write_request', body: { key: 'k1', value: 1, timestamp: [1, 1] } },
     toRequest: ({ body }) => {
@@ -97,7 +82,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'POST',
     path: '/put',
-    schema: body({ key, value: anyJson }, { timestamp }),
+    schema: members({ key, value: anyJson }, { timestamp }),
     meaning: 'writes a key on this node only; the newer timestamp wins, and the default is the newest',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => {

@@ -1,12 +1,11 @@
 /** The client API: that of the machine, and what is asked of the cluster itself. Pure mapping. */
 import type { NodeId } from '../kernel/ids.ts';
-import type { JsonSchema, MembershipRequests, Route } from '../kernel/model.ts';
+import type { MembershipRequests, Route } from '../kernel/model.ts';
+import { members, node } from '../kernel/schemas.ts';
 import type { Json, WireAnswer } from '../kernel/wire.ts';
-import { answerOfResult, body, redirectAnswer } from '../machines/http.ts';
+import { answerOfResult, redirectAnswer } from '../machines/http.ts';
 import { machineRoutes, routesOfMachine, type MachineName } from '../machines/index.ts';
 import type { RaftProtocol, Response } from './messages.ts';
-
-const node: JsonSchema = { type: 'string', pattern: '^n[1-9][0-9]*$' };
 
 /** Bodies have passed their schema; this is where they get their types. */
 type Fields = { readonly node: NodeId; readonly to: NodeId };
@@ -16,7 +15,7 @@ const adminRoutes: readonly Route<RaftProtocol>[] = [
   {
     method: 'POST',
     path: '/members/add',
-    schema: body({ node }),
+    schema: members({ node }),
     meaning: 'adds a running node to the cluster, once it has caught up',
     example: { path: '/members/add', body: { node: 'n6' } },
     toRequest: ({ body }) => ({ type: 'add-member', node: fields(body).node }),
@@ -24,7 +23,7 @@ const adminRoutes: readonly Route<RaftProtocol>[] = [
   {
     method: 'POST',
     path: '/members/remove',
-    schema: body({ node }),
+    schema: members({ node }),
     meaning: 'removes a node from the cluster; a removed leader steps down',
     example: { path: '/members/remove', body: { node: 'n2' } },
     toRequest: ({ body }) => ({ type: 'remove-member', node: fields(body).node }),
@@ -32,7 +31,7 @@ const adminRoutes: readonly Route<RaftProtocol>[] = [
   {
     method: 'POST',
     path: '/transfer',
-    schema: body({ to: node }),
+    schema: members({ to: node }),
     meaning: 'transfers leadership',
     example: { path: '/transfer', body: { to: 'n2' } },
     toRequest: ({ body }) => ({ type: 'transfer', to: fields(body).to }),

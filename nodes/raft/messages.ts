@@ -6,8 +6,9 @@ import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Index, LogView } from '../log/log.ts';
 import type { Ticket } from '../log/followerReads.ts';
-import type { MachineRequest, MachineState, Operation } from '../machines/index.ts';
+import type { MachineState, Operation } from '../machines/index.ts';
 import type { MachineResult } from '../machines/machine.ts';
+import type { MachineRequest } from '../machines/requests.ts';
 import type { SavedSessions, Serial } from '../machines/sessions.ts';
 
 export type { Index };

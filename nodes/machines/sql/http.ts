@@ -1,23 +1,8 @@
 /** The client route of the relational machine, with the schema of its body. Pure mapping. */
-import type { JsonSchema, Route } from '../../kernel/model.ts';
-import { parseSerial, type Serial } from '../sessions.ts';
+import type { JsonSchema } from '../../kernel/model.ts';
+import { operationRequest, type MachineRequest, type MachineRoute } from '../requests.ts';
 import { isReadOnly, type SqlRequest, type SqlStatement } from './sqlMachine.ts';
 import { sqlLengthMax } from './text.ts';
-
-export type SqlRouteRequest =
-  | { readonly type: 'query'; readonly query: SqlRequest }
-  | { readonly type: 'operation'; readonly operation: SqlRequest; readonly serial?: Serial }
-  | { readonly type: 'malformed'; readonly why: string };
-
-/** The least of a protocol with this route. */
-interface SqlProtocol {
-  request: SqlRouteRequest;
-  message: never;
-  response: never;
-  timer: never;
-  record: never;
-  status: never;
-}
 
 const scalar: JsonSchema = {
   anyOf: [{ type: 'null' }, { type: 'boolean' }, { type: 'number' }, { type: 'string' }],
@@ -57,7 +42,7 @@ const schema: JsonSchema = {
 /** The body has passed its schema; this is where it gets its type. */
 type Body = SqlStatement & { readonly statements?: readonly SqlStatement[] };
 
-export const sqlRoute: Route<SqlProtocol> = {
+export const sqlRoute: MachineRoute = {
   method: 'POST',
   path: '/sql',
   schema,
@@ -69,15 +54,11 @@ export const sqlRoute: Route<SqlProtocol> = {
   toRequest: ({ body, requestId }) => requestOf(body as unknown as Body, requestId),
 };
 
-function requestOf({ statements, ...single }: Body, requestId: string | undefined): SqlRouteRequest {
+function requestOf({ statements, ...single }: Body, requestId: string | undefined): MachineRequest {
   const isSingle = statements === undefined;
   if (!isSingle && Object.keys(single).length > 0)
     return { type: 'malformed', why: '"params" and "changes" must be in the same object as their "sql"' };
   const request: SqlRequest = { type: 'sql', statements: statements ?? [single], isSingle };
   if (isReadOnly(request.statements)) return { type: 'query', query: request };
-  if (requestId === undefined) return { type: 'operation', operation: request };
-  const serial = parseSerial(requestId);
-  if (serial === null)
-    return { type: 'malformed', why: 'Request-Id must be <client>/<n>, where n is an integer' };
-  return { type: 'operation', operation: request, serial };
+  return operationRequest(request, requestId);
 }
