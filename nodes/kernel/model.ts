@@ -122,7 +122,14 @@ export interface Invariant<P extends Protocol> {
   /** Paper and section. */
   readonly source: string;
   readonly meaning: string;
-  observer(): (released: { node: NodeId; incarnation: number; status: P['status'] }) => string | null;
+  observer(): (released: Released<P['status']>) => string | null;
+}
+
+/** A node's status, once the step that produced it is durable. */
+export interface Released<Status> {
+  readonly node: NodeId;
+  readonly incarnation: number;
+  readonly status: Status;
 }
 
 /** What a model with these options promises to clients, and what the harness must know to judge it. */

@@ -3,105 +3,87 @@
  * (nodes/log/safety.ts). "Safe" is what no change of leaders may lose; where answers wait for a majority, whatever was
  * answered is safe.
  */
-import type { NodeId } from '../kernel/ids.ts';
-import type { Invariant } from '../kernel/model.ts';
+import type { Invariant, Released } from '../kernel/model.ts';
 import * as safety from '../log/safety.ts';
-import { describeEntry } from './describe.ts';
+import { describeCommand } from '../machines/describe.ts';
 import type { Entry, LeaderFollowerProtocol, Status } from './messages.ts';
 
-interface Released {
-  readonly node: NodeId;
-  readonly incarnation: number;
-  readonly status: Status;
+/** `6/3 put x=1`: index 6, epoch 3. */
+function describeEntry({ index, epoch, command }: Entry): string {
+  return `${index}/${epoch} ${command.type === 'operation' ? describeCommand(command) : command.type}`;
 }
 
 const words: safety.Wording<Entry> = { term: 'epoch', committed: 'safe', entry: describeEntry };
 
 /** Shows an observer of logs what this model calls these things. */
-function ofLog(observe: safety.Observe<safety.Shown<Entry>>): safety.Observe<Released> {
+function ofLog(observe: safety.Observe<safety.Shown<Entry>>): safety.Observe<Released<Status>> {
   return ({ node, incarnation, status: { role, epoch, log, safeIndex } }) =>
     observe({ node, incarnation, isLeader: role === 'leader', term: epoch, log, committedIndex: safeIndex });
 }
 
-const oneLeaderPerEpoch: Invariant<LeaderFollowerProtocol> = {
-  name: 'one-leader-per-epoch',
-  source: 'Ongaro 2014, §3.2 (election safety)',
-  meaning: 'at most one node leads in an epoch',
-  observer: () => ofLog(safety.oneLeaderPerTerm(words)),
-};
-
-const leaderAppendsOnly: Invariant<LeaderFollowerProtocol> = {
-  name: 'leader-appends-only',
-  source: 'Ongaro 2014, §3.2',
-  meaning: 'a leader never overwrites or deletes entries in its log',
-  observer: () => ofLog(safety.leaderAppendsOnly(words)),
-};
-
-const logMatching: Invariant<LeaderFollowerProtocol> = {
-  name: 'log-matching',
-  source: 'Ongaro 2014, §3.2, §3.5',
-  meaning: 'if two logs have an entry with the same index and epoch, they are identical up to that entry',
-  observer: () => ofLog(safety.logMatching(words)),
-};
-
-const safeEntriesSurvive: Invariant<LeaderFollowerProtocol> = {
-  name: 'safe-entries-survive',
-  source: 'Ongaro 2014, §3.2, §3.6.3 (leader completeness)',
-  meaning: 'an entry that is safe in an epoch is in the log of every leader of a later one',
-  observer: () => ofLog(safety.leaderHasCommitted(words)),
-};
-
-const safeEntriesAgree: Invariant<LeaderFollowerProtocol> = {
-  name: 'safe-entries-agree',
-  source: 'Ongaro 2014, §3.2 (state machine safety)',
-  meaning: 'no two nodes consider different entries safe at the same index',
-  observer: () => ofLog(safety.committedAgree(words)),
-};
-
-const durableLog: Invariant<LeaderFollowerProtocol> = {
-  name: 'durable-log',
-  source: 'what is confirmed is on disk',
-  meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
-  observer: () => ofLog(safety.durableLog()),
-};
-
-const epochsNeverDecrease: Invariant<LeaderFollowerProtocol> = {
-  name: 'epochs-never-decrease',
-  source: 'fencing',
-  meaning: 'a node that has promised an epoch never follows an earlier leader, even after a restart',
-  observer: () =>
-    safety.sinceBefore<Released>(({ node, status: now }, { status: before }) =>
-      now.epoch < before.epoch ? `${node} went back from epoch ${before.epoch} to ${now.epoch}` : null,
-    ),
-};
-
-const safeEntriesStay: Invariant<LeaderFollowerProtocol> = {
-  name: 'safe-entries-stay',
-  source: 'nothing that is safe is taken back',
-  meaning: "a node's log keeps every entry that is safe or visible to reads",
-  observer: () => {
-    const compare = safety.sinceBefore<Released>(({ node, status: now }, { status: before }) => {
-      const { safeIndex } = before;
-      const isKept =
-        safeIndex <= now.log.baseIndex || now.log.termAt(safeIndex) === before.log.termAt(safeIndex);
-      return isKept ? null : `${node} knew that entry ${safeIndex} was safe, and has lost it`;
-    });
-    return (released: Released) => {
-      const { node, status } = released;
-      const lost = compare(released);
-      if (lost !== null || status.shownIndex <= status.log.lastIndex) return lost;
-      return `${node} shows entry ${status.shownIndex}, but its log ends at ${status.log.lastIndex}`;
-    };
-  },
-};
-
 export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
-  oneLeaderPerEpoch,
-  epochsNeverDecrease,
-  leaderAppendsOnly,
-  logMatching,
-  safeEntriesSurvive,
-  safeEntriesAgree,
-  safeEntriesStay,
-  durableLog,
+  {
+    name: 'one-leader-per-epoch',
+    source: 'Ongaro 2014, §3.2 (election safety)',
+    meaning: 'at most one node leads in an epoch',
+    observer: () => ofLog(safety.oneLeaderPerTerm(words)),
+  },
+  {
+    name: 'epochs-never-decrease',
+    source: 'fencing',
+    meaning: 'a node that has promised an epoch never follows an earlier leader, even after a restart',
+    observer: () =>
+      safety.sinceBefore<Released<Status>>(({ node, status: now }, { status: before }) =>
+        now.epoch < before.epoch ? `${node} went back from epoch ${before.epoch} to ${now.epoch}` : null,
+      ),
+  },
+  {
+    name: 'leader-appends-only',
+    source: 'Ongaro 2014, §3.2',
+    meaning: 'a leader never overwrites or deletes entries in its log',
+    observer: () => ofLog(safety.leaderAppendsOnly(words)),
+  },
+  {
+    name: 'log-matching',
+    source: 'Ongaro 2014, §3.2, §3.5',
+    meaning: 'if two logs have an entry with the same index and epoch, they are identical up to that entry',
+    observer: () => ofLog(safety.logMatching(words)),
+  },
+  {
+    name: 'safe-entries-survive',
+    source: 'Ongaro 2014, §3.2, §3.6.3 (leader completeness)',
+    meaning: 'an entry that is safe in an epoch is in the log of every leader of a later one',
+    observer: () => ofLog(safety.leaderHasCommitted(words)),
+  },
+  {
+    name: 'safe-entries-agree',
+    source: 'Ongaro 2014, §3.2 (state machine safety)',
+    meaning: 'no two nodes consider different entries safe at the same index',
+    observer: () => ofLog(safety.committedAgree(words)),
+  },
+  {
+    name: 'safe-entries-stay',
+    source: 'nothing that is safe is taken back',
+    meaning: "a node's log keeps every entry that is safe or visible to reads",
+    observer: () => {
+      const compare = safety.sinceBefore<Released<Status>>(({ node, status: now }, { status: before }) => {
+        const { safeIndex } = before;
+        const isKept =
+          safeIndex <= now.log.baseIndex || now.log.termAt(safeIndex) === before.log.termAt(safeIndex);
+        return isKept ? null : `${node} knew that entry ${safeIndex} was safe, and has lost it`;
+      });
+      return (released) => {
+        const { node, status } = released;
+        const lost = compare(released);
+        if (lost !== null || status.shownIndex <= status.log.lastIndex) return lost;
+        return `${node} shows entry ${status.shownIndex}, but its log ends at ${status.log.lastIndex}`;
+      };
+    },
+  },
+  {
+    name: 'durable-log',
+    source: 'what is confirmed is on disk',
+    meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
+    observer: () => ofLog(safety.durableLog()),
+  },
 ];

@@ -2,10 +2,16 @@
 import { assertNever } from '../kernel/assert.ts';
 import type { Json } from '../kernel/wire.ts';
 import type { Operation } from './index.ts';
+import type { Serial } from './sessions.ts';
 import type { SqlStatement } from './sql/sqlMachine.ts';
 
 function show(value: Json): string {
   return JSON.stringify(value);
+}
+
+/** `put x=1 #c3/7`: the operation, and its client's serial number if it has one. */
+export function describeCommand({ operation, serial }: { operation: Operation; serial?: Serial }): string {
+  return describeOperation(operation) + (serial ? ` #${serial.client}/${serial.number}` : '');
 }
 
 export function describeOperation(operation: Operation): string {

@@ -4,21 +4,15 @@
  */
 import type { NodeId } from '../kernel/ids.ts';
 import { nodeNumber } from '../kernel/ids.ts';
-import type { Invariant } from '../kernel/model.ts';
+import type { Invariant, Released } from '../kernel/model.ts';
 import type { Change, QuorumProtocol, Status, Timestamp } from './messages.ts';
 import { compareTimestamps, describeTimestamp } from './timestamps.ts';
-
-interface Released {
-  readonly node: NodeId;
-  readonly incarnation: number;
-  readonly status: Status;
-}
 
 type OfType<T extends Change['type']> = Extract<Change, { type: T }>;
 
 /** Looks at every change of one type; the first sentence counts. */
 function each<T extends Change['type']>(
-  { status }: Released,
+  { status }: Released<Status>,
   type: T,
   look: (change: OfType<T>) => string | null,
 ): string | null {
@@ -37,7 +31,7 @@ class Known {
   >();
 
   /** What the node held in its last life; null if this is no new one. */
-  lifeBefore({ node, incarnation }: Released): ReadonlyMap<string, Timestamp> | null {
+  lifeBefore({ node, incarnation }: Released<Status>): ReadonlyMap<string, Timestamp> | null {
     const before = this.nodes.get(node);
     if (before?.incarnation === incarnation) return null;
     this.nodes.set(node, { incarnation, keys: new Map() });
@@ -64,98 +58,90 @@ function lostOver(
   return null;
 }
 
-const replicaForward: Invariant<QuorumProtocol> = {
-  name: 'replica-forward',
-  source: 'ABD 1995, §3: a server adopts larger timestamps only',
-  meaning: "a replica's timestamp for a key never decreases, even across restarts",
-  observer: () => {
-    const known = new Known();
-    return (released) => {
-      const { node } = released;
-      const before = known.lifeBefore(released);
-      const held = known.of(node);
-      const wentBack = each(released, 'stored', ({ key, timestamp }) => {
-        const earlier = held.get(key);
-        held.set(key, timestamp);
-        if (earlier === undefined || compareTimestamps(timestamp, earlier) >= 0) return null;
-        return `${node} went back from ${describeTimestamp(earlier)} to ${describeTimestamp(timestamp)} for ${key}`;
-      });
-      return wentBack ?? (before && lostOver(before, held, (key) => `${node} held ${key}`));
-    };
-  },
-};
-
-const uniqueTimestamps: Invariant<QuorumProtocol> = {
-  name: 'unique-timestamps',
-  source: 'Lynch & Shvartsman 1997: tags are unique, and those of a writer increase',
-  meaning: "a coordinator's logical timestamps for a key increase, and carry its node number",
-  observer: () => {
-    const latest = new Map<string, Timestamp>();
-    return (released) =>
-      each(released, 'issued', ({ key, timestamp }) => {
-        // The time of day may be set back.
-        if (typeof timestamp === 'number') return null;
-        const { node } = released;
-        const place = `${node} ${key}`;
-        const earlier = latest.get(place);
-        latest.set(place, timestamp);
-        const isForward = earlier === undefined || compareTimestamps(timestamp, earlier) > 0;
-        if (isForward && timestamp[1] === nodeNumber(node)) return null;
-        return `${node} issued ${describeTimestamp(timestamp)} for ${key} after ${earlier === undefined ? 'nothing' : describeTimestamp(earlier)}`;
-      });
-  },
-};
-
-const promiseKept: Invariant<QuorumProtocol> = {
-  name: 'promise-kept',
-  source: 'ABD 1995, §3: an operation ends when its timestamp is at a quorum',
-  meaning:
-    'a version returned to a client is durable on a write quorum (strict quorums; reads with readRepair=sync)',
-  observer: () => {
-    const held = new Map<NodeId, Map<string, Timestamp>>();
-    const incarnations = new Map<NodeId, number>();
-    return (released) => {
-      const { node, incarnation } = released;
-      if (incarnations.get(node) !== incarnation) held.set(node, new Map());
-      incarnations.set(node, incarnation);
-      each(released, 'stored', ({ key, timestamp }) => {
-        held.get(node)?.set(key, timestamp);
-        return null;
-      });
-      return each(released, 'promised', ({ key, timestamp, replicas, holders }) => {
-        const having = replicas.filter((replica) => {
-          const own = held.get(replica)?.get(key);
-          return own !== undefined && compareTimestamps(own, timestamp) >= 0;
-        });
-        if (having.length >= holders) return null;
-        return `${node} told its client of ${key} at ${describeTimestamp(timestamp)}, which ${having.length} replicas hold and not ${holders}`;
-      });
-    };
-  },
-};
-
-const hintsDurable: Invariant<QuorumProtocol> = {
-  name: 'hints-durable',
-  source: 'DeCandia et al. 2007, §4.6: hints are kept in a local database',
-  meaning: 'an undelivered hint survives a restart',
-  observer: () => {
-    const known = new Known();
-    return (released) => {
-      const { node } = released;
-      const before = known.lifeBefore(released);
-      const kept = known.of(node);
-      for (const change of released.status.changes) {
-        if (change.type === 'hinted') kept.set(`${change.key} for ${change.node}`, change.timestamp);
-        else if (change.type === 'delivered') kept.delete(`${change.key} for ${change.node}`);
-      }
-      return before && lostOver(before, kept, (hint) => `${node} kept a hint of ${hint}`);
-    };
-  },
-};
-
 export const invariants: readonly Invariant<QuorumProtocol>[] = [
-  replicaForward,
-  uniqueTimestamps,
-  promiseKept,
-  hintsDurable,
+  {
+    name: 'replica-forward',
+    source: 'ABD 1995, §3: a server adopts larger timestamps only',
+    meaning: "a replica's timestamp for a key never decreases, even across restarts",
+    observer: () => {
+      const known = new Known();
+      return (released) => {
+        const { node } = released;
+        const before = known.lifeBefore(released);
+        const held = known.of(node);
+        const wentBack = each(released, 'stored', ({ key, timestamp }) => {
+          const earlier = held.get(key);
+          held.set(key, timestamp);
+          if (earlier === undefined || compareTimestamps(timestamp, earlier) >= 0) return null;
+          return `${node} went back from ${describeTimestamp(earlier)} to ${describeTimestamp(timestamp)} for ${key}`;
+        });
+        return wentBack ?? (before && lostOver(before, held, (key) => `${node} held ${key}`));
+      };
+    },
+  },
+  {
+    name: 'unique-timestamps',
+    source: 'Lynch & Shvartsman 1997: tags are unique, and those of a writer increase',
+    meaning: "a coordinator's logical timestamps for a key increase, and carry its node number",
+    observer: () => {
+      const latest = new Map<string, Timestamp>();
+      return (released) =>
+        each(released, 'issued', ({ key, timestamp }) => {
+          // The time of day may be set back.
+          if (typeof timestamp === 'number') return null;
+          const { node } = released;
+          const place = `${node} ${key}`;
+          const earlier = latest.get(place);
+          latest.set(place, timestamp);
+          const isForward = earlier === undefined || compareTimestamps(timestamp, earlier) > 0;
+          if (isForward && timestamp[1] === nodeNumber(node)) return null;
+          return `${node} issued ${describeTimestamp(timestamp)} for ${key} after ${earlier === undefined ? 'nothing' : describeTimestamp(earlier)}`;
+        });
+    },
+  },
+  {
+    name: 'promise-kept',
+    source: 'ABD 1995, §3: an operation ends when its timestamp is at a quorum',
+    meaning:
+      'a version returned to a client is durable on a write quorum (strict quorums; reads with readRepair=sync)',
+    observer: () => {
+      const held = new Map<NodeId, Map<string, Timestamp>>();
+      const incarnations = new Map<NodeId, number>();
+      return (released) => {
+        const { node, incarnation } = released;
+        if (incarnations.get(node) !== incarnation) held.set(node, new Map());
+        incarnations.set(node, incarnation);
+        each(released, 'stored', ({ key, timestamp }) => {
+          held.get(node)?.set(key, timestamp);
+          return null;
+        });
+        return each(released, 'promised', ({ key, timestamp, replicas, holders }) => {
+          const having = replicas.filter((replica) => {
+            const own = held.get(replica)?.get(key);
+            return own !== undefined && compareTimestamps(own, timestamp) >= 0;
+          });
+          if (having.length >= holders) return null;
+          return `${node} told its client of ${key} at ${describeTimestamp(timestamp)}, which ${having.length} replicas hold and not ${holders}`;
+        });
+      };
+    },
+  },
+  {
+    name: 'hints-durable',
+    source: 'DeCandia et al. 2007, §4.6: hints are kept in a local database',
+    meaning: 'an undelivered hint survives a restart',
+    observer: () => {
+      const known = new Known();
+      return (released) => {
+        const { node } = released;
+        const before = known.lifeBefore(released);
+        const kept = known.of(node);
+        for (const change of released.status.changes) {
+          if (change.type === 'hinted') kept.set(`${change.key} for ${change.node}`, change.timestamp);
+          else if (change.type === 'delivered') kept.delete(`${change.key} for ${change.node}`);
+        }
+        return before && lostOver(before, kept, (hint) => `${node} kept a hint of ${hint}`);
+      };
+    },
+  },
 ];
