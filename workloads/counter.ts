@@ -1,11 +1,11 @@
 /** Counters: amounts are added and taken away, sums are read. Additions that are lost, or counted twice. */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { counterBounds } from '../harness/checkers/objects/index.ts';
-import { fromFunction, perKeyGroups, type Generator } from '../harness/generator/index.ts';
+import { fromFunction, type Generator } from '../harness/generator/index.ts';
 import { counter as counterSpec } from '../harness/specs/counter.ts';
 import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
 import { assert } from '../nodes/kernel/assert.ts';
-import { finalReads, onKeys, readersOf, type OnlyReads } from './singleKey.ts';
+import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 
 /** A key retires after about so many operations. */
 const operationsMax = 120;
@@ -16,7 +16,15 @@ export const counter: Workload = {
   needs: [['increment', 'count']],
   spec: counterSpec.name,
   generator: (options) =>
-    options.service?.hasKeys('increment') === false ? oneForAll(options) : many(options),
+    onKeys(
+      {
+        key: (index) => `c${index}`,
+        generator: (onlyReads) => oneCounter(onlyReads, options),
+        operationsMax,
+        onlyKey: options.service?.hasKeys('increment') === false ? 'counter' : null,
+      },
+      options,
+    ),
   finalGenerator: (options, keys) => finalReads(keys, options),
   action: ({ f, key, value }) => {
     assert(key !== undefined, 'an operation of this workload has a key');
@@ -31,22 +39,6 @@ export const counter: Workload = {
     linearizable: [counterBounds(counterSpec, { scope: 'global' })],
   },
 };
-
-function many(options: WorkloadOptions): Generator {
-  return onKeys(
-    { key: (index) => `c${index}`, generator: (onlyReads) => oneCounter(onlyReads, options), operationsMax },
-    options,
-  );
-}
-
-/** A service with one counter that has no name. It never retires. */
-function oneForAll(options: WorkloadOptions): Generator {
-  return perKeyGroups({
-    groups: 1,
-    key: (index) => (index === 0 ? 'counter' : null),
-    generator: (_key, index) => oneCounter(readersOf(index), options),
-  });
-}
 
 function oneCounter(onlyReads: OnlyReads, { service }: WorkloadOptions): Generator {
   return fromFunction((context) => {

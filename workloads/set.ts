@@ -4,11 +4,11 @@
  */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { setFull } from '../harness/checkers/objects/index.ts';
-import { fromState, perKeyGroups, type Generator } from '../harness/generator/index.ts';
+import { fromState, type Generator } from '../harness/generator/index.ts';
 import { set as setSpec } from '../harness/specs/set.ts';
-import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
+import type { Workload } from '../harness/generator/workload.ts';
 import { assert } from '../nodes/kernel/assert.ts';
-import { finalReads, onKeys, readersOf, type OnlyReads } from './singleKey.ts';
+import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 import type { Service } from '../harness/contract/action.ts';
 
 /** A key retires after about so many operations; about half of them are adds, so sets stay small. */
@@ -19,7 +19,16 @@ export const set: Workload = {
   meaning: 'unique elements are added to sets, some are removed, and whole sets are read',
   needs: [['add', 'elements']],
   spec: setSpec.name,
-  generator: (options) => (options.service?.hasKeys('add') === false ? oneForAll(options) : many(options)),
+  generator: (options) =>
+    onKeys(
+      {
+        key: (index) => `s${index}`,
+        generator: (onlyReads) => oneSet(onlyReads, options.service),
+        operationsMax,
+        onlyKey: options.service?.hasKeys('add') === false ? 'set' : null,
+      },
+      options,
+    ),
   finalGenerator: (options, keys) =>
     finalReads(keys, options, { f: 'read', value: () => null, isUnordered: true }),
   action: ({ f, key, value }) => {
@@ -32,20 +41,6 @@ export const set: Workload = {
   always: [],
   entails: { 'no-lost-writes': [setFull(setSpec)] },
 };
-
-function many(options: WorkloadOptions): Generator {
-  const generator = (onlyReads: OnlyReads): Generator => oneSet(onlyReads, options.service);
-  return onKeys({ key: (index) => `s${index}`, generator, operationsMax }, options);
-}
-
-/** A service with one set that has no name. It never retires. */
-function oneForAll({ service }: WorkloadOptions): Generator {
-  return perKeyGroups({
-    groups: 1,
-    key: (index) => (index === 0 ? 'set' : null),
-    generator: (_key, index) => oneSet(readersOf(index), service),
-  });
-}
 
 /** What a generator knows of its set. */
 interface Knowledge {

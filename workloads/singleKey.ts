@@ -31,6 +31,8 @@ export interface KeyedWork {
   readonly operationsMax: number;
   /** How a key is read. */
   readonly read?: FinalRead;
+  /** For a service with a single unnamed object: its name in the history. It never retires. */
+  readonly onlyKey?: string | null;
 }
 
 /**
@@ -49,7 +51,13 @@ export function rareExchangeMs({ converges }: Pick<WorkloadOptions, 'converges'>
  * all threads write, so that every node has something to tell.
  */
 export function onKeys(work: KeyedWork, options: WorkloadOptions): Generator {
-  const { key, generator, operationsMax, read = plainRead } = work;
+  const { key, generator, operationsMax, read = plainRead, onlyKey = null } = work;
+  if (onlyKey !== null)
+    return perKeyGroups({
+      groups: 1,
+      key: (index) => (index === 0 ? onlyKey : null),
+      generator: () => generator(readersOf(0)),
+    });
   const exchangeMs = rareExchangeMs(options);
   const visited = (name: string, exchangeMs: number): Generator =>
     inVisits({ exchangeMs, look: { f: read.f, value: read.value(name) } }, generator(nobody));
@@ -83,7 +91,7 @@ const nobody: OnlyReads = () => false;
  * Who only reads key number `index`: a third of the group's threads, others for every key. A reader is never stuck in a
  * write, so it goes on asking a node that was cut off (where stale reads come from).
  */
-export function readersOf(index: number): OnlyReads {
+function readersOf(index: number): OnlyReads {
   return (thread, { threads }) => {
     const position = (threads.indexOf(thread) + index) % threads.length;
     return position < Math.floor(threads.length / 3);
