@@ -1,21 +1,16 @@
 /** What a replica knows of each object, what the present step has changed of that, and its journal. */
+import { EntryJournal } from '../kernel/entryJournal.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import type { AnyType, State } from './dataTypes.ts';
 import type { CrdtProtocol, Entries, JournalRecord } from './messages.ts';
 import type { Rules } from './rules.ts';
 
-/** The journal is compacted when it holds this many times more entries than there are objects, and not for little. */
-const journalRatioMax = 4;
-const journaledMin = 200;
-/** How many objects share a record of a compacted journal. */
-const objectsPerRecord = 500;
-
 export class Objects {
   private readonly type: AnyType;
   private readonly rules: Rules;
-  private readonly isDurable: boolean;
+  /** Null where the state is kept in memory only. */
+  private readonly log: EntryJournal<CrdtProtocol> | null;
   private readonly states = new Map<string, State>();
-  private journaled = 0;
   private changed = new Map<string, State>();
   /** What the present step has added so far, as small as it was told. */
   private added: (readonly [key: string, delta: State])[] = [];
@@ -28,9 +23,8 @@ export class Objects {
   ) {
     this.type = type;
     this.rules = rules;
-    this.isDurable = isDurable;
+    this.log = isDurable ? new EntryJournal(recovered) : null;
     for (const { entries } of recovered) {
-      this.journaled += entries.length;
       for (const [key, state] of entries) this.states.set(key, type.merge(this.stateOf(key), state));
     }
     for (const [key, state] of this.states) this.states.set(key, rules.recovered(state, self));
@@ -95,21 +89,7 @@ export class Objects {
     const { records } = this;
     if (records.length === 0) return;
     this.records = [];
-    if (!this.isDurable) return;
-    this.journaled += records.length;
-    if (this.journaled < Math.max(journaledMin, journalRatioMax * this.size)) {
-      out.persist({ entries: records });
-      return;
-    }
-    const all = this.entries();
-    const count = Math.ceil(all.length / objectsPerRecord);
-    out.compact(
-      Array.from({ length: count }, (_, at) => ({
-        entries: all.slice(at * objectsPerRecord, (at + 1) * objectsPerRecord),
-      })),
-    );
-    this.journaled = all.length;
-    out.probe('journal-compacted');
+    this.log?.append(out, records, this.size, () => this.entries());
   }
 
   private set(key: string, state: State, delta: State): void {

@@ -4,33 +4,20 @@
  * answer when it is durable (law 2).
  */
 import { assertNever } from '../kernel/assert.ts';
+import { EntryJournal } from '../kernel/entryJournal.ts';
 import { GossipCore } from '../kernel/gossip.ts';
 import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { AntiEntropy } from './antiEntropy.ts';
 import { rulesOf } from './bugs.ts';
 import { counterMax, counterOf, entriesMax, sizeOf, withEntry } from './clock.ts';
-import type {
-  Entries,
-  EventualProtocol,
-  JournalRecord,
-  Message,
-  Request,
-  Status,
-  Write,
-} from './messages.ts';
+import type { Entries, EventualProtocol, Message, Request, Status, Write } from './messages.ts';
 import { parseOptions, type EventualOptions } from './options.ts';
 import type { Rules } from './rules.ts';
 import { Store } from './store.ts';
 import { clockOf, merged, valuesOf, type Version, type Versions } from './versions.ts';
 
 type Put = Extract<Request, { type: 'put' }>;
-
-/** The journal is compacted when it holds this many times more than the state, and not for little. */
-const journalRatioMax = 4;
-const journaledMin = 200;
-/** How many keys share a record of a compacted journal. */
-const keysPerRecord = 500;
 
 export class EventualCore extends GossipCore<EventualProtocol> {
   private readonly store = new Store();
@@ -39,8 +26,7 @@ export class EventualCore extends GossipCore<EventualProtocol> {
   protected readonly options: EventualOptions;
   private readonly rules: Rules;
   private readonly antiEntropy: AntiEntropy;
-  /** How many states of keys the journal holds. */
-  private journaled = 0;
+  private readonly journal: EntryJournal<EventualProtocol>;
   /** What the present step has changed. */
   private changed: Map<string, Versions> = new Map();
   private write: Write | null = null;
@@ -54,8 +40,8 @@ export class EventualCore extends GossipCore<EventualProtocol> {
     this.antiEntropy = new AntiEntropy({ peers, options: this.options, rules, store, out });
     for (const { entries } of recovered) {
       for (const [key, versions] of entries) store.set(key, versions);
-      this.journaled += entries.length;
     }
+    this.journal = new EntryJournal(recovered);
   }
 
   status(): Status {
@@ -170,21 +156,8 @@ export class EventualCore extends GossipCore<EventualProtocol> {
   protected settle(): void {
     const { changed, store, out, rules } = this;
     if (changed.size === 0) return;
-    const forJournal = (entries: Entries): JournalRecord => ({
-      entries: entries.map(([key, versions]) => [key, rules.journal(versions, this.self)]),
-    });
-    this.journaled += changed.size;
-    if (this.journaled < Math.max(journaledMin, journalRatioMax * store.size)) {
-      out.persist(forJournal([...changed]));
-      return;
-    }
-    const all = store.entries();
-    const starts = Array.from(
-      { length: Math.ceil(all.length / keysPerRecord) },
-      (_, at) => at * keysPerRecord,
-    );
-    out.compact(starts.map((start) => forJournal(all.slice(start, start + keysPerRecord))));
-    this.journaled = all.length;
-    out.probe('journal-compacted');
+    const durable = (entries: Entries): Entries =>
+      entries.map(([key, versions]) => [key, rules.journal(versions, this.self)]);
+    this.journal.append(out, durable([...changed]), store.size, () => durable(store.entries()));
   }
 }
