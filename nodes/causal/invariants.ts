@@ -1,6 +1,7 @@
 /**
  * What must hold of all nodes at all times, as observers of released states. Each costs O(change).
  */
+import { hash32 } from '../kernel/hash.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import { nodeNumber } from '../kernel/ids.ts';
 import type { Invariant } from '../kernel/model.ts';
@@ -12,13 +13,6 @@ import { covers, entryOf, textOfVector, withEntry, type Vector } from './vector.
 function hasJumped(before: Vector, after: Vector, writes: readonly Write[]): boolean {
   const count = (vector: Vector): number => Object.values(vector).reduce((sum, entry) => sum + entry, 0);
   return count(after) - count(before) > writes.length;
-}
-
-/** FNV-1a, 32 bits. */
-function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return hash;
 }
 
 function dotOf({ origin, sequence }: Write): string {
@@ -148,7 +142,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         for (const [key, version] of changed) {
           const stamp = `${key} ${stampOf(version)}`;
           const before = replica.stamps.get(key);
-          replica.digest ^= hashOf(stamp) ^ (before === undefined ? 0 : hashOf(before));
+          replica.digest ^= hash32(stamp) ^ (before === undefined ? 0 : hash32(before));
           replica.stamps.set(key, stamp);
         }
         const text = textOfVector(applied);

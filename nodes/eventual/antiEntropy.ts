@@ -10,9 +10,9 @@
  * state of a node is closed at all times: whoever shows a write shows all that its writer knew, of other keys too
  * (or what replaced it).
  */
+import { hashOf, hexOf } from '../kernel/hash.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
-import { hashOf, hexOf } from './hash.ts';
 import type { Entries, EventualProtocol, Message } from './messages.ts';
 import type { EventualOptions } from './options.ts';
 import type { Rules } from './rules.ts';

@@ -3,7 +3,7 @@
  * numbers whether two replicas hold the same (in the manner of Merkle trees, with one level). All hashes are kept up to
  * date at every change, in O(versions of the key).
  */
-import { hashOf, hexOf, noHash, toggled, type Hash } from './hash.ts';
+import { hashOf, hexOf, noHash, toggled, type Hash } from '../kernel/hash.ts';
 import type { Entries } from './messages.ts';
 import { textOfVersion, valuesOf, type Versions } from './versions.ts';
 

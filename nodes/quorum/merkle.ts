@@ -9,8 +9,8 @@
  * A leaf is the exclusive or of the digests of its versions, so that a write costs O(1); what lies above is hashed from
  * its children when it is asked for, and only if something below has changed.
  */
+import { digestOf, hash32 } from '../kernel/hash.ts';
 import type { Version } from './messages.ts';
-import { digestOf, hash32 } from './hash.ts';
 
 /** Children of a place. */
 export const fanOut = 32;

@@ -3,9 +3,9 @@
  * distinct nodes that follow its own point. They are its preference list; the first n are its replicas, and whoever
  * comes after them stands in when they do not answer (§4.6).
  */
+import { hash32 } from '../kernel/hash.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import { assert } from '../kernel/assert.ts';
-import { hash32 } from './hash.ts';
 
 /** Points of a node: enough for shares that differ little, few enough to be laid out in a blink. */
 const pointsPerNode = 32;

@@ -1,7 +1,7 @@
 /** Consistent hashing: every key has its replicas, all nodes agree on them, and few keys move when a node comes. */
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
-import { hash32 } from '../../../nodes/quorum/hash.ts';
+import { hash32 } from '../../../nodes/kernel/hash.ts';
 import { Ring } from '../../../nodes/quorum/ring.ts';
 
 const nodes = (count: number) => Array.from({ length: count }, (_, at) => nodeId(at + 1));

@@ -30,6 +30,18 @@ export function hexOf([high, low]: Hash): string {
   return high.toString(16).padStart(8, '0') + low.toString(16).padStart(8, '0');
 }
 
+/** One lane, 32 bits, unsigned; another `seed` gives an independent hash. O(length). */
+export function hash32(text: string, seed = 0): number {
+  let hash = 0x811c9dc5 ^ seed;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return avalanche(hash);
+}
+
+/** 53 bits: the most that a JSON number holds exactly. */
+export function digestOf(text: string): number {
+  return (hash32(text, 0x9e3779b9) >>> 11) * 2 ** 32 + hash32(text);
+}
+
 /** The end of murmur3: every bit of the input moves half of the output. */
 function avalanche(word: number): number {
   let mixed = word ^ (word >>> 16);
