@@ -2,23 +2,16 @@
 import { OptionsError } from '../kernel/options.ts';
 import type { OptionSpec, OptionValues } from '../kernel/model.ts';
 import { keyValueRoutes } from './http.ts';
-import {
-  KeyValueMachine,
-  type KeyValues,
-  type Operation as KeyValueOperation,
-  type Query as KeyValueQuery,
-} from './keyValue.ts';
+import { KeyValueMachine, type KeyValues } from './keyValue.ts';
 import type { StateMachine } from './machine.ts';
-import type { MachineRoute } from './requests.ts';
+import type { MachineRoute, Operation, Query } from './requests.ts';
 import { loadSqlite } from './sql/databases.ts';
 import { sqlRoute } from './sql/http.ts';
-import { SqlMachine, warmUp, type SqlRequest, type SqlState } from './sql/sqlMachine.ts';
+import { SqlMachine, warmUp, type SqlState } from './sql/sqlMachine.ts';
 
 export type MachineName = 'kv' | 'sql';
 
-/** What any machine may be asked. Each refuses what is not its own, before it is started (`StateMachine.refusal`). */
-export type Operation = KeyValueOperation | SqlRequest;
-export type Query = KeyValueQuery | SqlRequest;
+export type { Operation, Query };
 export type MachineState = KeyValues | SqlState;
 export type Machine = StateMachine<Operation, Query, MachineState>;
 

@@ -1,8 +1,13 @@
 /** The requests that the client routes of any machine produce. */
 import type { Route } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import type { Operation, Query } from './index.ts';
+import type { Operation as KeyValueOperation, Query as KeyValueQuery } from './keyValue.ts';
 import { parseSerial, type Serial } from './sessions.ts';
+import type { SqlRequest } from './sql/sqlMachine.ts';
+
+/** What any machine may be asked. Each refuses what is not its own, before it is started (`StateMachine.refusal`). */
+export type Operation = KeyValueOperation | SqlRequest;
+export type Query = KeyValueQuery | SqlRequest;
 
 /** What a client may ask for of a machine. */
 export type MachineRequest =
