@@ -2,8 +2,8 @@
  * Writes that came before something on which they depend. Of each origin only so many are taken: what is dropped comes
  * again by anti-entropy, so a node that was away for long does not fill its memory with what it cannot use yet.
  */
+import { counterOf, type Vector } from '../kernel/vector.ts';
 import type { Write } from './messages.ts';
-import { entryOf, type Vector } from './vector.ts';
 
 /** How far ahead of what was applied a write of a node may be. */
 const windowMax = 1000;
@@ -16,7 +16,7 @@ export class Buffer {
   /** Takes a write that was not applied yet. O(1) where writes come in order. */
   add(write: Write, applied: Vector): void {
     const { origin, sequence } = write;
-    if (sequence <= entryOf(applied, origin) || sequence > entryOf(applied, origin) + windowMax) return;
+    if (sequence <= counterOf(applied, origin) || sequence > counterOf(applied, origin) + windowMax) return;
     const writes = this.waiting.get(origin) ?? [];
     const before = writes.findLastIndex((other) => other.sequence <= sequence);
     if (writes[before]?.sequence === sequence) return;
@@ -40,7 +40,7 @@ export class Buffer {
   /** Forgets what has been applied by other ways. */
   dropApplied(applied: Vector): void {
     for (const [origin, writes] of this.waiting) {
-      const left = writes.filter(({ sequence }) => sequence > entryOf(applied, origin));
+      const left = writes.filter(({ sequence }) => sequence > counterOf(applied, origin));
       this.size -= writes.length - left.length;
       this.waiting.set(origin, left);
     }

@@ -3,8 +3,8 @@
  * in which it does harm.
  */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
+import { covers, counterOf } from '../kernel/vector.ts';
 import { correctRules, type Rules } from './rules.ts';
-import { covers, entryOf } from './vector.ts';
 
 const bugs: readonly Bug<Rules>[] = [
   {
@@ -14,7 +14,7 @@ const bugs: readonly Bug<Rules>[] = [
     // Else the cause may come by way of another node first.
     options: { syncInterval: 2000 },
     rules: {
-      isApplicable: ({ origin, sequence }, applied) => sequence === entryOf(applied, origin) + 1,
+      isApplicable: ({ origin, sequence }, applied) => sequence === counterOf(applied, origin) + 1,
     },
   },
   {
@@ -23,7 +23,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy: 'writes-know-their-past and ccv, when messages from different nodes are reordered',
     // Else the cause may come by way of another node first.
     options: { syncInterval: 2000 },
-    rules: { dependenciesOf: (applied, self) => ({ [self]: entryOf(applied, self) }) },
+    rules: { dependenciesOf: (applied, self) => ({ [self]: counterOf(applied, self) }) },
   },
   {
     name: 'context-ignored',
@@ -52,7 +52,7 @@ const bugs: readonly Bug<Rules>[] = [
     options: { syncInterval: 2000 },
     rules: {
       isApplicable: ({ origin, sequence, dependencies }, applied) =>
-        sequence > entryOf(applied, origin) && covers({ ...applied, [origin]: sequence }, dependencies),
+        sequence > counterOf(applied, origin) && covers({ ...applied, [origin]: sequence }, dependencies),
     },
   },
   {

@@ -11,6 +11,7 @@ import { assertNever } from '../kernel/assert.ts';
 import { GossipCore } from '../kernel/gossip.ts';
 import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
+import { covers, counterOf, type Vector } from '../kernel/vector.ts';
 import { Buffer } from './buffer.ts';
 import { rulesOf } from './bugs.ts';
 import { Log } from './log.ts';
@@ -28,7 +29,6 @@ import type {
 import { parseOptions, type CausalOptions } from './options.ts';
 import { Replica } from './replica.ts';
 import type { Rules } from './rules.ts';
-import { covers, entryOf, type Vector } from './vector.ts';
 import { Waiting } from './waiting.ts';
 
 /** The journal is compacted when it holds this many writes for each key, and not before `keptWrites`. */
@@ -193,7 +193,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
       value,
       lamport: replica.lamport + 1,
       origin: self,
-      sequence: entryOf(replica.applied, self) + 1,
+      sequence: counterOf(replica.applied, self) + 1,
       dependencies: rules.dependenciesOf(replica.applied, self),
     };
     // The clock of the node that gave a timestamp has it in any case.

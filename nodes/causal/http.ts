@@ -2,9 +2,10 @@
 import { assertNever } from '../kernel/assert.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { anyJson, key, members } from '../kernel/schemas.ts';
+import type { Vector } from '../kernel/vector.ts';
 import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
 import type { CausalProtocol, Request, Response } from './messages.ts';
-import { textOfVector, vectorOf, vectorPattern, type Vector } from './vector.ts';
+import { textOfVector, vectorOf, vectorPattern } from './vector.ts';
 
 const session: JsonSchema = { type: 'string', maxLength: 2200, pattern: vectorPattern };
 

@@ -5,14 +5,14 @@ import { hash32 } from '../kernel/hash.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import { nodeNumber } from '../kernel/ids.ts';
 import type { Invariant } from '../kernel/model.ts';
+import { counterOf, covers, sumOf, withEntry, type Vector } from '../kernel/vector.ts';
 import type { CausalProtocol, Version, Write } from './messages.ts';
 import { isLater } from './rules.ts';
-import { covers, entryOf, textOfVector, withEntry, type Vector } from './vector.ts';
+import { textOfVector } from './vector.ts';
 
 /** Whether a step has applied more than these writes. */
 function hasJumped(before: Vector, after: Vector, writes: readonly Write[]): boolean {
-  const count = (vector: Vector): number => Object.values(vector).reduce((sum, entry) => sum + entry, 0);
-  return count(after) - count(before) > writes.length;
+  return sumOf(after) - sumOf(before) > writes.length;
 }
 
 function dotOf({ origin, sequence }: Write): string {
@@ -55,7 +55,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const jumped = hasJumped(now, applied, writes);
         for (const write of writes) {
           dependencies.set(dotOf(write), write.dependencies);
-          const isNext = write.sequence === entryOf(now, write.origin) + 1;
+          const isNext = write.sequence === counterOf(now, write.origin) + 1;
           // What came with a whole state in the same step is in the vector after it.
           if ((!isNext && !jumped) || !covers(applied, write.dependencies))
             return `${node} applied ${described(write)} when it had applied ${textOfVector(now)}`;

@@ -2,8 +2,8 @@
  * The latest writes of every node, kept for those that lack some of them. Of each node they are consecutive, up to what
  * was applied; those before were dropped, or came with a whole state and were never seen one by one.
  */
+import { counterOf, type Vector } from '../kernel/vector.ts';
 import type { Write } from './messages.ts';
-import { entryOf, type Vector } from './vector.ts';
 
 /** How many writes of a node go into one message. Who lacks more asks again. */
 const batchMax = 200;
@@ -26,7 +26,7 @@ export class Log {
   /** The vector has grown by a whole state: the writes that led there are not known one by one. */
   jumped(before: Vector, after: Vector): void {
     for (const origin of Object.keys(after)) {
-      if (entryOf(after, origin) > entryOf(before, origin)) this.kept.delete(origin);
+      if (counterOf(after, origin) > counterOf(before, origin)) this.kept.delete(origin);
     }
   }
 
@@ -37,7 +37,7 @@ export class Log {
   lacking(theirs: Vector, ours: Vector): readonly Write[] | null {
     const found: Write[] = [];
     for (const [origin, count] of Object.entries(ours)) {
-      const known = entryOf(theirs, origin);
+      const known = counterOf(theirs, origin);
       if (known >= count) continue;
       const writes = this.kept.get(origin) ?? [];
       const position = known - (count - writes.length);

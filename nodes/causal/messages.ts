@@ -1,8 +1,8 @@
 /** The six types of the protocol, and what they are made of. Everything is plain JSON. */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { Protocol } from '../kernel/protocol.ts';
+import type { Vector } from '../kernel/vector.ts';
 import type { Json } from '../kernel/wire.ts';
-import type { Vector } from './vector.ts';
 
 /** What a key holds: the value null says that it was deleted. */
 export interface Version {

@@ -4,9 +4,9 @@
  * with this one. Both states are causally closed, so what comes out is, too: in it each key has the latest version of
  * all that either had applied.
  */
+import { joined, withEntry, type Vector } from '../kernel/vector.ts';
 import type { Entries, State, Version, Write } from './messages.ts';
 import type { Rules } from './rules.ts';
-import { joined, withEntry, type Vector } from './vector.ts';
 
 export class Replica {
   applied: Vector = {};

@@ -2,8 +2,8 @@
  * The decisions of the protocol, each a small named function. The core asks these rules and takes no such decision
  * anywhere else, so that a planted bug (bugs.ts) is one rule replaced.
  */
+import { covers, counterOf, type Vector } from '../kernel/vector.ts';
 import type { Version, Write } from './messages.ts';
-import { covers, entryOf, type Vector } from './vector.ts';
 
 export interface Rules {
   /** Whether a write may be applied now: it is its origin's next one, and nothing that it depends on is missing. */
@@ -33,7 +33,7 @@ export function isLater(one: Version, other: Version): boolean {
 
 export const correctRules: Rules = {
   isApplicable: ({ origin, sequence, dependencies }, applied) =>
-    sequence === entryOf(applied, origin) + 1 && covers(applied, dependencies),
+    sequence === counterOf(applied, origin) + 1 && covers(applied, dependencies),
   dependenciesOf: (applied) => applied,
   mayAnswer: (session, applied) => covers(applied, session),
   lamportAfter: Math.max,

@@ -3,30 +3,7 @@
  * has seen are all prefixes of what each node wrote, so one number for each node says it (Ladin et al. 1992, §3; the
  * vector timestamps of Ahamad et al. 1995, §3). Entries are named by the numbers of nodes; a missing one is 0.
  */
-
-export type Vector = Readonly<Record<string, number>>;
-
-export function entryOf(vector: Vector, node: string): number {
-  return vector[node] ?? 0;
-}
-
-export function withEntry(vector: Vector, node: string, count: number): Vector {
-  return { ...vector, [node]: count };
-}
-
-/** Whether all that `part` names is in `whole`. O(entries). */
-export function covers(whole: Vector, part: Vector): boolean {
-  return Object.entries(part).every(([node, count]) => count <= entryOf(whole, node));
-}
-
-/** The entry-wise maximum. O(entries). */
-export function joined(one: Vector, other: Vector): Vector {
-  const entries: Record<string, number> = { ...one };
-  for (const [node, count] of Object.entries(other)) {
-    if (count > entryOf(entries, node)) entries[node] = count;
-  }
-  return entries;
-}
+import { joined, type Vector } from '../kernel/vector.ts';
 
 /** `1:5,3:2`. Equal vectors have one text: members whose names are numbers stand in the order of these. */
 export function textOfVector(vector: Vector): string {

@@ -3,7 +3,8 @@
  * vector-clock stores, some of them the course's; the tests show for each the runs in which it does harm.
  */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
-import { counterOf, covers, joined, withEntry, type Clock } from './clock.ts';
+import { counterOf, covers, joined, withEntry } from '../kernel/vector.ts';
+import type { Clock } from './clock.ts';
 import { correctRules, type Rules } from './rules.ts';
 import { clockOf, merged, type Version, type Versions } from './versions.ts';
 

@@ -3,8 +3,9 @@ import { assertNever } from '../kernel/assert.ts';
 import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { anyJson, key, members } from '../kernel/schemas.ts';
+import { counterOf } from '../kernel/vector.ts';
 import { errorAnswer, type Json, type WireAnswer, type WireRequest } from '../kernel/wire.ts';
-import { counterMax, counterOf, entriesMax, nodeNumberPattern, sizeOf, type Clock } from './clock.ts';
+import { counterMax, entriesMax, nodeNumberPattern, sizeOf, type Clock } from './clock.ts';
 import type { Entries, EventualProtocol, Message, Request, Response } from './messages.ts';
 import { clockOf, type Version, type Versions } from './versions.ts';
 

@@ -4,7 +4,8 @@
 import type { NodeId } from '../kernel/ids.ts';
 import { nodeNumber } from '../kernel/ids.ts';
 import type { Invariant } from '../kernel/model.ts';
-import { counterOf, covers, textOfClock } from './clock.ts';
+import { counterOf, covers } from '../kernel/vector.ts';
+import { textOfClock } from './clock.ts';
 import type { EventualProtocol } from './messages.ts';
 import { obsoletes, textOfJson, type Version, type Versions } from './versions.ts';
 

@@ -2,7 +2,8 @@
  * The decisions of the protocol, each a small named function. The core asks these rules and takes no such decision
  * anywhere else, so that a planted bug (bugs.ts) is one rule replaced.
  */
-import { joined, type Clock } from './clock.ts';
+import { joined } from '../kernel/vector.ts';
+import type { Clock } from './clock.ts';
 import { clockOf, closedContext, merged, type Versions } from './versions.ts';
 
 export interface Rules {

@@ -10,8 +10,9 @@
  * versions (siblings): the join of a semilattice, so replicas that have seen the same versions, in any order, split
  * and repeated in any way, have the same ones left.
  */
+import { counterOf, covers, joined, sumOf } from '../kernel/vector.ts';
 import type { Json } from '../kernel/wire.ts';
-import { counterOf, covers, joined, sumOf, textOfClock, type Clock } from './clock.ts';
+import { textOfClock, type Clock } from './clock.ts';
 
 export interface Version {
   /** Null: deleted. Such a tombstone wins and loses like any other write. */

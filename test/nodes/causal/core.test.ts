@@ -1,6 +1,6 @@
 /** Causal+ by scripted events: dependencies, sessions, what is sent again, states, restarts, bounds. */
+import { counterOf } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
-import { entryOf } from '../../../nodes/causal/vector.ts';
 import { n1, n2, n3, nodes, Stepper } from './stepper.ts';
 
 describe('a write (Lloyd et al. 2011, §3)', () => {
@@ -160,7 +160,7 @@ describe('anti-entropy', () => {
     for (let value = 1; value <= 450; value++) cluster.put(n1, 'k', value);
     cluster.drop();
     cluster.sync();
-    assert.equal(entryOf(cluster.status(n2).applied, '1'), 200);
+    assert.equal(counterOf(cluster.status(n2).applied, '1'), 200);
     cluster.sync(2);
     assert.equal(cluster.held(n2, 'k'), 450);
     assert.deepEqual(cluster.violations, []);

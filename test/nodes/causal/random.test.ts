@@ -2,11 +2,12 @@
  * Random little histories against a slow twin, which remembers every write and the set of all that its node had applied.
  * Messages are lost, doubled and late, nodes restart; few writes are kept, so that whole states go about as well.
  */
+import { covers, counterOf, type Vector } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Write } from '../../../nodes/causal/messages.ts';
 import { isLater } from '../../../nodes/causal/rules.ts';
-import { covers, entryOf, textOfVector, vectorOf, type Vector } from '../../../nodes/causal/vector.ts';
+import { textOfVector, vectorOf } from '../../../nodes/causal/vector.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { nodes, Stepper } from './stepper.ts';
 
@@ -46,7 +47,7 @@ class Twin {
 
   dotsOf(vector: Vector): string[] {
     return [...this.writes]
-      .filter(([, { origin, sequence }]) => sequence <= entryOf(vector, origin))
+      .filter(([, { origin, sequence }]) => sequence <= counterOf(vector, origin))
       .map(([dot]) => dot);
   }
 

@@ -1,16 +1,8 @@
 /** Vectors form a lattice, and their text says all of it. */
+import { covers, counterOf, joined, withEntry, type Vector } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import {
-  covers,
-  entryOf,
-  joined,
-  textOfVector,
-  vectorOf,
-  vectorPattern,
-  withEntry,
-  type Vector,
-} from '../../../nodes/causal/vector.ts';
+import { textOfVector, vectorOf, vectorPattern } from '../../../nodes/causal/vector.ts';
 
 const runs = { numRuns: 300, seed: 7 };
 const vector: fc.Arbitrary<Vector> = fc.dictionary(fc.integer({ min: 1, max: 12 }).map(String), fc.nat(4));
@@ -55,6 +47,6 @@ describe('vectors of causal', () => {
   it('have the larger of two entries for one node', () => {
     assert.deepEqual(vectorOf('1:5,2:1,1:3'), { '1': 5, '2': 1 });
     assert.deepEqual(withEntry({ '1': 5 }, '2', 3), { '1': 5, '2': 3 });
-    assert.equal(entryOf({ '1': 5 }, '9'), 0);
+    assert.equal(counterOf({ '1': 5 }, '9'), 0);
   });
 });

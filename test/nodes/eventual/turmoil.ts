@@ -12,11 +12,12 @@ import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
 import { calm, type Personality } from '../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../harness/runtime/sim/scheduler.ts';
 import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/world.ts';
-import { covers, joined, textOfClock, type Clock } from '../../../nodes/eventual/clock.ts';
+import { textOfClock, type Clock } from '../../../nodes/eventual/clock.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import { covers, joined } from '../../../nodes/kernel/vector.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
 
 const model = eventual as unknown as NodeModel;

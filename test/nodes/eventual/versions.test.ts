@@ -2,9 +2,10 @@
  * What is left when versions meet: the same in any order of merging, whatever is split, repeated or left for later, and
  * with versions of programs that send value and clock alone. The slow twin keeps every version that it ever saw.
  */
+import { covers, joined, withEntry } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { covers, joined, withEntry, type Clock } from '../../../nodes/eventual/clock.ts';
+import type { Clock } from '../../../nodes/eventual/clock.ts';
 import {
   clockOf,
   closedContext,
