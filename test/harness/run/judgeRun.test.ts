@@ -214,7 +214,7 @@ describe('the judge', () => {
     assert.equal(untold(input({ convergence: bad }, { claims, ...all })), 'the replicas did not converge');
     assert.equal(untold(input({ linearizable: good }, all)), 'this run does not check convergence');
     const unharmed = input({ convergence: good }, { claims, history: agreed });
-    assert.equal(untold(unharmed), 'there was no fault to heal');
+    assert.equal(untold(unharmed), 'no faults were injected');
   });
 
   it('says what became of the claim, and of another level nothing but what it decides of it', () => {

@@ -19,7 +19,7 @@ describe('a body that the program does not read', () => {
 
   it('is detected when the source uses other fields and every read was empty', () => {
     const found = problem(`datos.get("clave"), datos.get('valor')`);
-    assert.match(found?.explanation ?? '', /never names 'key' and 'value'/);
+    assert.match(found?.explanation ?? '', /'key' and 'value', which the source code never mentions/);
     const body = { clave: '{key}', valor: '{value}' };
     assert.deepEqual(found?.suggestion, { api: { operations: { write: { body } } } });
   });

@@ -35,7 +35,7 @@ const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 describe('what eventual does not claim', () => {
   for (const [workload, guarantee, explained] of [
     ['register', 'linearizable', /answered .* for k\d+|read of k\d+/],
-    ['session', 'monotonic-reads', /process \d+ .*then read \d+ of x\d+/],
+    ['session', 'monotonic-reads', /process \d+ .*then read \d+ from x\d+/],
     ['session', 'read-your-writes', /process \d+ wrote \d+ to x\d+ .*, then read/],
     ['inventory', 'never-oversold', /p\d+/],
   ] as [string, Guarantee, RegExp][]) {

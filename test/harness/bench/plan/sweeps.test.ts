@@ -47,7 +47,7 @@ describe('a sweep', () => {
       fixed.subjects.map(({ nodes }) => nodes),
       [4],
     );
-    assert.match(fixed.skipped[0]?.why ?? '', /n is 5, but the cluster has 4 nodes/);
+    assert.match(fixed.skipped[0]?.why ?? '', /n is 5, but the cluster has only 4 nodes/);
   });
 
   it('leaves out what cannot be, and refuses when nothing is left', () => {

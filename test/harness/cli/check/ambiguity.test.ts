@@ -186,7 +186,7 @@ describe('npm run check on files that can be read in two ways', () => {
     const early = clocks(1714557600000, 'read,1');
     await assert.rejects(
       check(early),
-      /answered 1 before any write of that value started\. If the clients' clocks/,
+      /returned 1 before any write of that value started\. If the clients' clocks/,
     );
     assert.equal(await verdict(early, '--guarantee', 'sequential'), true);
     assert.equal(await verdict(early, '--spec', 'register'), false);
@@ -221,7 +221,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(moved('t1,a,read,A,7,1,2', 't0,b,read,A,8,1,2')), false, 'not both');
     const counted = (first: string): string =>
       table('client,op,value,start,end', first, 'a,increment,1,2,3', 'b,read,5,4,5');
-    await assert.rejects(check(counted('a,read,4,0,1')), /answered 4 before/);
+    await assert.rejects(check(counted('a,read,4,0,1')), /returned 4 before/);
     assert.equal(await verdict(counted('a,read,4,0,1'), '--initial', '4'), true);
     assert.equal(await verdict(counted('a,read,0,0,1')), false);
     assert.equal(await verdict(counted('a,read,4,0,2.5')), false, 'it may have seen the increment');
