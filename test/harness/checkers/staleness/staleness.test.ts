@@ -68,7 +68,7 @@ p1                                |- write 1 -|  |- read -> 1 -|`,
       regular(register),
       staleRead,
       'stale-read',
-      'read by process 1 (ops 4–5) returned 1, but cas [1,2] by process 0 (ops 2–3) was acknowledged before the read started, and 1 was not written again.',
+      'read by process 1 (ops 4–5) returned 1, but write 2 by process 0 (ops 2–3) was acknowledged before the read started, and 1 was not written again.',
     );
   });
 
