@@ -72,7 +72,8 @@ function assertEvents(events: readonly number[], history: History): void {
 
 function assertNamedOps({ explanation, ops }: Anomaly): void {
   for (const [, from, to = from] of explanation.matchAll(/\bops? (\d+)(?:–(\d+))?/g))
-    for (const index of [from, to]) assert(ops.includes(Number(index)), `op ${index} proves nothing: ${explanation}`);
+    for (const index of [from, to])
+      assert(ops.includes(Number(index)), `op ${index} proves nothing: ${explanation}`);
 }
 
 const refuses = (checker: Checker, history: History, kind: string): boolean => {

@@ -32,7 +32,9 @@ describe('a cluster on a network with latencies', () => {
   it('responds no sooner than its messages can travel, and later for writes', async () => {
     const model = models.find(({ name }) => name === 'quorum');
     assert(model);
-    const config = { nodes: 3, options: defaultOptions(model), seed: 1, bug: null };
+    // The default leaves less than 200 ms beyond the latency, which a busy machine uses up.
+    const options = { ...defaultOptions(model), requestTimeoutMs: 60_000 };
+    const config = { nodes: 3, options, seed: 1, bug: null };
     const program = referenceProgram({ program: await processProgram('node'), model, config });
     cluster = await startCluster({ nodes: 3, program, folder, seed: 1, latency });
     const url = cluster.url(nodeId(1));

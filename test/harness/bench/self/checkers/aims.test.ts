@@ -7,7 +7,7 @@ const page = readFileSync('harness/docs/performance.md', 'utf8');
 
 /** By the words of the first column, the last one in milliseconds. */
 const aims = new Map(
-  [...page.matchAll(/^\| (.*?) \|.*\| ([\d.]+) (ms|s) \|$/gm)].map(
+  [...page.matchAll(/^\|(.*?)\|.*\|([\d.]+) (ms|s)\|$/gm)].map(
     ([, name = '', amount, unit]) =>
       [name.replaceAll('`', ''), Number(amount) * (unit === 's' ? 1000 : 1)] as const,
   ),
