@@ -33,6 +33,7 @@ const clientTimeouts = { attemptTimeoutMs: 5_000, operationTimeoutMs: 5_000 };
 interface Program {
   readonly command: readonly string[];
   readonly submission?: MaelstromSubmission;
+  readonly defaults?: RunSettings;
   readonly identity: Pick<MaelstromProgram, 'program' | 'isSubmission' | 'args'>;
 }
 
@@ -53,16 +54,15 @@ export function maelstromSubmissionTarget(
   rejectConflicts('submission', settings);
   const { run, workload, nodes } = submission.manifest;
   const identity = { program: submission.folder, isSubmission: true as const, args };
-  return targetOf(
-    { command: [...run, ...args], submission, identity },
-    { ...(workload !== undefined && { workload }), ...(nodes !== undefined && { nodes }), ...settings },
-  );
+  const defaults = { ...(workload !== undefined && { workload }), ...(nodes !== undefined && { nodes }) };
+  return targetOf({ command: [...run, ...args], submission, identity, defaults }, settings);
 }
 
-function targetOf({ command, submission, identity }: Program, given: RunSettings): SystemUnderTest {
+/** Flags override the challenge, which overrides the submission.json. */
+function targetOf({ command, submission, identity, defaults }: Program, given: RunSettings): SystemUnderTest {
   const challenge =
     given.challenge === undefined ? undefined : choose('challenge', challenges, given.challenge);
-  const settings: RunSettings = { ...(challenge && settingsOf(challenge)), ...given };
+  const settings: RunSettings = { ...defaults, ...(challenge && settingsOf(challenge)), ...given };
   const { failIf = [], latency, latencyDist } = settings;
   const thresholds = [...failIf, ...(challenge?.failIf ?? [])].map(thresholdIn);
   const dialect = dialectOf(settings);
