@@ -67,7 +67,7 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   faultInterval: seconds(runLimits.faultInterval),
   sandbox: rule('true or false', (value) => typeof value === 'boolean'),
   // Test runners have their own globals, so `instanceof AbortSignal` would reject valid signals.
-  signal: rule('an AbortSignal', (value) => typeof (value as AbortSignal | null)?.aborted === 'boolean'),
+  signal: rule('an AbortSignal', (value) => typeof (value as AbortSignal | null)?.throwIfAborted === 'function'),
   onProgress: rule('a function', (value) => typeof value === 'function'),
 };
 

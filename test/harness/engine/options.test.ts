@@ -35,6 +35,7 @@ describe('the options of runTest', () => {
     [{ seed: 1.5 }, /seed must be a whole number/],
     [{ concurrency: 'n' }, /concurrency must be .*'2n'/],
     [{ signal: new AbortController() }, /signal must be an AbortSignal/],
+    [{ signal: { aborted: false } }, /signal must be an AbortSignal, not/],
   ];
   for (const [options, message] of invalid)
     it(`are rejected with ${message.source}`, () => {
