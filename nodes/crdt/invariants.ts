@@ -91,7 +91,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           const joined = type.merge(all, state);
           // What was journaled and not yet released when the node crashed may be there after all.
           if (joined !== all && !isFirst && !isOwn)
-            return `${node} comes to know ${described(key, state)} from others, and all of them together know ${described(key, all)}`;
+            return `${node} has ${described(key, state)} after a merge, but merging all earlier states gives only ${described(key, all)}`;
           known.set(key, joined);
         }
         return null;

@@ -73,7 +73,7 @@ export function submissionTarget(
 /** The reference model that a manifest names. */
 export function baseModelOf({ model: name }: Pick<Manifest, 'model'>): NodeModel {
   const model = modelNamed(name);
-  if (model === undefined) throw new UsageError(`there is no model ${name}`);
+  if (model === undefined) throw new UsageError(`unknown model '${name}'`);
   return model;
 }
 
