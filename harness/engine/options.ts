@@ -67,7 +67,10 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   faultInterval: seconds(runLimits.faultInterval),
   sandbox: rule('true or false', (value) => typeof value === 'boolean'),
   // Test runners have their own globals, so `instanceof AbortSignal` would reject valid signals.
-  signal: rule('an AbortSignal', (value) => typeof (value as AbortSignal | null)?.throwIfAborted === 'function'),
+  signal: rule(
+    'an AbortSignal',
+    (value) => typeof (value as AbortSignal | null)?.throwIfAborted === 'function',
+  ),
   onProgress: rule('a function', (value) => typeof value === 'function'),
 };
 
@@ -86,5 +89,11 @@ function parse(name: string, value: unknown): unknown {
   const { expected, parse } = rules[name as keyof RunTestOptions];
   const parsed = parse(value);
   if (parsed !== undefined) return parsed;
-  throw new UsageError(`${name} must be ${expected}, not ${isText(value) ? `'${value}'` : String(value)}`);
+  throw new UsageError(`${name} must be ${expected}, not ${describe(value)}`);
+}
+
+function describe(value: unknown): string {
+  if (isText(value)) return `'${value}'`;
+  if (Array.isArray(value)) return `[${value.map(describe).join(', ')}]`;
+  return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }

@@ -32,6 +32,8 @@ describe('the options of runTest', () => {
     [{ timeLimit: '5' }, /timeLimit must be a number of seconds .*, not '5'/],
     [{ timeLimit: Number.NaN }, /timeLimit must be .*, not NaN/],
     [{ nodes: 26 }, /nodes must be a whole number from 1 to 25, not 26/],
+    [{ nodes: [3] }, /nodes must be .*, not \[3\]/],
+    [{ model: {} }, /model must be a string, not an object/],
     [{ seed: 1.5 }, /seed must be a whole number/],
     [{ concurrency: 'n' }, /concurrency must be .*'2n'/],
     [{ signal: new AbortController() }, /signal must be an AbortSignal/],
