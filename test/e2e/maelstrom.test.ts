@@ -40,6 +40,19 @@ describe('a program written for Maelstrom', () => {
     assert.match(readFileSync(join(made, 'report.html'), 'utf8'), /Challenge 1, Echo: solved/);
   });
 
+  for (const [isKept, exitCode] of [
+    ['true', 0],
+    ['body.message % 2 === 0', 1],
+  ] as const)
+    it(`${exitCode === 0 ? 'solves' : 'loses values and fails'} the single-node broadcast challenge`, async () => {
+      const broadcast = program(
+        `(body.type === 'broadcast' && ${isKept} && kept.push(body.message), { type: body.type + '_ok', messages: kept })`,
+      );
+      const { code, stdout, stderr } = await run(`${broadcast}const kept = [];`, ['--challenge', '3a']);
+      assert.equal(code, exitCode, stdout + stderr);
+      assert.equal((JSON.parse(stdout) as Results).traffic?.challenge?.isSolved, exitCode === 0);
+    });
+
   it('gossips through partitions, and holds', async () => {
     const { code, stdout, stderr } = await runCommand([
       ...['jepsen', '--maelstrom', 'python3'],

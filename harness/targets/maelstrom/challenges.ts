@@ -42,7 +42,8 @@ export const challenges: readonly Challenge[] = [
     faults: 'partition',
     failIf: [isAvailable],
   },
-  { name: '3a', title: 'Single-Node Broadcast', ...broadcast, nodes: 1 },
+  // One node has no replica to compare with, so convergence would always be unknown.
+  { name: '3a', title: 'Single-Node Broadcast', ...broadcast, nodes: 1, guarantee: 'no-lost-writes' },
   { name: '3b', title: 'Multi-Node Broadcast', ...broadcast },
   { name: '3c', title: 'Fault Tolerant Broadcast', ...broadcast, faults: 'partition' },
   {
