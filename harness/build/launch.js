@@ -4,27 +4,30 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runProgram } from './program.js';
 
-const commandLine = ['harness/cli/main.ts', 'harness/cli/checkMain.ts'];
+/** Compiled together, since they share most of their sources. */
+const programs = {
+  main: 'harness/cli/main.ts',
+  checkMain: 'harness/cli/checkMain.ts',
+  workerMain: 'harness/engine/workerMain.ts',
+};
 
 export async function launch() {
   const command = process.argv[2] ?? '';
-  runProgram(await compiledProgram(commandLine, command === 'check' ? 'checkMain' : 'main'), command);
+  runProgram(await compiledProgram(command === 'check' ? 'checkMain' : 'main'), command);
 }
 
 export async function launchWorker() {
-  runProgram(await compiledProgram(['harness/engine/workerMain.ts'], 'workerMain'), 'run');
+  runProgram(await compiledProgram('workerMain'), 'run');
 }
 
-/**
- * @param {readonly string[]} entries are compiled together, and lie in one folder
- * @param {string} name
- */
-async function compiledProgram(entries, name) {
+/** @param {keyof typeof programs} name */
+async function compiledProgram(name) {
   const isCheckout = existsSync(new URL('../cli/main.ts', import.meta.url));
   if (!isCheckout) return fileURLToPath(new URL(`../../dist/programs/${name}.cjs`, import.meta.url));
   const { compiled, sourceFolders } = await import('./compiled.js');
+  const entries = Object.values(programs);
   const folder = await compiled({ entries, folders: sourceFolders, format: 'cjs' }).catch(async (error) =>
     (await import('./installed.js')).exitIfNotInstalled(error),
   );
-  return join(folder, dirname(entries[0] ?? ''), `${name}.cjs`);
+  return join(folder, dirname(programs[name]), `${name}.cjs`);
 }
