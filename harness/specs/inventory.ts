@@ -83,7 +83,11 @@ export const inventory: SequentialSpec<InventoryState> = {
   operations: [
     { f: 'restock', invoked: lot, answered: 'anything' },
     { f: 'sell', invoked: lot, answered: 'anything; false if stock is insufficient' },
-    { f: 'read', invoked: '{producto_id}, or null', answered: 'the units left, or {cantidad}' },
+    {
+      f: 'read',
+      invoked: '{"producto_id": ID}, or null',
+      answered: 'the units left, as a number or as {"cantidad": N}',
+    },
   ],
   init: (initial = null) => init(initial),
   step,

@@ -67,8 +67,8 @@ export const quorumTests: readonly DirectedTest[] = [
     level: 'none',
     steps: [
       { start: 'partition', nodes: [1], mode: 'reset' },
-      { ask: 'write', value: 1, at: 1, expect: 'answer', since: 'the level ONE needs one node' },
-      { ask: 'read', at: 1, expect: 'answer', since: 'the level ONE needs one node' },
+      { ask: 'write', value: 1, at: 1, expect: 'answer', since: 'consistency level ONE needs only one node' },
+      { ask: 'read', at: 1, expect: 'answer', since: 'consistency level ONE needs only one node' },
     ],
   },
   {
@@ -86,7 +86,7 @@ export const quorumTests: readonly DirectedTest[] = [
         value: 2,
         at: 1,
         expect: 'refusal',
-        since: 'the level ALL needs every node, and one was partitioned',
+        since: 'consistency level ALL needs every node, and one was partitioned',
       },
       { stop: 'partition' },
       { ask: 'write', value: 3, at: 1, expect: 'answer', since: 'all nodes were connected again' },
