@@ -21,6 +21,14 @@ export { findStrongest, type LevelsAsked, type LevelsFound } from './verdict/str
 export type { Reading } from './history/columns/events.ts';
 export { History } from './history/columns/history.ts';
 export { HarnessError, Interrupted, UsageError } from './contract/exit.ts';
+export type {
+  ClientDefinition,
+  Connector,
+  NodeAddress,
+  Operations,
+  Status,
+} from './contract/clientDefinition.ts';
+export { NotApplied, Rejected } from './contract/definiteErrors.ts';
 export type { RunProgress, RunResult, RunTestOptions } from './contract/runOptions.ts';
 export { runTest } from './engine/runTest.ts';
 export type { EventInput, HistoryInput } from './history/eventInput.ts';

@@ -3,8 +3,7 @@
  * talk to it and what it guarantees. It is a plain object, so a user's definition needs no imports.
  */
 import type { Claim, FaultKind, Guarantee, OptionSpec, OptionValues } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
-import type { Action, ActionKind } from '../../contract/action.ts';
+import type { Operations as ClientOperations, Status } from '../../contract/clientDefinition.ts';
 
 export interface Database<Connection = unknown> {
   readonly name: string;
@@ -55,20 +54,7 @@ export interface Database<Connection = unknown> {
   readonly operations: Operations<Connection>;
 }
 
-export type Operations<Connection> = {
-  readonly [Kind in ActionKind]?: (
-    connection: Connection,
-    action: ActionOf<Kind>,
-    node: DatabaseNode,
-  ) => Promise<Json | void>;
-};
-
-/** Some kinds share one type, such as `acquire` and `release`. */
-type ActionOf<Kind extends ActionKind, Form = Action> = Form extends { readonly kind: unknown }
-  ? Kind extends Form['kind']
-    ? Form
-    : never
-  : never;
+export type Operations<Connection> = ClientOperations<Connection, DatabaseNode>;
 
 export interface ServerProgram {
   readonly name: string;
@@ -97,11 +83,4 @@ export interface DatabaseNode {
   run(command: readonly string[]): Promise<void>;
 }
 
-export interface Status {
-  /** True when this node has joined and the cluster is fully formed. */
-  readonly isReady: boolean;
-  /** The leader's address, according to this node. */
-  readonly leader?: string | null;
-  /** Increases with every change of leader. */
-  readonly term?: number;
-}
+export type { Status };

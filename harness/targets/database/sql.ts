@@ -5,7 +5,7 @@
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Operations } from './database.ts';
-import { NotApplied, Rejected } from './definiteErrors.ts';
+import { NotApplied, Rejected } from '../../contract/definiteErrors.ts';
 
 /** A connection, and the transaction that is open on it. */
 export interface SqlConnection {

@@ -13,7 +13,7 @@ import { NotStarted } from '../../runtime/process/readiness.ts';
 import { DirectNetwork } from '../../runtime/netns/directNetwork.ts';
 import type { RunningSystem } from '../systemUnderTest.ts';
 import type { Database, DatabaseNode } from './database.ts';
-import { DatabaseClient } from './databaseClient.ts';
+import { UserClient } from '../../client/userClient.ts';
 import { LoopbackNetwork } from './loopbackNetwork.ts';
 import { nodesOf } from './places.ts';
 
@@ -55,7 +55,7 @@ export async function startDatabase(options: DatabaseOptions): Promise<RunningSy
       ...(preload !== null && { clock: { preload } }),
     }),
   });
-  const client = new DatabaseClient(database, nodes);
+  const client = new UserClient(database, nodes);
   // The servers' data is removed: it is large, and only this version of the server could read it.
   const close = async (): Promise<void> => {
     client.close();

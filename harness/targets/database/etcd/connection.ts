@@ -3,7 +3,7 @@ import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/w
 import { HttpClient } from '../../../runtime/process/httpClient.ts';
 import type { Endpoint } from '../../../runtime/process/nodeClient.ts';
 import type { DatabaseNode } from '../database.ts';
-import { NotApplied } from '../definiteErrors.ts';
+import { NotApplied } from '../../../contract/definiteErrors.ts';
 
 export interface Connection {
   readonly http: HttpClient;

@@ -9,7 +9,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode } from '../database.ts';
-import { NotApplied } from '../definiteErrors.ts';
+import { NotApplied } from '../../../contract/definiteErrors.ts';
 import { ask, close, connect, type Connection } from './connection.ts';
 import { commit, holds, put } from './store.ts';
 

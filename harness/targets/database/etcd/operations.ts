@@ -1,7 +1,7 @@
 /** Each action is one transaction, or a read followed by a transaction that fails if a key changed in between. */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { Operations } from '../database.ts';
-import { Rejected } from '../definiteErrors.ts';
+import { Rejected } from '../../../contract/definiteErrors.ts';
 import type { Connection } from './connection.ts';
 import { acquire, release } from './locks.ts';
 import { commit, holds, look, put, remove, update } from './store.ts';

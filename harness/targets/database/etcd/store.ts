@@ -4,7 +4,7 @@
  */
 import type { OptionValues } from '../../../../nodes/kernel/model.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
-import { NotApplied, Rejected } from '../definiteErrors.ts';
+import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import { ask, type Connection } from './connection.ts';
 
 interface Found {

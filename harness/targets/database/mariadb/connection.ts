@@ -2,7 +2,7 @@
 import type { Connection as Client, RowDataPacket } from 'mysql2/promise';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode } from '../database.ts';
-import { Rejected } from '../definiteErrors.ts';
+import { Rejected } from '../../../contract/definiteErrors.ts';
 import type { SqlConnection } from '../sql.ts';
 import { name, port } from './server.ts';
 

@@ -2,7 +2,7 @@
 import type { Client, QueryResult } from 'pg';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Status } from '../database.ts';
-import { NotApplied, Rejected } from '../definiteErrors.ts';
+import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import type { SqlConnection } from '../sql.ts';
 import { port, standbyName, user } from './server.ts';
 

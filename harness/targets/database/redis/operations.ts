@@ -2,7 +2,7 @@
 import type { ChainableCommander } from 'ioredis';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Operations } from '../database.ts';
-import { NotApplied, Rejected } from '../definiteErrors.ts';
+import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import type { Connection } from './connection.ts';
 
 /** How long a write waits for replicas. */

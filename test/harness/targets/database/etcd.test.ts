@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { WireOutcome } from '../../../../harness/contract/world.ts';
 import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
 import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
-import { DatabaseClient } from '../../../../harness/targets/database/databaseClient.ts';
+import { UserClient } from '../../../../harness/client/userClient.ts';
 import type { Connection } from '../../../../harness/targets/database/etcd/connection.ts';
 import { etcd } from '../../../../harness/targets/database/etcd/index.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
@@ -25,7 +25,7 @@ const addresses = ['127.0.0.1', '127.0.0.2'] as const;
 describe('the client of etcd', () => {
   let server: Server;
   let nodes: readonly DatabaseNode[];
-  let client: DatabaseClient<Connection>;
+  let client: UserClient<Connection, DatabaseNode>;
   /** What the server answers, request after request; the last one again and again. */
   let answers: readonly JsonObject[];
   let asked: { readonly path: string; readonly body: JsonObject }[];
@@ -52,7 +52,7 @@ describe('the client of etcd', () => {
       program: (name) => name,
       run: () => Promise.resolve(),
     }));
-    client = new DatabaseClient(etcd, nodes);
+    client = new UserClient(etcd, nodes);
   });
   afterEach(() => {
     client.close();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
 import type { Connection as Client } from 'mysql2/promise';
 import { Connection } from '../../../../harness/targets/database/mariadb/connection.ts';
-import { Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
+import { Rejected } from '../../../../harness/contract/definiteErrors.ts';
 
 /** A server that answers every statement with an error of this code. */
 function connectionTo(code: string): Connection {

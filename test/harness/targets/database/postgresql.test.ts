@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import type { Client } from 'pg';
 import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
 import { Connection } from '../../../../harness/targets/database/postgresql/connection.ts';
-import { type NotApplied, Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
+import { type NotApplied, Rejected } from '../../../../harness/contract/definiteErrors.ts';
 
 /** Answers every statement alike: with the name of a command, or an error of this SQLSTATE. */
 class Server extends EventEmitter {

@@ -4,7 +4,7 @@ import type { Database, DatabaseNode } from '../../../../harness/targets/databas
 import type { Connection } from '../../../../harness/targets/database/redis/connection.ts';
 import { databaseOf } from '../../../../harness/targets/database/index.ts';
 import { operations } from '../../../../harness/targets/database/redis/operations.ts';
-import { Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
+import { Rejected } from '../../../../harness/contract/definiteErrors.ts';
 
 describe('a write of Redis that waits for replicas', () => {
   const node = { options: { wait: 1 } } as unknown as DatabaseNode;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
-import { NotApplied, Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
+import { NotApplied, Rejected } from '../../../../harness/contract/definiteErrors.ts';
 import { operations, type SqlConnection } from '../../../../harness/targets/database/sql.ts';
 
 const node = {} as DatabaseNode;

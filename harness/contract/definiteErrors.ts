@@ -1,13 +1,13 @@
 /**
- * Errors which guarantee that an operation did not and will not take effect. After any other error the
- * outcome is unknown.
+ * Errors which guarantee that an operation did not and will not take effect. After any other error the outcome is unknown.
+ * Only the fields count, not the class, so a plain error with `applied: false` works too.
  */
 
 /** The operation was not attempted: the node is unreachable, is not the primary, or has too few replicas. */
 export class NotApplied extends Error {
   override name = 'NotApplied';
   readonly applied = false;
-  /** The address of the node to try instead. */
+  /** The name or address of the node to try instead. */
   readonly leader: string | undefined;
 
   constructor(why: string, leader?: string) {

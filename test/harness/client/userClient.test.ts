@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import type { Database, DatabaseNode } from '../../../../harness/targets/database/database.ts';
-import { DatabaseClient } from '../../../../harness/targets/database/databaseClient.ts';
-import { NotApplied, Rejected } from '../../../../harness/targets/database/definiteErrors.ts';
-import type { WireOutcome } from '../../../../harness/contract/world.ts';
+import type { Database, DatabaseNode } from '../../../harness/targets/database/database.ts';
+import { UserClient } from '../../../harness/client/userClient.ts';
+import { NotApplied, Rejected } from '../../../harness/contract/definiteErrors.ts';
+import type { WireOutcome } from '../../../harness/contract/world.ts';
 
 interface Line {
   readonly number: number;
@@ -51,7 +51,7 @@ describe('the client of a database', () => {
       write: () => write(),
     },
   };
-  let client = new DatabaseClient(database, nodes);
+  let client = new UserClient(database, nodes);
   const ask = (path: string, body = {}, timeoutMs = 10_000): Promise<WireOutcome> =>
     client.send({ host: '10.0.0.1', port: 1 }, { method: 'POST', path, body }, timeoutMs);
   const outcomeOf = (error: Error): Promise<WireOutcome> => {
@@ -62,7 +62,7 @@ describe('the client of a database', () => {
   beforeEach(() => {
     lines = [];
     connecting = () => Promise.resolve();
-    client = new DatabaseClient(database, nodes);
+    client = new UserClient(database, nodes);
   });
 
   it('returns the result, and reuses the connection', async () => {

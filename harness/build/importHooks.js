@@ -1,0 +1,21 @@
+/** Module hooks for users' files, so that they load with no set-up. See importFile.cjs. */
+import { readFileSync } from 'node:fs';
+
+const usesCommonJs = /\b(__dirname|__filename|require\(|module\.exports)/;
+let library = '';
+
+/** @param {string} url */
+export function initialize(url) {
+  library = url;
+}
+
+/** @type {import('node:module').ResolveHook} */
+export async function resolve(specifier, context, nextResolve) {
+  // The copy that is running, which need not be installed in the user's project.
+  if (specifier === 'ordeal') return { url: library, format: 'module', shortCircuit: true };
+  const resolved = await nextResolve(specifier, context);
+  // Without `"type": "module"` in package.json, tsx would compile TypeScript to CommonJS, which has no top-level await.
+  const isOwnTypeScript = /^file:.*\.tsx?$/.test(resolved.url) && !resolved.url.includes('/node_modules/');
+  const isModule = isOwnTypeScript && !usesCommonJs.test(readFileSync(new URL(resolved.url), 'utf8'));
+  return isModule ? { ...resolved, format: 'module' } : resolved;
+}

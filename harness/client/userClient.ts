@@ -1,0 +1,167 @@
+/**
+ * Turns a `ClientDefinition` into a client for the `operations` API profile. Each request is one call of one operation, on a
+ * connection used for nothing else at the time. A connection is discarded after a timeout or an indeterminate error.
+ */
+import { nodeId } from '../../nodes/kernel/ids.ts';
+import { errorAnswer, fieldsOf, type WireRequest } from '../../nodes/kernel/wire.ts';
+import type { ActionKind } from '../contract/action.ts';
+import type { ClientDefinition, NodeAddress } from '../contract/clientDefinition.ts';
+import type { NotApplied, Rejected } from '../contract/definiteErrors.ts';
+import type { WireOutcome } from '../contract/world.ts';
+import { causeOf, resultOfOperation } from './userResults.ts';
+
+type Operation<Connection, Node> = (connection: Connection, action: object, node: Node) => unknown;
+
+/** Boxed, because a connection may be any value, including null or one that equals another. */
+interface Lease<Connection> {
+  readonly connection: Connection;
+}
+
+export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
+  private readonly definition: ClientDefinition<Connection, Node>;
+  private readonly nodes: readonly Node[];
+  private readonly idle = new Map<Node, Lease<Connection>[]>();
+  private readonly open = new Set<Lease<Connection>>();
+  private readonly errors = new Map<Node, string>();
+  /** Runs once, before the connections are closed. */
+  onClose: (() => void) | undefined;
+
+  constructor(definition: ClientDefinition<Connection, Node>, nodes: readonly Node[]) {
+    this.definition = definition;
+    this.nodes = nodes;
+  }
+
+  async send(
+    { host, port }: { readonly host: string; readonly port: number },
+    request: WireRequest,
+    timeoutMs: number,
+  ): Promise<WireOutcome> {
+    const node = this.nodes.find((one) => one.address === host && one.port === port);
+    if (node === undefined) throw new Error(`${host}:${port} is not a node of the cluster`);
+    const name = request.method === 'GET' ? 'status' : request.path.slice(1);
+    return this.attempt(node, name, timeoutMs, (connection) => this.perform(connection, request, node));
+  }
+
+  /** Calls the definition's `setup` once, on this node. If that fails, `lastError` says why. */
+  async setUp(node: Node, timeoutMs: number): Promise<boolean> {
+    if (this.definition.setup === undefined) return true;
+    const outcome = await this.attempt(node, 'setup', timeoutMs, async (connection) => {
+      await this.definition.setup?.(connection, node);
+      return { kind: 'answer', status: 200, body: {} };
+    });
+    return outcome.kind === 'answer' && outcome.status === 200;
+  }
+
+  /** The last thing that went wrong with this node, such as `connect threw: password authentication failed`. */
+  lastError(node: Node): string | undefined {
+    return this.errors.get(node);
+  }
+
+  close(): void {
+    this.onClose?.();
+    this.onClose = undefined;
+    this.idle.clear();
+    for (const lease of this.open) this.discard(lease);
+  }
+
+  private async attempt(
+    node: Node,
+    name: string,
+    timeoutMs: number,
+    use: (connection: Connection) => Promise<WireOutcome>,
+  ): Promise<WireOutcome> {
+    let timer: NodeJS.Timeout | undefined;
+    const overdue = new Promise<null>((resolve) => (timer = setTimeout(() => resolve(null), timeoutMs)));
+    const noteTimeout = (step: string): unknown =>
+      this.errors.set(node, `${step} took more than ${Math.round(timeoutMs)} ms`);
+    try {
+      const connecting = this.take(node);
+      const lease = await Promise.race([connecting, overdue]);
+      if (lease === null) {
+        // A connection that opens after the deadline is not used.
+        connecting.then((late) => this.discard(late)).catch(() => undefined);
+        noteTimeout('connect');
+        return { kind: 'refused' };
+      }
+      const ended = use(lease.connection).catch((error: unknown) => {
+        // An error after the timeout usually comes from closing the connection.
+        if (this.open.has(lease)) this.errors.set(node, `${name} threw: ${causeOf(error)}`);
+        return this.outcomeOf(error);
+      });
+      const outcome = (await Promise.race([ended, overdue])) ?? { kind: 'timeout' };
+      if (outcome.kind === 'timeout') noteTimeout(name);
+      if (outcome.kind === 'answer') this.idle.get(node)?.push(lease);
+      else this.discard(lease);
+      return outcome;
+    } catch (error) {
+      this.errors.set(node, `connect threw: ${causeOf(error)}`);
+      return { kind: 'refused' };
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  private async take(node: Node): Promise<Lease<Connection>> {
+    const idle = this.idle.get(node) ?? [];
+    this.idle.set(node, idle);
+    for (let last = idle.pop(); last !== undefined; last = idle.pop()) {
+      if (this.definition.isOpen?.(last.connection) ?? true) return last;
+      this.discard(last);
+    }
+    const lease = { connection: await this.definition.connect(node) };
+    this.open.add(lease);
+    return lease;
+  }
+
+  private discard(lease: Lease<Connection>): void {
+    if (!this.open.delete(lease)) return;
+    // Closing a broken connection often fails, which changes nothing.
+    new Promise((resolve) => resolve(this.definition.close?.(lease.connection))).catch(() => undefined);
+  }
+
+  private async perform(
+    connection: Connection,
+    { method, path, body }: WireRequest,
+    node: Node,
+  ): Promise<WireOutcome> {
+    if (method === 'GET') return this.statusOf(connection, path, node);
+    const kind = path.slice(1) as ActionKind;
+    const operation = this.definition.operations[kind] as Operation<Connection, Node> | undefined;
+    if (operation === undefined) throw new Error(`the client has no operation ${kind}`);
+    const returned = await operation(connection, { kind, ...fieldsOf(body) }, node);
+    return { kind: 'answer', status: 200, body: { result: resultOfOperation(kind, returned) } };
+  }
+
+  private async statusOf(connection: Connection, path: string, node: Node): Promise<WireOutcome> {
+    const { isReady, leader, term } = (await this.definition.status?.(connection, node)) ?? { isReady: true };
+    if (path === '/ready' && !isReady) {
+      this.errors.set(node, 'status reported that it is not ready');
+      return {
+        kind: 'answer',
+        ...errorAnswer('temporarily-unavailable', 'the node has not joined the cluster yet'),
+      };
+    }
+    return {
+      kind: 'answer',
+      status: 200,
+      body: { leader: this.nameOf(leader), ...(term !== undefined && { term }) },
+    };
+  }
+
+  private outcomeOf(error: unknown): WireOutcome {
+    const { applied, decided, leader } = (error ?? {}) as Partial<NotApplied & Rejected>;
+    const why = causeOf(error);
+    if (applied !== false) return { kind: 'broken', why };
+    const known = this.nameOf(leader);
+    const name = decided === true ? 'precondition-failed' : 'temporarily-unavailable';
+    return { kind: 'answer', ...errorAnswer(name, why, known === null ? {} : { leader: known }) };
+  }
+
+  /** Null unless exactly one node matches, since several may share an address. */
+  private nameOf(given: string | null | undefined): string | null {
+    const [node, other] = this.nodes.filter(({ number, address, port }) =>
+      [nodeId(number), address, `${address}:${port}`].includes(given ?? ''),
+    );
+    return node === undefined || other !== undefined ? null : nodeId(node.number);
+  }
+}

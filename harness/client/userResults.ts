@@ -1,0 +1,47 @@
+/** Converts what a user's operation returned or threw into what the history records. */
+import type { Json } from '../../nodes/kernel/wire.ts';
+import type { ActionKind } from '../contract/action.ts';
+import { Rejected } from '../contract/definiteErrors.ts';
+
+/** These have a precondition, and `false` means that it did not hold. */
+const conditional: ReadonlySet<ActionKind> = new Set(['cas', 'txn', 'transfer', 'acquire', 'release']);
+/** These have no result, so they may return whatever their driver does. */
+const withoutResult: ReadonlySet<ActionKind> = new Set([
+  ...(['write', 'cas', 'delete', 'add', 'remove', 'enqueue'] as const),
+  ...(['release', 'open', 'transfer', 'restock', 'commit'] as const),
+]);
+
+/** Throws `Rejected` for a failed precondition, and TypeError for a result that is not JSON. */
+export function resultOfOperation(kind: ActionKind, returned: unknown): Json {
+  if (returned === false && conditional.has(kind)) throw new Rejected(`${kind} returned false`);
+  return withoutResult.has(kind) ? null : copyAsJson(returned, 'the result');
+}
+
+/**
+ * A deep copy, with undefined as null. Throws TypeError for values that JSON would silently turn into others, such as a
+ * Set into `{}`: a checker would take that for the system's response.
+ */
+export function copyAsJson(value: unknown, what: string): Json {
+  const text = JSON.stringify(value ?? null, (_, field: unknown) => {
+    const type = nonJsonType(field);
+    if (type !== undefined) throw new TypeError(`${what} must be JSON, but contains ${type}`);
+    return field;
+  });
+  return JSON.parse(text) as Json;
+}
+
+function nonJsonType(value: unknown): string | undefined {
+  if (typeof value === 'number') return Number.isFinite(value) ? undefined : String(value);
+  const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  return ['Object', 'Array', 'String', 'Boolean', 'Null', 'Undefined'].includes(type)
+    ? undefined
+    : `a ${type}`;
+}
+
+/** The message of an error and of its cause: `fetch failed` alone says nothing. */
+export function causeOf(error: unknown): string {
+  const { message, code, cause } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
+  const text = String(message || code || error);
+  const reason = (cause as Partial<Error> | null | undefined)?.message;
+  return reason && !text.includes(reason) ? `${text}: ${reason}` : text;
+}

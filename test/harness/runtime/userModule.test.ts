@@ -1,0 +1,45 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { importUserModule } from '../../../harness/runtime/userModule.ts';
+
+describe('importUserModule', () => {
+  let folder = '';
+  before(() => (folder = mkdtempSync(join(tmpdir(), 'ordeal-module-'))));
+  after(() => rmSync(folder, { recursive: true }));
+  const write = (name: string, text: string): string => {
+    writeFileSync(join(folder, name), text);
+    return join(folder, name);
+  };
+
+  it('loads TypeScript with top-level await and imports, in a folder without package.json or node_modules', async () => {
+    write('two.ts', 'export const two: number = 2;');
+    const file = write(
+      'main.ts',
+      `import { NotApplied } from 'ordeal'; import { two } from './two.ts';
+       export default [await Promise.resolve(two as number), new NotApplied('no').applied];`,
+    );
+    assert.deepEqual(await importUserModule(file), [2, false]);
+  });
+
+  it('loads CommonJS, and named exports', async () => {
+    assert.deepEqual(await importUserModule(write('old.cjs', 'module.exports = { a: 1 };')), { a: 1 });
+    assert.equal(await importUserModule(write('old.ts', 'export default __dirname as string;')), folder);
+    assert.deepEqual(
+      { ...((await importUserModule(write('named.mjs', 'export const a = 1;'))) as object) },
+      { a: 1 },
+    );
+  });
+
+  it('reports a file that is missing or throws as a usage error, with the line', async () => {
+    await assert.rejects(importUserModule(join(folder, 'none.ts')), {
+      name: 'UsageError',
+      message: /does not exist/,
+    });
+    await assert.rejects(importUserModule(write('throws.mjs', '\nthrow new Error("no password");')), {
+      name: 'UsageError',
+      message: /throws\.mjs cannot be loaded: no password \(at .*throws\.mjs:2\)/,
+    });
+  });
+});
