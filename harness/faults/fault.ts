@@ -24,7 +24,7 @@ export interface ClusterView {
 
 /** What a fault may know of a cluster whose members can be changed. */
 export interface MembershipView {
-  /** The name that a new node would have; null when there have been as many nodes as there may be. */
+  /** The name that a new node would have; null when the cluster has used all its node names. */
   readonly fresh: NodeId | null;
   /** The members that no other entry adds, takes out, or has lost. */
   readonly free: readonly NodeId[];
@@ -63,16 +63,14 @@ export interface FaultEffect {
   readonly resolved: { readonly [name: string]: Json };
 }
 
-/** A target that does not exist now: no leader is known, or a cut of one node. */
+/** A fault's target does not exist at the moment, for example because no leader is known. */
 export interface Unavailable {
-  /** Why; it stands in the history, so another wording is another trace of the same seed. */
+  /** The reason. It is recorded in the history, so rewording it changes the simulator's hashes. */
   readonly unavailable: string;
-  /** It may exist soon: the entry is worth a short wait. */
+  /** The target may exist soon, so the nemesis waits briefly before it skips the entry. */
   readonly isWorthAWait?: boolean;
 }
 
-/** The answer of every target that needs a leader while none is known. */
-// The reasons are recorded in histories, so rewording one changes the simulator's hashes.
 export const noLeaderKnown: Unavailable = { unavailable: 'no leader is known', isWorthAWait: true };
 
 /** What an entry's parameters are drawn for. */

@@ -20,8 +20,10 @@ export interface TakenOut {
   readonly membership: MembershipView;
 }
 
-export const membersAreFixed: Unavailable = { unavailable: 'the members of this cluster cannot be changed' };
-export const noNameLeft: Unavailable = { unavailable: 'there have been as many nodes as there may be' };
+export const membersAreFixed: Unavailable = {
+  unavailable: 'this cluster does not support membership changes',
+};
+export const noNameLeft: Unavailable = { unavailable: 'the cluster has used all its node names' };
 
 export function drawMember(prng: Prng, aim: 'leader' | undefined): (typeof targets)[number] {
   const drawn = pickWeighted(prng, { one: 2, leader: 1 });
@@ -42,8 +44,8 @@ export function memberOf(
   if (membership === undefined) return membersAreFixed;
   if (target === 'leader' && leader === null) return noLeaderKnown;
   const { free } = membership;
-  if (free.length === 0) return { unavailable: 'every member is concerned by another fault of members' };
+  if (free.length === 0) return { unavailable: 'every member is involved in another membership fault' };
   const node = named?.[0] ?? (target === 'leader' && leader !== null ? leader : prng.pick(free));
-  if (!free.includes(node)) return { unavailable: `${node} is concerned by another fault of members` };
+  if (!free.includes(node)) return { unavailable: `${node} is involved in another membership fault` };
   return { target, node, membership };
 }

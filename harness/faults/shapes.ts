@@ -47,7 +47,7 @@ export function shapesFor(nodeCount: number): readonly Shape[] {
 export function cutOf(shape: Shape, view: ClusterView, prng: Prng): Cut | Unavailable {
   const { nodes, leader } = view;
   if (!shapesFor(nodes.length).includes(shape))
-    return { unavailable: `a cluster of ${nodes.length} cannot be cut into ${shape}` };
+    return { unavailable: `a cluster of ${nodes.length} cannot be partitioned into the shape ${shape}` };
   switch (shape) {
     case 'halves':
       return cutOff(nodes, someOf(nodes, Math.floor(nodes.length / 2), prng));

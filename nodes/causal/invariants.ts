@@ -38,7 +38,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const before = shown.get(node) ?? {};
         shown.set(node, applied);
         if (covers(applied, before)) return null;
-        return `${node} had applied ${textOfVector(before)}, and now ${textOfVector(applied)}`;
+        return `the applied vector of ${node} went back from ${textOfVector(before)} to ${textOfVector(applied)}`;
       };
     },
   },
@@ -58,13 +58,13 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
           const isNext = write.sequence === counterOf(now, write.origin) + 1;
           // What came with a whole state in the same step is in the vector after it.
           if ((!isNext && !jumped) || !covers(applied, write.dependencies))
-            return `${node} applied ${described(write)} when it had applied ${textOfVector(now)}`;
+            return `${node} applied ${described(write)}, while its applied vector was only ${textOfVector(now)}`;
           now = withEntry(now, write.origin, write.sequence);
         }
         for (const [origin, sequence] of Object.entries(applied)) {
           const needed = dependencies.get(`${origin}:${sequence}`) ?? {};
           if (!covers(applied, needed))
-            return `${node} has applied write ${sequence} of node ${origin}, which depends on ${textOfVector(needed)}, and has only ${textOfVector(applied)}`;
+            return `${node} has applied write ${sequence} of node ${origin}, which depends on ${textOfVector(needed)}, but its applied vector is only ${textOfVector(applied)}`;
         }
         return null;
       };
@@ -81,7 +81,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const self = String(nodeNumber(node));
         for (const write of status.writes) {
           if (write.origin === self && !(covers(write.dependencies, applied) && write.lamport > lamport))
-            return `${node} took ${described(write)} at ${write.lamport}, having applied ${textOfVector(applied)} up to ${lamport}`;
+            return `${node} accepted ${described(write)}, with timestamp ${write.lamport}, but had already applied ${textOfVector(applied)} with timestamps up to ${lamport}`;
           applied = withEntry(applied, write.origin, write.sequence);
           lamport = Math.max(lamport, write.lamport);
         }
@@ -102,7 +102,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
           const text = JSON.stringify([write.key, write.value, write.lamport]);
           const other = known.get(dotOf(write)) ?? text;
           if (other !== text)
-            return `${node} applied ${described(write)} as ${text}, which is ${other} elsewhere`;
+            return `${node} applied ${described(write)} as ${text}, but another node applied it as ${other}`;
           known.set(dotOf(write), text);
         }
         return null;
@@ -122,7 +122,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
           const before = versions.get(key);
           versions.set(key, version);
           if (before !== undefined && isLater(before, version))
-            return `${node} held ${key} of ${stampOf(before)}, and now that of ${stampOf(version)}`;
+            return `${node} replaced version ${stampOf(before)} of ${key} with the older version ${stampOf(version)}`;
         }
         return null;
       };
@@ -149,7 +149,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const known = digests.get(text) ?? { digest: replica.digest, node };
         digests.set(text, known);
         if (known.digest === replica.digest) return null;
-        return `${node} and ${known.node} both have applied ${text}, and do not hold the same`;
+        return `${node} and ${known.node} have both applied ${text}, but their states differ`;
       };
     },
   },

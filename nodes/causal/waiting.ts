@@ -58,7 +58,7 @@ export class Waiting {
 
   private refuse(id: RequestId): void {
     this.out.probe('session-refused');
-    const why = 'this node has not applied yet what the session has seen';
+    const why = 'this node has not caught up with the session';
     this.out.reply(id, { type: 'refused', error: 'temporarily-unavailable', why });
   }
 }

@@ -54,7 +54,7 @@ export function granting(
 /** Rights may be elsewhere; whoever can ask for them waits (escrow.ts). */
 export const lacksRights: Refusal = {
   error: 'temporarily-unavailable',
-  why: 'other replicas have the rights to take that many, and do not answer',
+  why: 'the replicas that hold the necessary rights did not respond',
 };
 
 function mutate(

@@ -167,8 +167,8 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
     if (entries === undefined || width > size) {
       const why =
         entries === undefined
-          ? `this node keeps objects of type ${type.name}`
-          : `the cluster has ${size} nodes, and this speaks of ${width}`;
+          ? `this node stores objects of type ${type.name}`
+          : `the cluster has ${size} nodes, but this state is for ${width}`;
       this.refuse(id, { error: 'malformed-request', why });
       return;
     }

@@ -64,4 +64,4 @@ export function unsupported(name: string, { kind }: Operation): Refusal {
   return { error: 'not-supported', why: `a ${name} has no operation ${kind}` };
 }
 
-export const exhausted: Refusal = { error: 'abort', why: 'the counter of this replica is exhausted' };
+export const exhausted: Refusal = { error: 'abort', why: "this replica's counter has reached its limit" };

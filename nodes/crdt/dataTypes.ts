@@ -28,7 +28,7 @@ export const dataTypes: readonly AnyType[] = [
 
 export function dataTypeNamed(name: string): AnyType {
   const type = dataTypes.find((candidate) => candidate.name === name);
-  if (type === undefined) throw new RangeError(`there is no data type ${name}`);
+  if (type === undefined) throw new RangeError(`unknown data type ${name}`);
   return type;
 }
 

@@ -116,7 +116,7 @@ export class Escrow {
   private reasonFor(key: string, amount: number): Refusal {
     const left = netOf(this.stateOf(key));
     if (left >= amount) return lacksRights;
-    return { error: 'precondition-failed', why: `only ${left} are there, as far as this replica knows` };
+    return { error: 'precondition-failed', why: `this replica sees only ${left} left` };
   }
 
   /** Nobody asks for rights unless the objects are bounded counters. */

@@ -9,7 +9,7 @@ import type { CrdtProtocol, Entries } from './messages.ts';
 import { netOf } from './pnCounter.ts';
 
 function shrunk(node: NodeId, key: string, old: State, now: State): string {
-  return `${node} knew ${described(key, old)}, and now ${described(key, now)}, which is not above it`;
+  return `${node} went from ${described(key, old)} to ${described(key, now)}, which does not include the earlier state`;
 }
 
 function stampsOf({ name }: AnyType, state: State): readonly (readonly [stamp: string, value: string])[] {
@@ -111,7 +111,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
             const name = JSON.stringify([key, stamp]);
             const known = values.get(name) ?? value;
             if (known !== value)
-              return `${node} holds ${value} in ${key} under ${stamp}, which is ${known} elsewhere`;
+              return `${stamp} of ${key} identifies ${value} on ${node}, but ${known} on another replica`;
             values.set(name, value);
           }
         }
@@ -132,7 +132,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           const all = type.merge(known.get(key) ?? type.bottom, state);
           known.set(key, all);
           const left = netOf(all as BoundedCounterState);
-          if (left < 0) return `with what ${node} took there are ${left} left: ${described(key, all)}`;
+          if (left < 0) return `a decrement on ${node} took the total to ${left}: ${described(key, all)}`;
         }
         return null;
       };
@@ -158,7 +158,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
         for (const [peer, through] of kept) {
           const missing = missingAt(type, held.get(peer), all, peer, through);
           if (missing !== null)
-            return `${node} takes it that ${peer} has ${described(...missing)}, but that has not`;
+            return `${node} assumes that ${peer} has ${described(...missing)}, but ${peer} does not`;
         }
         return null;
       };

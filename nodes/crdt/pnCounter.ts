@@ -35,7 +35,7 @@ function mutate(state: PnCounterState, self: number, operation: Operation): Muta
   if (operation.kind === 'take' && netOf(state) < operation.amount)
     return {
       error: 'precondition-failed',
-      why: `only ${netOf(state)} are there, as far as this replica knows`,
+      why: `this replica sees only ${netOf(state)} left`,
     };
   const change = operation.kind === 'take' ? -operation.amount : operation.amount;
   const side = change < 0 ? 'decrements' : 'values';

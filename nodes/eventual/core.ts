@@ -119,7 +119,11 @@ export class EventualCore extends GossipCore<EventualProtocol> {
     const counter = Math.max(counterOf(context, self), counterOf(clockOf(local), self)) + 1;
     const clock = withEntry(context, self, counter);
     if (counter > counterMax || sizeOf(clock) > entriesMax.written) {
-      out.reply(id, { type: 'refused', error: 'abort', why: 'the vector clock of this key is exhausted' });
+      out.reply(id, {
+        type: 'refused',
+        error: 'abort',
+        why: "this key's vector clock has reached its limit",
+      });
       return;
     }
     const version: Version = { value, clock, by: self, since: counterOf(context, self) };

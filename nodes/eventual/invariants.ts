@@ -56,7 +56,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
         (old) => !now.some((version) => isCopy(version, old) || obsoletes(version, old)),
       );
       if (forgotten === undefined) return null;
-      return `${node} held ${described(key, [forgotten])}, and now ${described(key, now)}`;
+      return `${node} lost ${described(key, [forgotten])}; it now has ${described(key, now)}`;
     }),
   },
   {
@@ -72,12 +72,12 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
           const last = given.get(name) ?? 0;
           const wrote = write?.key === key ? counterOf(write.clock, self) : null;
           if (wrote !== null && wrote <= last)
-            return `${node} wrote ${key} under its number ${wrote}, after ${last}`;
+            return `${node} wrote ${key} with counter ${wrote}, but had already used ${last}`;
           const own = versions.find(({ by }) => by === self);
           const held = own === undefined ? 0 : counterOf(own.clock, self);
           // What was journaled and not yet released when the node crashed may be there or not.
           if (held > (wrote ?? last) && !isFirst)
-            return `${node} holds ${described(key, versions)} as its own, and never wrote it`;
+            return `${node} holds ${described(key, versions)} with a counter of its own that it never issued`;
           given.set(name, Math.max(last, held, wrote ?? 0));
         }
         return null;
@@ -93,7 +93,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
       ({ node, status: { write } }) => {
         if (write === null || covers(write.clock, write.context)) return null;
         const [given, seen] = [textOfClock(write.clock), textOfClock(write.context)];
-        return `${node} wrote ${write.key} under the clock ${given}, though its client had seen ${seen}`;
+        return `${node} wrote ${write.key} with clock ${given}, although its client had seen ${seen}`;
       },
   },
   {
@@ -109,7 +109,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
             const value = textOfJson(version.value);
             const known = values.get(name) ?? value;
             if (known !== value)
-              return `${node} holds ${described(key, [version])}, which is ${known} elsewhere`;
+              return `${node} holds ${described(key, [version])}, but another node has ${known} with the same clock`;
             values.set(name, value);
           }
         }

@@ -57,7 +57,7 @@ export class ClientApi<P extends Protocol> {
     const validate = this.validators.get(route);
     if (route.method === 'GET' && validate !== undefined) return validate(query);
     const unknown = Object.keys(query).map(
-      (name) => `the query has an unknown property ${JSON.stringify(name)}`,
+      (name) => `the query has an unknown field ${JSON.stringify(name)}`,
     );
     return [...unknown, ...(validate?.(body) ?? [])];
   }

@@ -91,7 +91,7 @@ function onStatus(view: HostView<Protocol>): Refusal {
 function onLeader(view: HostView<Protocol>): Refusal {
   const released = view.released();
   if (released === undefined) {
-    return { answer: errorAnswer('temporarily-unavailable', 'this node has released nothing yet') };
+    return { answer: errorAnswer('temporarily-unavailable', 'this node has no durable state to report yet') };
   }
   const leader = view.model.leader(released);
   if (leader !== null) return { answer: { status: 200, body: { leader: leader.leader, term: leader.term } } };

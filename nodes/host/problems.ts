@@ -103,9 +103,9 @@ function sentence(problem: Problem, subject: string): string {
   const or = (one: unknown): string => (problem.expected ?? [one]).join(' or ');
   switch (keyword) {
     case 'additionalProperties':
-      return `${where} has an unknown property ${JSON.stringify(params['additionalProperty'])}`;
+      return `${where} has an unknown field ${JSON.stringify(params['additionalProperty'])}`;
     case 'required':
-      return `${where} lacks ${or(JSON.stringify(params['missingProperty']))}`;
+      return `${where} is missing ${or(JSON.stringify(params['missingProperty']))}`;
     case 'enum':
       return `${where} must be one of ${JSON.stringify(params['allowedValues'])}`;
     case 'const':
@@ -114,8 +114,8 @@ function sentence(problem: Problem, subject: string): string {
       return `${where} must be ${or(typesOf(params))}`;
     case 'discriminator':
       return params['tagValue'] === undefined
-        ? `${where} lacks ${JSON.stringify(params['tag'])}`
-        : `${where} is of no known ${String(params['tag'])}: ${JSON.stringify(params['tagValue'])}`;
+        ? `${where} is missing ${JSON.stringify(params['tag'])}`
+        : `${where} has an unknown ${String(params['tag'])}: ${JSON.stringify(params['tagValue'])}`;
     default:
       return `${where} ${rule}`;
   }

@@ -37,14 +37,14 @@ export class OutputCommit<Batch> {
 
   /** The host begins a sync of everything that it has appended so far. */
   beginSync(): void {
-    assert(this.covered === null, 'one sync at a time');
+    assert(this.covered === null, 'only one sync may run at a time');
     this.covered = this.waiting;
     this.waiting = [];
   }
 
   /** The sync ended well: these batches leave now, in this order. */
   endSync(): readonly Batch[] {
-    assert(this.covered !== null, 'a sync ends that never began');
+    assert(this.covered !== null, 'a sync must start before it ends');
     const released = this.covered;
     this.covered = null;
     return released;

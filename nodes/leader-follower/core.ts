@@ -54,8 +54,8 @@ export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
       replicate(replica, replica.leadership);
     }
     maybeCompact(replica);
-    assert((replica.role === 'leader') === (replica.leadership !== null), 'leaders alone have a leadership');
-    assert((replica.role === 'asking') === (replica.tally !== null), 'askers alone have a tally');
+    assert((replica.role === 'leader') === (replica.leadership !== null), 'only a leader has leader state');
+    assert((replica.role === 'asking') === (replica.tally !== null), 'only a candidate counts promises');
   }
 
   /**
@@ -95,7 +95,7 @@ export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
 
   protected onMessage(from: NodeId, message: Message): void {
     const replica = this.state;
-    assert(from !== replica.self, 'a node does not write to itself');
+    assert(from !== replica.self, 'a node must not send messages to itself');
     switch (message.type) {
       case 'append':
       case 'install':

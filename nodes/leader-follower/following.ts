@@ -93,6 +93,6 @@ function onInstall(replica: Replica, from: NodeId, { snapshot, round }: Install)
   }
   replica.safeIndex = Math.max(replica.safeIndex, index);
   replica.shownIndex = Math.max(replica.shownIndex, index);
-  assert(replica.shownIndex <= log.lastIndex, 'only what is there is shown');
+  assert(replica.shownIndex <= log.lastIndex, 'the visible index must be within the log');
   replica.out.send(from, { type: 'confirmed', epoch, round, matchIndex: index });
 }

@@ -63,26 +63,26 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
   },
   {
     name: 'safe-entries-stay',
-    source: 'nothing that is safe is taken back',
+    source: 'safe entries are permanent',
     meaning: "a node's log keeps every entry that is safe or visible to reads",
     observer: () => {
       const compare = safety.sinceBefore<Released<Status>>(({ node, status: now }, { status: before }) => {
         const { safeIndex } = before;
         const isKept =
           safeIndex <= now.log.baseIndex || now.log.termAt(safeIndex) === before.log.termAt(safeIndex);
-        return isKept ? null : `${node} knew that entry ${safeIndex} was safe, and has lost it`;
+        return isKept ? null : `${node} lost entry ${safeIndex}, which it knew to be safe`;
       });
       return (released) => {
         const { node, status } = released;
         const lost = compare(released);
         if (lost !== null || status.shownIndex <= status.log.lastIndex) return lost;
-        return `${node} shows entry ${status.shownIndex}, but its log ends at ${status.log.lastIndex}`;
+        return `${node} serves reads from entry ${status.shownIndex}, but its log ends at ${status.log.lastIndex}`;
       };
     },
   },
   {
     name: 'durable-log',
-    source: 'what is confirmed is on disk',
+    source: 'acknowledged entries are durable',
     meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
     observer: () => ofLog(safety.durableLog()),
   },

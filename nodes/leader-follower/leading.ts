@@ -54,7 +54,7 @@ function refuseOldRequests(replica: Replica, leadership: Leadership, beforeMs: n
   for (const [index, { id, form, sinceMs }] of leadership.writes) {
     if (sinceMs > beforeMs) break;
     leadership.writes.delete(index);
-    const why = 'not enough followers have confirmed the write in time; it may still be kept';
+    const why = 'too few followers confirmed the write in time; it may still take effect';
     replica.out.reply(id, inForm(form, { type: 'refused', error: 'timeout', why }));
   }
   for (const { reader } of takeReads(leadership, ({ sinceMs }) => sinceMs <= beforeMs))
@@ -118,7 +118,7 @@ function sendWhatLacks(replica: Replica, leadership: Leadership, follower: NodeI
     sendAppend(replica, leadership, follower, progress.next - 1, entries);
     return;
   }
-  assert(snapshot !== null, 'entries are compacted only behind a snapshot');
+  assert(snapshot !== null, 'compacted entries must be covered by a snapshot');
   progress.sent(snapshot.index, now.monotonicMs);
   replica.out.send(follower, { type: 'install', to: follower, epoch, round: leadership.round, snapshot });
 }

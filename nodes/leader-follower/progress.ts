@@ -20,7 +20,7 @@ export class Progress {
   lastHeardMs: number;
 
   constructor(next: Index, nowMs: number) {
-    assert(next > 0, 'next is an index');
+    assert(next > 0, 'the next index must be positive');
     this.nextIndex = next;
     this.lastHeardMs = nowMs;
   }

@@ -82,7 +82,7 @@ function write(
     return;
   }
   if (leadership.writes.size >= waitingMax) {
-    replica.out.reply(id, inForm(form, unavailable('too many writes wait for confirmations')));
+    replica.out.reply(id, inForm(form, unavailable('too many pending writes')));
     return;
   }
   const command: Command = { type: 'operation', operation, ...(serial && { serial }) };
@@ -114,7 +114,7 @@ function onQuery(replica: Replica, id: RequestId, query: Query): void {
     journalShown(replica);
     out.reply(id, replica.machine.query(query));
   } else if (leadership === null) out.reply(id, notLeader(replica));
-  else if (leadership.reads.length >= waitingMax) out.reply(id, unavailable('too many reads wait'));
+  else if (leadership.reads.length >= waitingMax) out.reply(id, unavailable('too many pending reads'));
   else addRead(replica, leadership, { kind: 'client', id, query });
 }
 

@@ -57,7 +57,7 @@ export function stepDown(replica: Replica): void {
   watchForSilence(replica);
   for (const { id, form } of leadership.writes.values()) {
     // The entry is in the log, perhaps on other nodes too: whoever leads next may keep it, or not.
-    const why = 'this node does not lead any more, and the entry is not confirmed';
+    const why = 'the leader stepped down before the entry was confirmed';
     replica.out.reply(id, inForm(form, { type: 'refused', error: 'timeout', why }));
   }
   for (const { reader } of leadership.reads) rejectReader(replica, reader);

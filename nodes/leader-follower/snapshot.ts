@@ -24,7 +24,7 @@ export function stateAt({ snapshot, log, options, rules }: Replica, index: Index
   const state = { index, machine, sessions };
   for (let at = (snapshot?.index ?? 0) + 1; at <= index; at++) {
     const entry = log.entryAt(at);
-    assert(entry !== undefined, 'what the snapshot does not hold is in the log');
+    assert(entry !== undefined, 'entries after the snapshot must be in the log');
     if (entry.command.type === 'operation') applyOnce(state, entry.command);
   }
   return state;
@@ -44,7 +44,7 @@ export function maybeCompact(replica: Replica): void {
   const index = Math.min(appliedIndex, safeIndex);
   if (index - (snapshot?.index ?? 0) < options.snapshotEntries) return;
   const epoch = log.termAt(index);
-  assert(epoch !== null, 'what is safe since the last snapshot is in the log');
+  assert(epoch !== null, 'safe entries after the last snapshot must be in the log');
   const { machine, sessions } = index === appliedIndex ? replica : stateAt(replica, index);
   replica.snapshot = {
     index,

@@ -71,7 +71,7 @@ export function queueRead<End>(
   const needsLeader = options.proxyReads === 'follower';
   if (needsLeader && !rules.followersAskForIndex) out.reply(id, machine.query(query));
   else if (needsLeader && leader === null) out.reply(id, unavailable('no leader is known'));
-  else if (waiting.size >= waitingMax) out.reply(id, unavailable('too many reads wait'));
+  else if (waiting.size >= waitingMax) out.reply(id, unavailable('too many pending reads'));
   else {
     const ticket = ++followerReads.lastTicket;
     const read = { id, query, sinceMs: now.monotonicMs, index: null, ends: new Map<NodeId, End>() };
@@ -102,7 +102,7 @@ export function onReadIndex<End>(
   read.index = index;
   if (index !== null) return;
   node.followerReads.waiting.delete(ticket.ticket);
-  node.out.reply(read.id, unavailable('the node that seemed to lead does not'));
+  node.out.reply(read.id, unavailable('the last known leader is no longer the leader'));
 }
 
 /** Serves the reads whose index has been applied. */
@@ -128,7 +128,7 @@ export function expireFollowerReads<End>(
   for (const [ticket, { id, sinceMs }] of followerReads.waiting) {
     if (now.monotonicMs - sinceMs < timeoutMs) continue;
     followerReads.waiting.delete(ticket);
-    out.reply(id, unavailable('it was not confirmed in time what is the latest state'));
+    out.reply(id, unavailable('timed out waiting for a read index'));
   }
   if (followerReads.waiting.size > 0) out.setTimer('reads', timeoutMs);
 }

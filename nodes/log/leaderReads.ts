@@ -52,7 +52,7 @@ export function takeReads<Read extends LeaderRead>(
   return taken;
 }
 
-export const unconfirmedRead = unavailable('no majority confirms that this node still leads');
+export const unconfirmedRead = unavailable('this node could not confirm its leadership with a majority');
 
 /** The definite error for a request that only a leader can serve. Names the leader if one is known. */
 export function notLeader(node: {

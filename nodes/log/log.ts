@@ -57,7 +57,7 @@ export class Log<E extends LogEntry> {
 
   /** At most `count` entries from `from` on, which must not be compacted. */
   slice(from: Index, count: number): E[] {
-    assert(from > this.base, 'entries that are compacted cannot be read');
+    assert(from > this.base, 'compacted entries cannot be read');
     const start = from - this.base - 1;
     return this.entries.slice(start, start + count);
   }
@@ -72,7 +72,7 @@ export class Log<E extends LogEntry> {
 
   /** Takes away the entry at `index` and all after it. */
   truncateFrom(index: Index): void {
-    assert(index > this.base, 'compacted entries are committed and stay');
+    assert(index > this.base, 'compacted entries cannot be truncated');
     if (index > this.lastIndex) return;
     this.entries = this.entries.slice(0, index - this.base - 1);
   }
@@ -80,7 +80,7 @@ export class Log<E extends LogEntry> {
   /** Forgets the entries up to `index`, which must be one that is there. */
   compactTo(index: Index): void {
     const term = this.termAt(index);
-    assert(term !== null, 'only what is there can be compacted');
+    assert(term !== null, 'the compaction index must be within the log');
     this.entries = this.entries.slice(index - this.base);
     this.base = index;
     this.termOfBase = term;

@@ -46,7 +46,7 @@ export function oneLeaderPerTerm<E extends LogEntry>(words: Wording<E>): Observe
     if (!isLeader) return null;
     const leader = leaders.get(term) ?? node;
     leaders.set(term, leader);
-    return leader === node ? null : `${leader} and ${node} both lead in ${words.term} ${term}`;
+    return leader === node ? null : `${leader} and ${node} are both leaders in ${words.term} ${term}`;
   };
 }
 
@@ -76,7 +76,7 @@ export function durableLog<E extends LogEntry>(): Observe<Shown<E>> {
     while (now.termAt(index) === before.termAt(index)) index++;
     const isReplaced = index > before.baseIndex && now.termAt(index) !== null;
     if (isReplaced && current.term > (before.termAt(index) ?? 0)) return null;
-    return `${current.node} had a log up to ${last}, and up to ${now.lastIndex} after its restart`;
+    return `the log of ${current.node} shrank from ${last} to ${now.lastIndex} entries across a restart`;
   });
 }
 
@@ -110,7 +110,7 @@ export function logMatching<E extends LogEntry>(words: Wording<E>): Observe<Show
       let prefix = seen.get(key);
       if (prefix === undefined) seen.set(key, (prefix = { entry, before }));
       else if (prefix.before !== before || !isSame(prefix.entry, entry))
-        return `the log of ${node} differs from another one up to ${words.entry(entry)}`;
+        return `${node} and another node both have ${words.entry(entry)}, but their logs differ up to it`;
       prefixes[index] = prefix;
     }
     return null;
@@ -131,11 +131,11 @@ export function committedAgree<E extends LogEntry>(words: Wording<E>): Observe<S
       const other = committed.get(index);
       if (other === undefined) committed.set(index, { entry, term, node });
       else if (other.term !== term || !isSame(other.entry, entry))
-        return `to ${other.node} ${words.entry(other.entry)} is ${words.committed}, to ${node} ${words.entry(entry)}`;
+        return `${other.node} considers ${words.entry(other.entry)} ${words.committed}, but ${node} considers ${words.entry(entry)} ${words.committed}`;
     }
     const base = committed.get(log.baseIndex);
     if (base === undefined || base.term === log.baseTerm) return null;
-    return `${node} has a snapshot at ${log.baseIndex}/${log.baseTerm}, to ${base.node} ${words.entry(base.entry)} is ${words.committed}`;
+    return `${node} has a snapshot at ${log.baseIndex}/${log.baseTerm}, but ${base.node} considers ${words.entry(base.entry)} ${words.committed}`;
   };
 }
 
@@ -148,7 +148,7 @@ export function leaderHasCommitted<E extends LogEntry>(words: Wording<E>): Obser
   const lacks = (log: LogView<E>, { index, term }: { index: Index; term: Term }): boolean =>
     index >= log.baseIndex && log.termAt(index) !== term;
   const lacking = (node: NodeId, ledIn: Term, last: { index: Index; term: Term }, since: Term): string =>
-    `${node} leads in ${words.term} ${ledIn} without ${last.index}/${last.term}, ${words.committed} by ${words.term} ${since}`;
+    `${node} is the leader in ${words.term} ${ledIn} but lacks entry ${last.index}/${last.term}, which was ${words.committed} by ${words.term} ${since}`;
   return ({ node, isLeader, term, log, committedIndex }) => {
     if (committedIndex > highest && committedIndex >= log.baseIndex) {
       highest = committedIndex;

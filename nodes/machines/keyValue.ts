@@ -70,7 +70,7 @@ function microStep(
       changes.set(key, step[2]);
       return step;
     case 'append':
-      if (value !== null && !Array.isArray(value)) return new Abort(`${key} holds no list`);
+      if (value !== null && !Array.isArray(value)) return new Abort(`${key} is not a list`);
       changes.set(key, [...((value ?? []) as readonly Json[]), step[2]]);
       return step;
     case 'cas':
@@ -78,7 +78,7 @@ function microStep(
       changes.set(key, step[2][1]);
       return step;
     case 'add': {
-      if (value !== null && typeof value !== 'number') return new Abort(`${key} holds no number`);
+      if (value !== null && typeof value !== 'number') return new Abort(`${key} is not a number`);
       const sum = (value ?? 0) + step[2];
       // JSON has no infinity: a journal or a snapshot would turn it into null, and nodes would differ.
       if (!Number.isFinite(sum)) return new Abort(`${key} would become too large`);
@@ -87,7 +87,7 @@ function microStep(
       return step;
     }
     case 'pop': {
-      if (value !== null && !Array.isArray(value)) return new Abort(`${key} holds no list`);
+      if (value !== null && !Array.isArray(value)) return new Abort(`${key} is not a list`);
       const [first = null, ...rest] = (value ?? []) as readonly Json[];
       // An emptied queue stays an empty list: absent and empty both pop null.
       if (value !== null) changes.set(key, rest);

@@ -34,7 +34,7 @@ export class Sessions {
   private readonly limit: number;
 
   constructor(limit: number, saved: SavedSessions = []) {
-    assert(limit > 0, 'a table of sessions that can hold none');
+    assert(limit > 0, 'the session table must hold at least one client');
     this.limit = limit;
     for (const [client, number, result] of saved) this.sessions.set(client, { number, result });
   }
@@ -47,7 +47,11 @@ export class Sessions {
     const session = this.sessions.get(client);
     if (session === undefined || number > session.number) return null;
     if (number === session.number) return session.result;
-    return { type: 'refused', error: 'timeout', why: 'this client has sent a later request since' };
+    return {
+      type: 'refused',
+      error: 'timeout',
+      why: 'a later request from this client has superseded this one',
+    };
   }
 
   /** Remembers the result of the client's latest request. */

@@ -61,7 +61,10 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
   private sweepMs: number | null = null;
 
   constructor({ self, peers, options, bug, incarnation }: CoreInit<ProxyProtocol>) {
-    assert(incarnation !== undefined, 'a proxy makes ids of its own, which no other life of it may use');
+    assert(
+      incarnation !== undefined,
+      'a proxy needs an incarnation to keep request ids unique across restarts',
+    );
     this.self = self;
     this.options = parseOptions(options);
     this.rules = rulesOf(bug);
@@ -127,7 +130,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
       return;
     }
     if (this.open.size >= openMax) {
-      this.out.reply(id, errorAnswer('temporarily-unavailable', 'too many requests wait'));
+      this.out.reply(id, errorAnswer('temporarily-unavailable', 'too many pending requests'));
       return;
     }
     const { isRead, request } = asked;
@@ -262,8 +265,8 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
   private giveUp(open: Open): void {
     const name = open.isRead ? 'temporarily-unavailable' : this.rules.errorOfWrite(open.isUnclear);
     const why = open.isUnclear
-      ? `${this.self} heard nothing clear in time`
-      : `${this.self} found nobody to do it`;
+      ? `${this.self} timed out waiting for a definite response`
+      : `${this.self} found no node that could serve the request`;
     this.answer(open, errorAnswer(name, why));
   }
 

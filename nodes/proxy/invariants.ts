@@ -12,6 +12,6 @@ export const invariants: readonly Invariant<ProxyProtocol>[] = [
       ({ node, status: { leader, term, latestTerm } }) =>
         leader === null || term >= latestTerm
           ? null
-          : `${node} still takes ${leader} for the leader, since term ${term}, and has heard of one of term ${latestTerm}`,
+          : `${node} still uses ${leader}, the leader of term ${term}, although it knows of a leader in term ${latestTerm}`,
   },
 ];

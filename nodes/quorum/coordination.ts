@@ -31,7 +31,7 @@ export function coordinate(
 ): void {
   const { coordinations, options, ring, now, out } = replica;
   if (coordinations.size >= coordinationsMax) {
-    refuse(replica, id, 'temporarily-unavailable', 'too many operations at a time');
+    refuse(replica, id, 'temporarily-unavailable', 'too many pending operations');
     return;
   }
   const { key, write, level = options.level } = request;
@@ -279,5 +279,5 @@ function giveUp(replica: Replica, coordination: Coordination): void {
   const { r, w } = coordination.quorums;
   const have = new Set(coordination.answered).size;
   const need = phase === 'ask' ? r : w;
-  refuse(replica, client, error, `${have} of ${need} replicas answered in time`);
+  refuse(replica, client, error, `${have} of ${need} replicas responded in time`);
 }

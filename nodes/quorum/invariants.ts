@@ -53,7 +53,7 @@ function lostOver(
     const later = now.get(key);
     if (later !== undefined && compareTimestamps(later, timestamp) >= 0) continue;
     const found = later === undefined ? 'nothing' : describeTimestamp(later);
-    return `${what(key)} at ${describeTimestamp(timestamp)}, and ${found} after its restart`;
+    return `${what(key)} at ${describeTimestamp(timestamp)}, but has ${found} after its restart`;
   }
   return null;
 }
@@ -121,7 +121,7 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
             return own !== undefined && compareTimestamps(own, timestamp) >= 0;
           });
           if (having.length >= holders) return null;
-          return `${node} told its client of ${key} at ${describeTimestamp(timestamp)}, which ${having.length} replicas hold and not ${holders}`;
+          return `${node} returned ${key} at ${describeTimestamp(timestamp)} to a client, but only ${having.length} of the required ${holders} replicas have it`;
         });
       };
     },
@@ -140,7 +140,7 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
           if (change.type === 'hinted') kept.set(`${change.key} for ${change.node}`, change.timestamp);
           else if (change.type === 'delivered') kept.delete(`${change.key} for ${change.node}`);
         }
-        return before && lostOver(before, kept, (hint) => `${node} kept a hint of ${hint}`);
+        return before && lostOver(before, kept, (hint) => `${node} had a hint for ${hint}`);
       };
     },
   },

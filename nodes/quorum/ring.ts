@@ -18,7 +18,7 @@ export class Ring {
 
   /** All nodes that have the same list of nodes make the same ring. O(points · nodes). */
   constructor(nodes: readonly NodeId[], replicaCount: number) {
-    assert(nodes.length > 0, 'a ring has a node');
+    assert(nodes.length > 0, 'a ring needs at least one node');
     const owned = nodes
       .flatMap((node) =>
         Array.from({ length: pointsPerNode }, (_, at) => ({ point: hash32(`${node}/${at}`), node })),

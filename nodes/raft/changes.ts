@@ -27,7 +27,10 @@ export function onChangeRequest(raft: Raft, id: RequestId, kind: 'add' | 'remove
     isChanging: leadership.change !== null || membership.index > raft.commitIndex,
   });
   if (!isAllowed || leadership.transfer !== null) {
-    raft.out.reply(id, unavailable('another change is going on, or this leader is too new'));
+    raft.out.reply(
+      id,
+      unavailable('another membership change is in progress, or this leader has not committed an entry yet'),
+    );
     return;
   }
   if (membership.includes(node) === (kind === 'add')) {
@@ -52,7 +55,11 @@ export function onChangeRequest(raft: Raft, id: RequestId, kind: 'add' | 'remove
 function removeMember(raft: Raft, leadership: Leadership, id: RequestId, node: NodeId): void {
   const members = changedMembers(raft.membership.members, 'remove', node);
   if (members.length === 0) {
-    raft.out.reply(id, { type: 'refused', error: 'malformed-request', why: 'the last member has to stay' });
+    raft.out.reply(id, {
+      type: 'refused',
+      error: 'malformed-request',
+      why: 'the last member cannot be removed',
+    });
     return;
   }
   leadership.followers.delete(node);
@@ -87,7 +94,7 @@ function catchUp(raft: Raft, leadership: Leadership, change: CatchingUp): void {
   if (isSilent || change.round > catchUpRoundsMax) {
     leadership.change = null;
     leadership.followers.delete(change.node);
-    raft.out.reply(change.id, unavailable(`${change.node} does not keep up`));
+    raft.out.reply(change.id, unavailable(`${change.node} did not catch up with the log`));
     return;
   }
   if (progress.match < change.roundEnd) return;

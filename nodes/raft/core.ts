@@ -67,7 +67,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
     }
     resolveTransfer(raft);
     maybeCompact(raft);
-    assert((raft.role === 'leader') === (raft.leadership !== null), 'leaders alone have a leadership');
+    assert((raft.role === 'leader') === (raft.leadership !== null), 'only a leader has leader state');
   }
 
   protected onStart(): void {
@@ -103,7 +103,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
   /** A later term deposes any role (§3.3), except in votes, which have rules of their own. */
   protected onMessage(from: NodeId, message: Message): void {
     const raft = this.state;
-    assert(from !== raft.self, 'a node does not write to itself');
+    assert(from !== raft.self, 'a node must not send messages to itself');
     const isPreVoteGrant = message.type === 'vote' && message.preVote && message.granted;
     if (message.type !== 'request-vote' && !isPreVoteGrant && message.term > raft.term) {
       becomeFollower(raft, message.term, null);
@@ -200,7 +200,7 @@ function maybeCommit(raft: Raft, { followers }: Leadership): void {
 /** The leader's clock: a round of heartbeats, and a look at who still answers (§6.2). */
 function onHeartbeatTimeout(raft: Raft): void {
   const { leadership, options, now } = raft;
-  assert(leadership !== null, 'only leaders have heartbeats');
+  assert(leadership !== null, 'only leaders send heartbeats');
   const contactMs = quorumValue(
     raft,
     (member) => leadership.followers.get(member)?.lastAckMs ?? now.monotonicMs,

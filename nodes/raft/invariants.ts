@@ -57,7 +57,7 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
         const isSameLife = current.incarnation === previous.incarnation;
         const bound = isSameLife ? before.commitIndex : before.journaledCommitIndex;
         if (now.commitIndex >= bound) return null;
-        const when = isSameLife ? '' : ' in a restart';
+        const when = isSameLife ? '' : ' across a restart';
         return `the commit index of ${current.node} went back from ${bound} to ${now.commitIndex}${when}`;
       });
       return (released) => {

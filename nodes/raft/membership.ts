@@ -54,7 +54,7 @@ export class Membership {
   /** The members as of the entry at `index`, for a snapshot. */
   membersAt(index: Index): readonly NodeId[] {
     const at = this.configurations.findLast((one) => one.index <= index);
-    assert(at !== undefined, 'a snapshot lies after the first configuration');
+    assert(at !== undefined, 'a snapshot must follow the first configuration');
     return at.members;
   }
 }

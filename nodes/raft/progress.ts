@@ -27,7 +27,7 @@ export class Progress {
   lastAckMs: number;
 
   constructor(next: Index, nowMs: number) {
-    assert(next > 0, 'next is an index');
+    assert(next > 0, 'the next index must be positive');
     this.nextIndex = next;
     this.lastAckMs = nowMs;
   }
@@ -47,7 +47,7 @@ export class Progress {
 
   /** A message with `count` entries from `next` on leaves. */
   sent(count: number): void {
-    assert(this.mayCarryEntries, 'the window is kept');
+    assert(this.mayCarryEntries, 'the window of unacknowledged entries is full');
     if (this.mode === 'probe') {
       this.probeIsOut = true;
       return;

@@ -67,7 +67,7 @@ export function applyCommitted(raft: Raft): void {
   const last = Math.min(raft.commitIndex, log.lastIndex);
   while (raft.appliedIndex < last) {
     const entry = log.entryAt(++raft.appliedIndex);
-    assert(entry !== undefined, 'what is not applied is not compacted');
+    assert(entry !== undefined, 'unapplied entries must be in the log');
     if (entry.command.type !== 'operation') continue;
     const result = raft.rules.deduplicates
       ? applyOnce(raft, entry.command, raft.out)

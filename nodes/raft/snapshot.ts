@@ -19,7 +19,7 @@ export function maybeCompact(raft: Raft): void {
   const { log, options, appliedIndex } = raft;
   if (appliedIndex - (raft.snapshot?.index ?? 0) < options.snapshotEntries) return;
   const term = log.termAt(appliedIndex);
-  assert(term !== null, 'what is applied since the last snapshot is in the log');
+  assert(term !== null, 'entries applied after the last snapshot must be in the log');
   raft.snapshot = {
     index: appliedIndex,
     term,
@@ -49,7 +49,7 @@ function compactJournal(raft: Raft, snapshot: Snapshot): void {
 /** Sends the next chunk, again if it seems lost, and a heartbeat for each round. */
 export function sendSnapshot(raft: Raft, leadership: Leadership, follower: NodeId, progress: Progress): void {
   const { snapshot, now, options } = raft;
-  assert(snapshot !== null, 'entries are compacted only behind a snapshot');
+  assert(snapshot !== null, 'compacted entries must be covered by a snapshot');
   const { index: lastIndex, term: lastTerm } = snapshot;
   progress.outgoing ??= { lastIndex, lastTerm, text: JSON.stringify(snapshot), offset: 0, sentAtMs: null };
   const { outgoing } = progress;
@@ -113,7 +113,7 @@ export function onInstallSnapshot(raft: Raft, from: NodeId, message: InstallSnap
 /** Takes a chunk that continues what has arrived; says whether the snapshot is complete and in force. */
 function receiveChunk(raft: Raft, message: InstallSnapshot): boolean {
   const { incoming } = raft;
-  assert(incoming !== null, 'chunks belong to a snapshot that is arriving');
+  assert(incoming !== null, 'a chunk must belong to an incoming snapshot');
   if (message.offset !== incoming.text.length) return false;
   incoming.text += message.chunk;
   if (!message.done) return false;

@@ -23,7 +23,7 @@ export function onTransferRequest(raft: Raft, id: RequestId, to: NodeId): void {
     return;
   }
   if (leadership.transfer !== null || leadership.change !== null || raft.transferClient !== null) {
-    raft.out.reply(id, unavailable('a transfer or a change of members is going on'));
+    raft.out.reply(id, unavailable('a leadership transfer or membership change is in progress'));
     return;
   }
   leadership.transfer = { to, timeoutNowSent: false };
@@ -50,7 +50,7 @@ export function onTransferTimeout(raft: Raft): void {
   raft.out.reply(transferClient.id, {
     type: 'refused',
     error: 'timeout',
-    why: `it is not known whether ${transferClient.to} leads`,
+    why: `it is unknown whether ${transferClient.to} became the leader`,
   });
 }
 

@@ -137,7 +137,7 @@ export class ClusterConsole {
 
   private async add(): Promise<string> {
     const { membership } = this.service;
-    if (!membership) return 'the members of this cluster cannot be changed';
+    if (!membership) return 'this cluster does not support membership changes';
     const { node, problems } = await this.cluster.addNode();
     const started = [`${node} is up at ${this.cluster.url(node)}`, ...problems];
     const member = await this.ask(membership.add(node), null);

@@ -76,7 +76,7 @@ export function requestOf(
 
 function problemsOf({ path, members }: Spelling, fields: Fields): string[] {
   const takesKey = path.includes('{key}');
-  const problems = takesKey && fields['key'] === undefined ? ['the message lacks "key"'] : [];
+  const problems = takesKey && fields['key'] === undefined ? ['the message is missing "key"'] : [];
   for (const [field, value] of Object.entries(fields)) {
     const isTaken = Object.hasOwn(members, field) || (field === 'key' && takesKey);
     // Checked before it is written as JSON again: what is nested too deeply could not be.

@@ -54,7 +54,7 @@ export class DatabaseFile {
     openFiles.delete(this);
     openFiles.add(this);
     if (this.connection !== null) return this.connection;
-    assert(sqlite !== null, 'SQLite is loaded before the first node is made (NodeModel.prepare)');
+    assert(sqlite !== null, 'SQLite is loaded before the first node is created (NodeModel.prepare)');
     this.connection = new sqlite.Database(this.bytes);
     this.connection.run(settings);
     this.bytes = null;

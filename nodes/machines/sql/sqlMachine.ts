@@ -93,7 +93,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   }
 
   query(request: SqlRequest): MachineResult {
-    assert(isReadOnly(request.statements), 'what changes something goes through the log');
+    assert(isReadOnly(request.statements), 'writes must go through the log');
     return this.transact(request, 'ROLLBACK');
   }
 
@@ -155,7 +155,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
       if (statement.changes !== undefined && statement.changes !== changes)
         throw new SqlRefusal(
           'precondition-failed',
-          `${changes} rows would change, and ${statement.changes} must`,
+          `${changes} rows would change, but "changes" requires ${statement.changes}`,
         );
       return { ...rows, changes };
     });

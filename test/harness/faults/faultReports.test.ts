@@ -101,11 +101,11 @@ describe('the report of a fault', () => {
 
   it('says why a fault never came, and that members were not put back', () => {
     const ops = history(
-      [100, 'unavailable-membership', { entry: 0, why: 'the members of this cluster cannot be changed' }],
+      [100, 'unavailable-membership', { entry: 0, why: 'this cluster does not support membership changes' }],
       [200, 'members-given-up', { members: ['n1'] }],
     );
     assert.deepEqual(faultWarnings(ops, faultReports(ops, { faults: ['membership'] })), [
-      'the fault membership was never injected: the members of this cluster cannot be changed',
+      'the fault membership was never injected: this cluster does not support membership changes',
       'the original membership could not be restored',
     ]);
   });

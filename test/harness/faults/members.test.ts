@@ -80,7 +80,7 @@ describe('the fault membership', () => {
     }
     assert.match(
       why(change({ mode: 'remove', target: 'leader' }, view({ free }))),
-      /n3 is concerned by another fault/,
+      /n3 is involved in another membership fault/,
     );
     assert.match(why(change({ mode: 'remove', target: 'one' }, view({ free: [] }))), /every member/);
     assert.match(why(change({ mode: 'remove', target: 'one' }, view({ mayShrink: false }))), /too few/);
@@ -95,7 +95,7 @@ describe('the fault membership', () => {
       { mode: 'add', target: 'new' },
       { mode: 'remove', target: 'one' },
     ])
-      assert.match(why(change(params, { nodes, leader: n3 })), /cannot be changed/);
+      assert.match(why(change(params, { nodes, leader: n3 })), /does not support membership changes/);
     assert.deepEqual(change({ mode: 'remove', target: 'leader' }, view({}, null)), {
       unavailable: 'no leader is known',
       isWorthAWait: true,
@@ -126,7 +126,7 @@ describe('the fault rejoin-empty', () => {
   });
 
   it('loses none that might be needed', () => {
-    assert.match(why(lose(view({ mayLose: false }))), /majority might not be left/);
-    assert.match(why(lose({ nodes, leader: n3 })), /cannot be changed/);
+    assert.match(why(lose(view({ mayLose: false }))), /could lose the majority/);
+    assert.match(why(lose({ nodes, leader: n3 })), /does not support membership changes/);
   });
 });

@@ -90,7 +90,7 @@ describe('a partition', () => {
       assert((shapesFor(2) as readonly unknown[]).includes(shape));
     }
     assert.deepEqual(cutOf('bridge', cluster(2), createPrng(1)), {
-      unavailable: 'a cluster of 2 cannot be cut into bridge',
+      unavailable: 'a cluster of 2 cannot be partitioned into the shape bridge',
     });
   });
 

@@ -266,7 +266,7 @@ describe('the invariant kept-is-there', () => {
     };
     assert.deepEqual(say(2, 2), [null, null, null, null]);
     assert.deepEqual(say(1, 1), [null, null, null, null]);
-    assert.match(String(say(1, 2)[3]), /n1 takes it that n2 has k/);
-    assert.match(String(say(0, 1)[3]), /n1 takes it that n2 has k/);
+    assert.match(String(say(1, 2)[3]), /n1 assumes that n2 has k/);
+    assert.match(String(say(0, 1)[3]), /n1 assumes that n2 has k/);
   });
 });

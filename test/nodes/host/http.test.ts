@@ -104,8 +104,8 @@ describe('the HTTP server of a node', () => {
     assert.equal(body.code, 12);
     assert.deepEqual([...(body.problems as string[])].sort(), [
       '"value" must be string',
-      'the body has an unknown property "extra"',
-      'the body lacks "do"',
+      'the body has an unknown field "extra"',
+      'the body is missing "do"',
     ]);
     const choice = await ask('POST', '/do', { do: 'nonsense' });
     assert.match(String(choice.body.error), /"do" must be one of \["append",/);
@@ -115,7 +115,7 @@ describe('the HTTP server of a node', () => {
     const query = await ask('GET', '/look/k?level=SOME&lvl=1');
     assert.deepEqual([...(query.body.problems as string[])].sort(), [
       '"level" must be one of ["ONE","ALL"]',
-      'the query has an unknown property "lvl"',
+      'the query has an unknown field "lvl"',
     ]);
     assert.match(String((await ask('GET', '/look/%zz')).body.error), /percent-encoded/);
     for (const text of ['', '{', 'do=append', '{"do":"append",}']) {

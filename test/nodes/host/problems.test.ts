@@ -86,7 +86,7 @@ describe('what is wrong with a body', () => {
     [{ names: { a: 1 } }, ['the name "a" in "names" must match pattern "^[0-9]+$"']],
     [
       { names: { '1': 'x' }, more: 1 },
-      ['"names[1]" must be integer', 'the body has an unknown property "more"'],
+      ['"names[1]" must be integer', 'the body has an unknown field "more"'],
     ],
     [{ either: null }, ['"either" must be string or number']],
     [{ either: 1, one: 'x' }, ['"one" must be number or null']],
@@ -94,10 +94,10 @@ describe('what is wrong with a body', () => {
     [{ either: 1, chosen: ['x'] }, ['"chosen[0]" must be number']],
     [{ either: 1, chosen: 'x' }, ['"chosen" must be null']],
     [{ either: 1, kind: { type: 'get', key: 'k' } }, []],
-    [{ either: 1, kind: { type: 'get' } }, ['"kind" lacks "key"']],
-    [{ either: 1, kind: { type: 'go' } }, ['"kind" is of no known type: "go"']],
-    [{ either: 1, kind: {} }, ['"kind" lacks "type"']],
-    [{}, ['the body lacks "list" or "names" or "either"']],
+    [{ either: 1, kind: { type: 'get' } }, ['"kind" is missing "key"']],
+    [{ either: 1, kind: { type: 'go' } }, ['"kind" has an unknown type: "go"']],
+    [{ either: 1, kind: {} }, ['"kind" is missing "type"']],
+    [{}, ['the body is missing "list" or "names" or "either"']],
     [[], ['the body must be object']],
   ];
   for (const [body, expected] of told) {

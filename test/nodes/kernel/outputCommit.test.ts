@@ -50,10 +50,10 @@ describe('output commit', () => {
 
   it('refuses a second sync, and the end of none', () => {
     const commit = new OutputCommit<string>();
-    assert.throws(() => commit.endSync(), /never began/);
+    assert.throws(() => commit.endSync(), /must start before it ends/);
     commit.add('write', true);
     commit.beginSync();
-    assert.throws(() => commit.beginSync(), /one sync at a time/);
+    assert.throws(() => commit.beginSync(), /only one sync may run at a time/);
   });
 
   it('releases what the law allows, in order, for any course of events', () => {

@@ -29,7 +29,10 @@ describe('a log after a restart', () => {
   const compacted = viewOf([], 5, 2);
 
   it('may not have lost the snapshot with which it ended', () => {
-    assert.equal(foundIn(compacted, viewOf([]), 3), 'n1 had a log up to 5, and up to 0 after its restart');
+    assert.equal(
+      foundIn(compacted, viewOf([]), 3),
+      'the log of n1 shrank from 5 to 0 entries across a restart',
+    );
     assert.notEqual(foundIn(compacted, viewOf([1, 1], 1, 1), 3), null);
   });
 

@@ -89,7 +89,7 @@ describe('npm run cluster', () => {
     const session = start('--set', 'proxy=on');
     session.child.stdin?.end('add\nstatus\n');
     assert.equal(await session.code, 0, session.complained());
-    assert.match(session.said(), /the members of this cluster cannot be changed/);
+    assert.match(session.said(), /this cluster does not support membership changes/);
     assert.doesNotMatch(session.said(), /n6/);
   });
 

@@ -1,6 +1,6 @@
 /**
- * A seed that somebody noted goes on showing what it showed: the traces of these seeds are pinned, two of each profile. Who
- * changes a protocol, a draw or a text that stands in histories on purpose says so in the commit, with the new hash.
+ * Pins the traces of two seeds per profile, so that a seed that a user has noted keeps producing the same run. A commit that
+ * deliberately changes a protocol, a random draw or a text recorded in histories updates the hash and says why.
  */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
@@ -8,11 +8,11 @@ import { Tally } from '../../../../harness/runtime/sim/summary.ts';
 import { runTrial } from '../../../../harness/runtime/sim/trial.ts';
 
 const pinned = {
-  raft: 'c869030e21038d39',
-  'leader-follower': '90920e9c508da215',
-  quorum: 'a63935125f7faa47',
+  raft: '8beae9a05c665cea',
+  'leader-follower': '5a4193465a38d6c3',
+  quorum: 'd198f6a81f1a1613',
   eventual: '7c484a0f3c9f728b',
-  crdt: 'b1c8d0dedfb16f09',
+  crdt: '54f6cb2e1da84310',
   causal: '6b8a5749d21ade49',
 };
 const firstSeed = 100;
