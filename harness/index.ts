@@ -32,6 +32,7 @@ export { NotApplied, Rejected } from './contract/definiteErrors.ts';
 export type { RunProgress, RunResult, RunTestOptions } from './contract/runOptions.ts';
 export { runTest } from './engine/runTest.ts';
 export type { EventInput, HistoryInput } from './history/eventInput.ts';
+export type { OperationInput } from './history/operationInput.ts';
 export { MalformedHistory, type Op, type Operation, type OpType, type Process } from './contract/event.ts';
 export { readHistory, type ReadOptions } from './history/readHistory.ts';
 export {

@@ -3,6 +3,7 @@
  * returns `unknown`.
  */
 import type { History } from '../history/columns/history.ts';
+import type { Linearization } from '../contract/linearization.ts';
 import type { Verdict } from '../contract/verdict.ts';
 
 /** How much a checker may still do. Real runs count time, the simulator counts search nodes. */
@@ -20,4 +21,6 @@ export interface Checker {
   /** The name of the checker that decides the same question by the same search, if there is one. */
   readonly sameAs?: string;
   check(history: History, budget: Budget): Verdict;
+  /** For reports: the order in which the operations took effect, key by key. */
+  linearize?(history: History, budget: Budget): readonly Linearization[];
 }

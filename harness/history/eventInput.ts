@@ -4,6 +4,7 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 import { DuplicateName } from '../contract/exactJson.ts';
 import { parseEvent } from './eventText.ts';
 import { type GivenValue, jsonOf } from './givenValue.ts';
+import { historyOfOperations, isOperation, type OperationInput } from './operationInput.ts';
 import { UnfitValue } from './columns/canonical.ts';
 import { usualReading, type Reading } from './columns/events.ts';
 import { type History, HistoryBuilder } from './columns/history.ts';
@@ -34,6 +35,8 @@ export type HistoryInput =
   | { readonly history: History }
   /** Its events, in their order. */
   | Iterable<EventInput<GivenValue>>
+  /** Its operations, in any order. */
+  | Iterable<OperationInput>
   /** The text of a history.jsonl. */
   | string;
 
@@ -41,9 +44,15 @@ export type HistoryInput =
 export function historyOf(input: HistoryInput, reading: Partial<Reading> = {}): History {
   const read = columnsIn(input);
   if (read !== undefined) return read.readAs({ ...read.reading, ...reading });
-  const isText = typeof input === 'string';
+  if (typeof input === 'string') return historyOfEvents(eventsOfLines(input), reading, true);
+  const elements = [...listOf(input)];
+  const build = (events: Iterable<unknown>): History => historyOfEvents(events, reading, false);
+  return isOperation(elements[0]) ? historyOfOperations(elements, build) : build(elements);
+}
+
+function historyOfEvents(events: Iterable<unknown>, reading: Partial<Reading>, isText: boolean): History {
   const builder = new HistoryBuilder();
-  for (const event of isText ? eventsOfLines(input) : listOf(input)) {
+  for (const event of events) {
     const index = builder.length;
     const problem = problemOf(event, index);
     if (problem !== undefined) throw new MalformedHistory(index, `event ${index}: ${problem}`);

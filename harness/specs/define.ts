@@ -17,6 +17,7 @@
  * wrong verdicts.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
+import { messageOf } from '../contract/exit.ts';
 import { unknownOption } from '../contract/optionNames.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { FrozenJson } from './frozenJson.ts';
@@ -42,6 +43,12 @@ export interface SpecDefinition<S extends Json> {
   readonly operations?: SequentialSpec['operations'];
   /** How a state is spelled: equal names mean equal states. Its JSON by default. */
   nameOf?(state: S): string;
+  /** Splits the history into independent parts, each with its own state. Default: by the key of each operation. */
+  readonly partition?: NonNullable<SequentialSpec['partition']>;
+  /** An operation as reports show it. */
+  readonly describeOperation?: (input: Input, output: Output) => string;
+  /** A state as reports show it. Unlike `nameOf`, it need not tell all states apart. */
+  describeState?(state: S): string;
 }
 
 /** A spec by its definition. Throws TypeError, with all that is wrong with the definition. */
@@ -67,7 +74,20 @@ export function defineSpec<S extends Json>(definition: SpecDefinition<S>): Seque
       return after === 'inconsistent' ? after : frozen.of(after, 'the state returned by step');
     },
     nameOf: (state) => definition.nameOf?.(state) ?? nameOfValue(state),
-    describe: describeOperation,
+    describe: definition.describeOperation ? guarded(definition.describeOperation) : describeOperation,
+    ...(definition.describeState && { describeState: guarded(definition.describeState.bind(definition)) }),
+    ...(definition.partition && { partition: definition.partition }),
+  };
+}
+
+/** A hook that only describes must not change the verdict, so its error becomes the description. */
+function guarded<A extends unknown[]>(describe: (...args: A) => unknown): (...args: A) => string {
+  return (...args) => {
+    try {
+      return String(describe(...args));
+    } catch (error) {
+      return `(cannot be described: ${messageOf(error)})`;
+    }
   };
 }
 
@@ -80,6 +100,9 @@ const fields: Readonly<Record<keyof SpecDefinition<Json>, true>> = {
   byKey: true,
   operations: true,
   nameOf: true,
+  partition: true,
+  describeOperation: true,
+  describeState: true,
 };
 
 function problemsOf(definition: SpecDefinition<Json>): string[] {
@@ -94,6 +117,11 @@ function problemsOf(definition: SpecDefinition<Json>): string[] {
   if (!Array.isArray(observers) || observers.some((f) => typeof f !== 'string'))
     problems.push('`observers` must be an array of operation names');
   if (typeof byKey !== 'boolean') problems.push('`byKey` must be true or false');
+  for (const hook of ['partition', 'describeOperation', 'describeState'] as const)
+    if (given[hook] !== undefined && typeof given[hook] !== 'function')
+      problems.push(`\`${hook}\` must be a function`);
+  if (given.partition !== undefined && byKey === false)
+    problems.push('`partition` splits the history, so `byKey` cannot be false');
   return problems;
 }
 

@@ -4,11 +4,14 @@
  * power-set construction, as for automata). An answer that fits some of them rules out the others.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
-import { defineSpec } from './define.ts';
+import { defineSpec, type SpecDefinition } from './define.ts';
 import { nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-export interface NondeterministicSpec<S extends Json> {
+export interface NondeterministicSpec<S extends Json> extends Pick<
+  SpecDefinition<S>,
+  'partition' | 'describeOperation' | 'describeState'
+> {
   readonly name: string;
   /** What the object is, in a few words. */
   readonly meaning?: string;
@@ -36,6 +39,8 @@ export function determinised<S extends Json>(spec: NondeterministicSpec<S>): Seq
       return next.length === 0 ? 'inconsistent' : next;
     },
     nameOf: (states) => states.map(nameOfValue).join(' or '),
+    describeState: (states) =>
+      states.map((state) => spec.describeState?.(state) ?? nameOfValue(state)).join(' or '),
   });
 }
 

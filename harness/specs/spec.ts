@@ -56,6 +56,8 @@ export interface SequentialSpec<S = unknown> {
   nameOf(state: S): string;
   /** Whether operations on different keys are independent (P-compositionality). */
   readonly byKey: boolean;
+  /** The key of an operation, for histories that record it elsewhere, such as in the input. */
+  partition?(operation: Input & { readonly key?: string }): string | number;
   /**
    * Operations that change nothing, whatever they answer: without a response they constrain nothing. The state after one
    * may only tell more exactly what was there before it.
@@ -87,4 +89,6 @@ export interface SequentialSpec<S = unknown> {
   recognises?(input: Input, output: Output): boolean;
   /** `write(5)`, `read() → 3`. */
   describe(input: Input, output: Output): string;
+  /** A state as reports show it. Default: its name. */
+  describeState?(state: S): string;
 }

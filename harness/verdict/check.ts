@@ -11,7 +11,7 @@ import { closest } from '../../nodes/kernel/options.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { nodeBudget } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
-import { judgeHistory } from './judgeHistory.ts';
+import { judgeHistory, type Judgement } from './judgeHistory.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
 import { recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
@@ -23,6 +23,7 @@ import type { History } from '../history/columns/history.ts';
 import { withElementsOfRows } from '../history/elementsOfRows.ts';
 import { historyOf, type HistoryInput } from '../history/eventInput.ts';
 import { jsonOf } from '../history/givenValue.ts';
+import { partitioned } from '../history/partitioned.ts';
 import { inUsualAnswers } from '../history/usualAnswers.ts';
 import { inUsualWords } from '../history/usualWords.ts';
 import { MalformedHistory } from '../contract/event.ts';
@@ -82,21 +83,20 @@ export function check(input: HistoryInput, options: CheckOptions): CheckResult {
   const subject = subjectOf(options);
   const levels = levelsOf(options, subject.spec);
   refuseNoCheckers(options.checkers);
-  const recorded = inUsualWords(historyOf(input, readingOf(options)), [subject.spec]);
+  const recorded = inUsualWords(partitioned(historyOf(input, readingOf(options)), subject.spec), [
+    subject.spec,
+  ]);
   const history = withElementsOfRows(inUsualAnswers(recorded, subject.spec), subject.spec);
   refuseUnfit(history, subject.spec);
   const plan = recordedCheckPlan(subject, levels, options.checkers);
   refuseNamesakes(plan, options.checkers);
-  const {
-    valid,
-    levels: found,
-    checkers,
-  } = judgeHistory(history, plan, {
+  const judgement = judgeHistory(history, plan, {
     budget: budgetOf(options),
     strongest: options.guarantee === 'strongest' ? 'asked' : 'never',
   });
-  const { held, violated, undecided, strongestHeld } = found;
-  return {
+  const { valid, checkers } = judgement;
+  const { held, violated, undecided, strongestHeld } = judgement.levels;
+  const result = {
     valid,
     operations: outcomesOf(history),
     levels: { held, violated, undecided, strongestHeld },
@@ -105,7 +105,15 @@ export function check(input: HistoryInput, options: CheckOptions): CheckResult {
       anomalies.map((anomaly) => ({ checker, ...anomaly })),
     ),
   };
+  evidence.set(result, { judgement, spec: subject.spec });
+  return result;
 }
+
+/** What `renderReport` needs, kept beside each result so that results stay plain data. */
+export const evidence = new WeakMap<
+  CheckResult,
+  { readonly judgement: Judgement; readonly spec: SequentialSpec }
+>();
 
 const readings = {
   nilRead: ['value', 'unknown'],

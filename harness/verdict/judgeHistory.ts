@@ -30,6 +30,9 @@ export interface Effort {
 }
 
 export interface Judgement {
+  /** What was checked, and how. A report needs both. */
+  readonly history: History;
+  readonly plan: CheckPlan;
   /** The worst of what was asked. */
   readonly valid: Validity;
   readonly levels: LevelsFound;
@@ -112,6 +115,8 @@ export function judgeHistory(history: History, plan: CheckPlan, effort: Effort):
   });
   const spare = shareOf(budget, furtherPart);
   return {
+    history,
+    plan,
     valid: worst([
       ...deciding.map(({ verdict }) => (isSettled && verdict.valid === 'unknown' ? true : verdict.valid)),
       ...(plan.nothing === undefined ? [] : (['unknown'] as const)),

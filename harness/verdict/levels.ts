@@ -46,6 +46,7 @@ import {
   visibility,
   type VisibilityLevel,
 } from '../checkers/transactions/visibility/index.ts';
+import { partitioned } from '../history/partitioned.ts';
 import { append } from '../specs/kv.ts';
 import { log } from '../specs/log.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
@@ -152,9 +153,16 @@ export function strongest(held: readonly Guarantee[]): Guarantee[] {
 /** The checker of a level for histories of this spec, or null when the level says nothing about them. */
 export function checkerOf(level: Guarantee, subject: Subject): Checker | null {
   const { spec, initial } = subject;
-  if (spec.name !== append.name || !isListLevel(level)) return levels[level].checker(subject);
+  if (spec.name !== append.name || !isListLevel(level))
+    return byPartition(levels[level].checker(subject), spec);
   const ofLists = fromNothing(listLevel(level), initial);
   return level === 'sequential' ? elseSearched(ofLists, sequential(spec, startOf(subject))) : ofLists;
+}
+
+/** A spec with a `partition` hook describes one partition, so no checker may see the history unsplit. */
+function byPartition(checker: Checker | null, spec: SequentialSpec): Checker | null {
+  if (checker === null || spec.partition === undefined) return checker;
+  return { ...checker, check: (history, budget) => checker.check(partitioned(history, spec), budget) };
 }
 
 /** Names of specs whose units can be sold, and of those that are held by one at a time. */

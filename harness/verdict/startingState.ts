@@ -19,9 +19,11 @@ export function fromItsStart(make: (spec: SequentialSpec) => Checker, { spec, in
   const olderBank = initial === undefined ? olderBankOf(spec) : undefined;
   if (!olderBank) return checker;
   const older = make(olderBank);
+  const fitting = (history: History): Checker => (opensAccounts(history) ? checker : older);
   return {
     ...checker,
-    check: (history, budget) => (opensAccounts(history) ? checker : older).check(history, budget),
+    check: (history, budget) => fitting(history).check(history, budget),
+    linearize: (history, budget) => fitting(history).linearize?.(history, budget) ?? [],
   };
 }
 

@@ -110,6 +110,11 @@ export class Automaton {
     return this.names[state] ?? '';
   }
 
+  /** A state as it is shown to the user. */
+  describeState(state: number): string {
+    return this.spec.describeState?.(this.states[state]) ?? this.nameOf(state);
+  }
+
   /** The path of a state (see `SequentialSpec.pathOf`); the spec must have paths. */
   pathOf(state: number): string {
     const known = this.paths[state];

@@ -90,7 +90,7 @@ export function prefixOf(
   const from = Math.max(0, length - prefixMax);
   return Array.from({ length: length - from }, (_, at) => ({
     op: start[place[from + at] as number] as number,
-    state: automaton.nameOf(state[from + at] as number),
+    state: automaton.describeState(state[from + at] as number),
   }));
 }
 
@@ -197,7 +197,7 @@ function reasonByStates(violation: Violation, core: readonly number[]): Reason {
   const { blocked, possible } = violation.furthest;
   const code = problem.code[blocked] as number;
   const states = [...possible];
-  const names = states.map((state) => automaton.nameOf(state));
+  const names = states.map((state) => automaton.describeState(state));
   const clauses: string[] = [];
   // Where it fits in some states, those lead nowhere: the states say nothing, the other operations do.
   if (states.length > 0 && states.every((state) => automaton.step(state, code) === inconsistent))

@@ -8,6 +8,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { openOutcome } from '../../history/columns/operations.ts';
+import { partitioned } from '../../history/partitioned.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
@@ -16,6 +17,7 @@ import { specialCases } from './fast/index.ts';
 import { registers } from './fast/registers.ts';
 import type { Decision, SpecialCase } from './fast/specialCase.ts';
 import { sweepRowsMin, sweptKeys } from './fast/sweep.ts';
+import { linearize } from './linearize.ts';
 import { noPart, partsOf, type Parts } from './parts.ts';
 import { searchOf } from './searchOf.ts';
 import { Tasks } from './tasks.ts';
@@ -39,7 +41,8 @@ export function linearizable(spec: SequentialSpec, options: LinearizableOptions 
   return {
     name: 'linearizable',
     meaning: `every operation takes effect atomically between its invocation and its completion (${spec.name})`,
-    check: (history, budget) => new Check(history, budget, spec, options).verdict(),
+    check: (history, budget) => new Check(partitioned(history, spec), budget, spec, options).verdict(),
+    linearize: (history, budget) => linearize(partitioned(history, spec), spec, options.initial, budget),
   };
 }
 

@@ -102,6 +102,15 @@ export class History {
     return elsewhere;
   }
 
+  /** The same operations on other keys: `key` by event. */
+  withKeys(keys: Pick<Events, 'key' | 'keyNames'>): History {
+    const { start } = this.operations;
+    const rekeyed = new History({ ...this.events, ...keys }, this.reading);
+    rekeyed.paired = this.operations.select(start.map((_, row) => row));
+    rekeyed.paired.key.set(start.map((event) => keys.key[event] ?? noName));
+    return rekeyed;
+  }
+
   /** The same history with only these of its operations (rows of `operations`); indices of events stay. */
   restrictedTo(rows: ArrayLike<number>): History {
     const part = new History(this.events, this.reading);

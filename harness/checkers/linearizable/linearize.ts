@@ -1,0 +1,83 @@
+/**
+ * Finds the linearizations that a report shows. A verdict needs none, and the special cases never build one, so this is a
+ * second search that runs only for a report. Each key gets effort in proportion to its length.
+ */
+import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Linearization } from '../../contract/linearization.ts';
+import type { History } from '../../history/columns/history.ts';
+import { noName } from '../../history/columns/interner.ts';
+import type { SequentialSpec } from '../../specs/spec.ts';
+import { atMost } from '../budget.ts';
+import type { Budget } from '../checker.ts';
+import { attempt } from './attempt.ts';
+import { Effort, explanationPart } from './effort.ts';
+import { furthestOf } from './furthest.ts';
+import { orderOf, type Order } from './order.ts';
+import { partsOf } from './parts.ts';
+import type { Search } from './search.ts';
+import { searchOf } from './searchOf.ts';
+import { SpecFault } from './specFault.ts';
+
+/** Search nodes and words of memory: for each key, for each of its operations, and divided among all keys. */
+const nodeLimits = { perKey: 2_000, perOperation: 50, shared: 1_000_000 };
+const wordLimits = { perKey: 65_536, perOperation: 400, shared: 8_000_000 };
+/** Steps can be slow, as on large sets, so a deadline is polled often. */
+const nodesPerSpend = 128;
+
+/** One entry for each key, except those on which the spec throws and those that the budget does not reach. */
+export function linearize(
+  history: History,
+  spec: SequentialSpec,
+  initial: Json | undefined,
+  budget: Budget,
+): Linearization[] {
+  const parts = partsOf(history, spec);
+  const found: Linearization[] = [];
+  for (let part = 0; part < parts.count && budget.spend(0); part++) {
+    const rows = parts.rowsOf(part);
+    if (rows.length === 0) continue;
+    const limit = ({ perKey, perOperation, shared }: typeof nodeLimits): number =>
+      Math.ceil(perKey + rows.length * (perOperation + shared / parts.length));
+    const key = parts.key[part] ?? noName;
+    try {
+      const search = searchOf(history, rows, spec, initial, { wordsLeft: limit(wordLimits) });
+      found.push({
+        ...(key !== noName && { key: history.events.keyNames.get(key) }),
+        ...longestOrder(search, limit(nodeLimits), limit(wordLimits), budget),
+      });
+    } catch (error) {
+      if (!(error instanceof SpecFault)) throw error;
+    }
+  }
+  return found;
+}
+
+function longestOrder(search: Search, nodesMax: number, wordsMax: number, budget: Budget): Linearization {
+  const { automaton, problem, window } = search;
+  while (search.status === 'searching' && search.nodes < nodesMax)
+    if (!budget.spend(search.run(nodesPerSpend))) break;
+  const described = (order: Order | undefined): Pick<Linearization, 'initial' | 'steps'> => ({
+    initial: automaton.describeState(automaton.initial),
+    steps: Array.from(order?.place ?? [], (place, at) => ({
+      op: problem.start[place] as number,
+      state: automaton.describeState(order?.state[at] as number),
+    })),
+  });
+  if (search.status === 'linearizable') return { valid: true, ...described(orderOf(search, window.count)) };
+
+  automaton.allowance.wordsLeft = wordsMax;
+  const effort = (): Effort => new Effort(atMost((2 * nodesMax) / explanationPart, budget), false);
+  const isRefuted = search.status === 'not-linearizable';
+  if (isRefuted) {
+    const { blocked, order, possible } = furthestOf(search, effort());
+    // Out of effort, `furthestOf` may name a later completion, for which it has no order.
+    if (order.length > 0 || blocked === window.place[0]) {
+      const states = [...possible].map((state) => automaton.describeState(state));
+      return { valid: false, ...described(order), blocked: { op: problem.start[blocked] as number, states } };
+    }
+  }
+  const limit = search.farthest;
+  const prefix = attempt(automaton, problem, nodesMax, effort(), { limit });
+  const order = prefix?.status === 'linearizable' ? orderOf(prefix, limit) : undefined;
+  return { valid: isRefuted ? false : 'unknown', ...described(order) };
+}
