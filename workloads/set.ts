@@ -39,7 +39,7 @@ export const set: Workload = {
   completed: ({ f, value }, result) => (f === 'read' ? (result ?? []) : value),
   checker: (level) => checkerOf(level, { spec: setSpec }),
   always: [],
-  entails: { 'no-lost-writes': [setFull(setSpec)] },
+  entails: { 'no-lost-writes': [setFull(setSpec, { mayRollBack: true })], linearizable: [setFull(setSpec)] },
 };
 
 /** What a generator knows of its set. */

@@ -75,9 +75,8 @@ function entailedBy(
   // Replicas that come to agree are what such a claim is made for.
   const own = showsOwn === true && follows('convergence') ? (entails.own ?? []) : [];
   const ofSiblings = siblings === true && follows('convergence') ? (entails.siblings ?? []) : [];
-  return [
-    ...own,
-    ...ofSiblings,
-    ...guarantees.flatMap((level) => (follows(level) ? (entails[level] ?? []) : [])),
-  ];
+  const ofLevels = guarantees.filter(follows).flatMap((level) => entails[level] ?? []);
+  // A level may entail a stricter form of a weaker level's checker. `guarantees` lists stronger levels first.
+  const strictest = ofLevels.filter(({ name }, at) => ofLevels.findIndex((one) => one.name === name) === at);
+  return [...own, ...ofSiblings, ...strictest];
 }

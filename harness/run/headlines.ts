@@ -10,8 +10,8 @@ import type { FigureName, Figures } from '../contract/results.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import type { Verdict } from '../contract/verdict.ts';
 
-/** The checkers that count lost writes. */
-const lossCheckers = ['no-lost-writes', 'set-full', 'total-queue'];
+/** The checkers that count acknowledged writes that were lost. `set-full` also counts elements that were only read. */
+const lossCheckers = ['no-lost-writes', 'total-queue'];
 
 interface FigureInputs {
   readonly history: History;

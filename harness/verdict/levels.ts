@@ -271,7 +271,9 @@ export function objectCheckers(
   asked: readonly Guarantee[] = defaultLevels(subject.spec),
 ): readonly Checker[] {
   const isOneCopy = asked.some((level) => implies(level, 'linearizable'));
-  const checkers = objects.objectCheckers(subject.spec, { ...startOf(subject), isOneCopy });
+  const mayRollBack =
+    asked.length > 0 && asked.every((level) => ['no-lost-writes', 'convergence'].includes(level));
+  const checkers = objects.objectCheckers(subject.spec, { ...startOf(subject), isOneCopy, mayRollBack });
   if (!holdsTransactions(subject.spec)) return checkers;
   const isForkForbidden = asked.some((level) => implies(level, 'snapshot-isolation'));
   return checkers

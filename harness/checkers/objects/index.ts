@@ -27,7 +27,7 @@ export { echoes } from './echoes.ts';
 export { logOffsets } from './logOffsets.ts';
 export { mutualExclusion } from './mutualExclusion.ts';
 export { neverOversold } from './neverOversold.ts';
-export { noLostWrites } from './noLostWrites.ts';
+export { forSingleCopy, noLostWrites } from './noLostWrites.ts';
 export { onlyConcurrent } from './onlyConcurrent.ts';
 export { onlyWritten } from './onlyWritten.ts';
 export { setFull } from './setFull.ts';
@@ -43,6 +43,8 @@ export interface ObjectOptions {
    * it is). Else replicas may lag behind, and a queue may be out of order.
    */
   readonly isOneCopy?: boolean;
+  /** Whether an unacknowledged write may be read and then rolled back. */
+  readonly mayRollBack?: boolean;
 }
 
 type Makers = readonly ((spec: SequentialSpec, options: ObjectOptions) => Checker)[];

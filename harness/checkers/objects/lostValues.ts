@@ -29,6 +29,14 @@ import { lastChangeBy } from './quiescence.ts';
 import { nodeOf } from './rows.ts';
 import { Silence, silenceReason } from './silence.ts';
 
+/** Counts of keys whose result would mislead for a store that claims to act as a single copy. */
+export interface Caveats {
+  /** Lost according to the final reads, but a node that got no final read returned the write when it was last read. */
+  stillServed?: number;
+  /** Not lost, but only because a write that ended before an acknowledged one started was ordered after it. */
+  reordered?: number;
+}
+
 /** Judges every key by the last reads of all nodes. O(n), and O(n) again for each key that looks suspicious. */
 export function findLostValues(
   history: History,
@@ -36,6 +44,7 @@ export function findLostValues(
   spec: SequentialSpec,
   initial: Json | undefined,
   findings: Findings,
+  caveats: Caveats,
 ): Judged {
   const accesses = accessesOf(history, spec);
   if (!accesses) return notAccesses;
@@ -45,6 +54,7 @@ export function findLostValues(
   let judged = 0;
   for (let key = 0; key < accesses.keyCount; key++)
     if (finder.judge([...membersOfGroup(byKey, key)])) judged++;
+  Object.assign(caveats, finder.caveats);
   return finder.ranOut ? budgetUsedUp : judged;
 }
 
@@ -58,6 +68,7 @@ export function lostIn(findings: Findings): number {
 
 class Finder {
   ranOut = false;
+  readonly caveats: Caveats = {};
   private readonly history: History;
   private readonly accesses: Accesses;
   private readonly initial: number;
@@ -100,9 +111,31 @@ class Finder {
     });
     const lost = verdicts.findIndex((fault) => fault?.kind === 'lost-write');
     const [fault] = verdicts.slice(lost);
-    if (lost !== -1 && fault && verdicts.every((other) => other !== undefined))
+    if (lost !== -1 && fault && verdicts.every((other) => other !== undefined)) {
       this.reportLost(last[lost] ?? 0, fault);
+      if (this.isStillServed(fault.replacing ?? 0, own, last)) this.note('stillServed');
+    } else if (last.every((read) => this.isSuperseded(read, updates))) this.note('reordered');
     return true;
+  }
+
+  private note(caveat: keyof Caveats): void {
+    this.caveats[caveat] = (this.caveats[caveat] ?? 0) + 1;
+  }
+
+  private isStillServed(write: number, own: readonly number[], final: readonly number[]): boolean {
+    const { kind, row, seen, left } = this.accesses;
+    const nodeAt = (at: number): number => nodeOf(this.history, row[at] ?? 0);
+    const lastReads = new Map(own.filter((at) => kind[at] === readAccess).map((at) => [nodeAt(at), at]));
+    for (const read of final) lastReads.delete(nodeAt(read));
+    return [...lastReads.values()].some((read) => seen[read] === left[write]);
+  }
+
+  /** Whether an acknowledged write started after every write of the value that this read returned had ended. */
+  private isSuperseded(read: number, updates: readonly number[]): boolean {
+    const { seen, left, start, end } = this.accesses;
+    const writers = updates.filter((at) => left[at] === seen[read]);
+    const settled = writers.reduce((latest, at) => Math.max(latest, end[at] ?? never), -1);
+    return writers.length > 0 && updates.some((at) => end[at] !== never && (start[at] ?? 0) > settled);
   }
 
   /** The last final read at each node. */

@@ -20,7 +20,7 @@ import { Findings, type Judged } from './findings.ts';
 import { findLostAmounts } from './lostAmounts.ts';
 import { findLostMembers, holdsMembers } from './lostMembers.ts';
 import { findLostMessages } from './lostMessages.ts';
-import { findLostValues, lostIn } from './lostValues.ts';
+import { findLostValues, lostIn, type Caveats } from './lostValues.ts';
 import { hasStocks } from './stocks.ts';
 import { goneNodes, silenceReason } from './silence.ts';
 import { isQueue, queueChecker } from './totalQueue.ts';
@@ -41,11 +41,32 @@ export function noLostWrites(spec: SequentialSpec, options: LostOptions = {}): C
   };
 }
 
+/**
+ * `no-lost-writes` as additional information in a run that checks a single-copy guarantee. Such a run reads each key at
+ * one node only, and its user expects writes to apply in real-time order. Either caveat implies a stale read, so the run's
+ * verdict does not depend on this.
+ */
+export function forSingleCopy(checker: Checker): Checker {
+  return {
+    ...checker,
+    check: (history, budget) => {
+      const verdict = checker.check(history, budget);
+      const { lost, stillServed, reordered, neverWritten } = verdict.stats;
+      if (verdict.valid === true && reordered !== undefined)
+        return undecided('an acknowledged write was overwritten by an older one');
+      if (verdict.valid === false && stillServed === lost && neverWritten === 0)
+        return undecided('a final read missed an acknowledged write, but another node may still have it');
+      return verdict;
+    },
+  };
+}
+
 function check(history: History, budget: Budget, spec: SequentialSpec, options: LostOptions): Verdict {
   if (isQueue(spec)) return checkQueue(history, budget, spec, options);
   if (!budget.spend(history.operations.length)) return undecided(budgetUsedUp);
   const findings = new Findings(history);
-  const judged = find(history, budget, spec, options, findings);
+  const caveats: Caveats = {};
+  const judged = find(history, budget, spec, options, findings, caveats);
   const unread = reportUnread(history, spec, findings);
   if (typeof judged === 'string') findings.leaveOpen(judged);
   else if (judged === 0)
@@ -57,6 +78,7 @@ function check(history: History, budget: Budget, spec: SequentialSpec, options: 
     lost: lostIn(findings),
     neverWritten: findings.count('never-written'),
     unread,
+    ...caveats,
   });
 }
 
@@ -66,11 +88,12 @@ function find(
   spec: SequentialSpec,
   { initial }: LostOptions,
   findings: Findings,
+  caveats: Caveats,
 ): Judged {
   if (hasStocks(spec)) return findLostAmounts(history, spec, initial, findings);
   if (spec.name === logSpec.name) return findLostMessages(history, budget, spec, findings);
   if (holdsMembers(spec)) return findLostMembers(history, budget, spec, findings);
-  return findLostValues(history, budget, spec, initial, findings);
+  return findLostValues(history, budget, spec, initial, findings, caveats);
 }
 
 /** A queue loses elements that were acknowledged, never came out, and were not there when it was found empty. */

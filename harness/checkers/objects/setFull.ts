@@ -20,14 +20,12 @@ import type { Findings } from './findings.ts';
 import { Latencies } from './latencies.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
-import { reportElements, type Tally } from './setReport.ts';
+import { reportElements, type SetRules, type Tally } from './setReport.ts';
 import type { Fates } from './fates.ts';
 
-export interface SetOptions {
+export interface SetOptions extends SetRules {
   /** The elements before the first operation. */
   readonly initial?: Json;
-  /** Whether reads must show what was known before they began, as those of linearizable sets do. */
-  readonly linearizable?: boolean;
 }
 
 /** Judges sets that are added to, removed from and read. O(elements read), near enough. */
@@ -58,7 +56,7 @@ function check(
   for (const rows of rowsByKey(history, spec)) {
     const fates: Fates | string = elementFates(history, rows, spec, budget, options.initial ?? null);
     if (typeof fates === 'string') findings.leaveOpen(fates);
-    else reportElements(history, fates, findings, tally, options.linearizable ?? false);
+    else reportElements(history, fates, findings, tally, options);
   }
   if (tally.missing > 0) findings.leaveOpen(missingReason(tally.missing));
   if (tally.stable + tally.removed === 0)

@@ -8,6 +8,13 @@ import type { Findings } from './findings.ts';
 import type { Latencies } from './latencies.ts';
 import type { Fates } from './fates.ts';
 
+export interface SetRules {
+  /** Whether reads must show what was known before they began, as those of linearizable sets do. */
+  readonly linearizable?: boolean;
+  /** Whether an add that was never acknowledged may be read and then rolled back, which `no-lost-writes` alone allows. */
+  readonly mayRollBack?: boolean;
+}
+
 /** Counts over all sets of a history. */
 export interface Tally {
   attempts: number;
@@ -29,7 +36,7 @@ export function reportElements(
   fates: Fates,
   findings: Findings,
   tally: Tally,
-  isLinearizable: boolean,
+  rules: SetRules,
 ): void {
   for (let id = fates.elements.size - 1; id >= fates.length; id--)
     reportPhantom(fates, findings, fates.strangers[id - fates.length] ?? 0, id);
@@ -40,8 +47,8 @@ export function reportElements(
     tally.attempts++;
     if (fates.removeRow[id] !== noRow) {
       tally.removed++;
-      reportResurrected(history, fates, findings, id, isLinearizable);
-    } else reportKept(history, fates, findings, tally, id, isLinearizable);
+      reportResurrected(history, fates, findings, id, rules.linearizable === true);
+    } else reportKept(history, fates, findings, tally, id, rules);
   }
 }
 
@@ -107,7 +114,7 @@ function reportKept(
   findings: Findings,
   tally: Tally,
   id: number,
-  isLinearizable: boolean,
+  { linearizable: isLinearizable = false, mayRollBack = false }: SetRules,
 ): void {
   const { operations, events } = history;
   const shown = fates.lastShownRow[id] ?? noRow;
@@ -125,7 +132,7 @@ function reportKept(
     if (!isMissedKnown) return;
     tally.stale++;
     if (isLinearizable) reportMissed('stale', fates, findings, id, knownAt);
-  } else if (!isMissedKnown) tally.neverRead++;
+  } else if (!isMissedKnown || (mayRollBack && fates.ackedAt[id] === never)) tally.neverRead++;
   else if (isLinearizable || (fates.lastFinalRows.length > 0 && fates.shownFinally[id] === 0)) {
     tally.lostLatencies.add(timeOf(knownAt), shown === noRow ? 0 : timeOf(operations.start[shown] ?? 0));
     reportMissed('lost', fates, findings, id, knownAt);
