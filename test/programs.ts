@@ -3,7 +3,13 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 /** Debian's names of the packages that programs are in. */
-const packages = { python3: 'python3', cc: 'gcc libc6-dev', sbatch: 'slurm-wlm' } as const;
+const packages = {
+  'redis-server': 'redis-server',
+  etcd: 'etcd-server',
+  python3: 'python3',
+  cc: 'gcc libc6-dev',
+  sbatch: 'slurm-wlm',
+} as const;
 
 /** What is lacking of a program, and how that is mended; empty where it is there. */
 export function lackingProgram(program: keyof typeof packages): readonly string[] {

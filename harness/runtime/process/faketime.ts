@@ -4,15 +4,17 @@
  * This works only on Linux, and not for Go or statically linked programs, which bypass the C library.
  */
 import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
+import { orElse } from '../../contract/orElse.ts';
+import { membersOf, readProc } from './supervisor/processGroup.ts';
 
 /** Part of the library's path on every distribution. */
-export const faketimeName = 'libfaketime';
+const faketimeName = 'libfaketime';
 
 /** Install locations on Debian and Fedora. The multi-threaded build is preferred. */
 const places = [
@@ -70,7 +72,38 @@ export async function prepareFaketime(folder: string): Promise<string> {
   } catch (error) {
     throw new HarnessError(`${sourceFile()} could not be compiled: ${(error as Error).message}`);
   }
-  return `${ours}:${library}`;
+  // jemalloc and libfaketime each call the other while they initialize. Naming the C library keeps its own malloc.
+  return `${ours}:${library}:libc.so.6`;
+}
+
+/** Why clock faults do not reach some process of this group; null if they reach all. */
+export function whyClockIgnored(group: number, node: string): string | null {
+  const members = membersOf(group);
+  if (members.some((id) => orElse(() => isGoProgram(`/proc/${id}/exe`), false)))
+    return `${node} runs a Go program, which reads the clock without the C library, so clock faults do not affect it`;
+  // A process that has just exited has no mappings.
+  const mappings = members.map((id) => readProc(id, 'maps') ?? '');
+  if (mappings.every((maps) => maps === '' || maps.includes(faketimeName))) return null;
+  return `some processes of ${node} run without libfaketime, so clock faults do not affect them: statically linked programs cannot load it`;
+}
+
+/** Looks for Go's section in the section names of a 64-bit ELF file; the offsets are those of elf(5). */
+export function isGoProgram(path: string): boolean {
+  const file = openSync(path, 'r');
+  const read = (position: bigint, length: number): Buffer => {
+    const bytes = Buffer.alloc(length);
+    readSync(file, bytes, 0, length, position);
+    return bytes;
+  };
+  try {
+    const header = read(0n, 64);
+    if (header.toString('latin1', 0, 5) !== '\x7fELF\x02') return false;
+    const offset = BigInt(header.readUInt16LE(58) * header.readUInt16LE(62));
+    const names = read(header.readBigUInt64LE(40) + offset, 64);
+    return read(names.readBigUInt64LE(24), names.readUInt16LE(32)).includes('.go.buildinfo\0');
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** What a program under libfaketime makes for its children, and leaves behind when it is killed. */

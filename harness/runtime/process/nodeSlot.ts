@@ -11,7 +11,7 @@ import { HarnessError } from '../../contract/exit.ts';
 import type { Damage } from '../../contract/world.ts';
 import { shellCommand } from '../../contract/shellQuote.ts';
 import { damageJournal, unsyncedBytes } from './damage.ts';
-import { faketimeName } from './faketime.ts';
+import { whyClockIgnored } from './faketime.ts';
 import { freePort } from './freePort.ts';
 import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
@@ -21,7 +21,7 @@ import { accepts, acceptsWithin, describeNeverReady, NotStarted } from './readin
 import { spawnHint } from './spawnHint.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
 import { nodeVariable } from './supervisor/marked.ts';
-import { hasMapped, within } from './supervisor/processGroup.ts';
+import { within } from './supervisor/processGroup.ts';
 import type { SupervisorClient } from './supervisorClient.ts';
 import { tailOf } from './tailOf.ts';
 
@@ -171,17 +171,10 @@ export class NodeSlot {
       const program = this.options.program(this.place);
       this.clock.want(offsetMs, program);
       if (this.state === 'up') await this.clock.settle(this.place);
-      if (this.isUp && offsetMs !== 0 && typeof program.clock === 'object') this.checkPreloaded();
+      if (!this.isUp || offsetMs === 0 || typeof program.clock !== 'object') return;
+      const why = whyClockIgnored(this.group, this.place.node);
+      if (why !== null) throw new Error(why);
     });
-  }
-
-  /** Programs that bypass the C library ignore libfaketime. */
-  private checkPreloaded(): void {
-    if (hasMapped(this.group, faketimeName)) return;
-    throw new Error(
-      `some processes of ${this.place.node} run without libfaketime, so clock faults do not affect them: ` +
-        'statically linked programs, such as Go binaries, cannot load it',
-    );
   }
 
   /** Records an exit. Returns whether it was unexpected. */
@@ -296,6 +289,7 @@ export class NodeSlot {
             : { text: this.stderrTail, file: errors },
         portTrouble: portTrouble(this.stderrTail, port, this.options.network?.tablesOf(node)),
         listensOn,
+        isUnderFaketime: typeof program.clock === 'object',
       }),
     );
   }

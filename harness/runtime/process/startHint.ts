@@ -16,6 +16,7 @@ export interface Unready {
   readonly portTrouble: PortTrouble;
   /** The ports on which it listens. */
   readonly listensOn: readonly number[];
+  readonly isUnderFaketime?: boolean;
 }
 
 /** Common mistakes, recognized by the interpreter's error message. */
@@ -47,10 +48,14 @@ function noFile(name: string): string {
   return `${name} does not exist in the working directory: check the file name in "run"`;
 }
 
-export function startHint({ place, exit, printed, portTrouble, listensOn }: Unready): string {
+export function startHint(unready: Unready): string {
+  const { place, exit, printed, portTrouble, listensOn, isUnderFaketime = false } = unready;
   const { host, port } = place;
   const ofPort = portHint(portTrouble, port);
   if (ofPort !== null) return ofPort;
+  const isSuspect = exit === null ? listensOn.length === 0 : printed.text.includes('libfaketime');
+  if (isUnderFaketime && isSuspect)
+    return 'clock faults preload libfaketime, and some programs hang or crash with it: try again without the clock fault';
   if (exit?.code === 0)
     return 'the command must stay in the foreground until it is stopped; do not start the server in the background';
   if (exit !== null)

@@ -78,13 +78,6 @@ export function isGroupStopped(group: number): boolean {
   return statesOfGroup(group)?.every(isStoppedState) ?? true;
 }
 
-/** Whether every live member has mapped a file whose path contains `name`. Assumed true without /proc. */
-export function hasMapped(group: number, name: string): boolean {
-  return membersOf(group)
-    .map((processId) => readProc(processId, 'maps') ?? '')
-    .every((maps) => maps === '' || maps.includes(name));
-}
-
 /** The inodes of the group's open sockets; empty without /proc. */
 export function socketsOf(group: number): ReadonlySet<string> {
   return new Set(membersOf(group).flatMap(openSockets));
@@ -113,7 +106,7 @@ function isStoppedState(state: string): boolean {
   return 'TtZX'.includes(state);
 }
 
-function membersOf(group: number): readonly number[] {
+export function membersOf(group: number): readonly number[] {
   return processIds().filter((id) => stateOf(id)?.group === group);
 }
 

@@ -4,7 +4,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { lackingForFaketime, prepareFaketime } from '../../../../harness/runtime/process/faketime.ts';
+import { findProgram } from '../../../../harness/runtime/netns/systemPath.ts';
+import {
+  isGoProgram,
+  lackingForFaketime,
+  prepareFaketime,
+} from '../../../../harness/runtime/process/faketime.ts';
 import { NodeClock } from '../../../../harness/runtime/process/nodeClock.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { lackingProgram, needs } from '../../../programs.ts';
@@ -172,6 +177,19 @@ describe('under libfaketime', function () {
   it('and programs in Node', async function () {
     needs(this, lackingForFaketime());
     await mustWait(process.execPath, written('waits.cjs', waitsInNode));
+  });
+
+  it('a program that uses jemalloc starts', async function () {
+    needs(this, [...lackingForFaketime(), ...lackingProgram('redis-server')]);
+    const program = { clock: { preload: await prepareFaketime(folder) } };
+    const env = { ...process.env, ...new NodeClock(folder).environment(program) };
+    assert.match(execFileSync('redis-server', ['--version'], { env, timeout: 50_000 }).toString(), /v=\d/);
+  });
+
+  it('a Go program is recognized, even if it is linked dynamically', function () {
+    needs(this, lackingProgram('etcd'));
+    const programs = [findProgram('etcd') ?? '', process.execPath, written('script', '#!/bin/sh')];
+    assert.deepEqual(programs.map(isGoProgram), [true, false, false]);
   });
 
   it('nothing is preloaded from a path that the loader would take for two', async function () {

@@ -73,3 +73,10 @@ describe('what to do about a program that does not start', () => {
     child.kill('SIGKILL');
   });
 });
+
+describe('a node that hangs under libfaketime', () => {
+  it('is not told to check its port, unless it listens on another', () => {
+    assert.match(failed({ isUnderFaketime: true }), /without the clock fault/);
+    assert.match(failed({ isUnderFaketime: true, listensOn: [80] }), /must use the port/);
+  });
+});
