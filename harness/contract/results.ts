@@ -7,7 +7,7 @@ import type { Validity, Verdict } from './verdict.ts';
 export interface FaultReport {
   /** Entries that started. */
   readonly injected: number;
-  /** Entries whose target did not exist. */
+  /** Entries whose target did not exist, or whose actions all failed. */
   readonly unavailable: number;
   readonly activeMs: number;
   /** Entries that hit the node which led at that moment. */

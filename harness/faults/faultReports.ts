@@ -79,11 +79,35 @@ export function faultWarnings(
   return warnings;
 }
 
-/** Why the first entry of a fault did not find what it was aimed at. */
+/** Why the first entry of a fault was not injected. */
 function whyUnavailable(history: readonly Op[], fault: string): string {
-  const { value } = history.find(({ f }) => f === `unavailable-${fault}`) ?? { value: null };
-  const { why } = fieldsOf(value);
-  return why === undefined ? 'its targets did not exist' : textOf(why);
+  const first = history.find((op) => attemptOf(op)?.fault === fault);
+  return (first && attemptOf(first)?.failure) ?? noTargets;
+}
+
+/** Why a run in which faults were due tested none of them; undefined if one was injected, or none was due. */
+export function whyFaultless(nemesisEvents: readonly Op[]): string | undefined {
+  const attempts = nemesisEvents.flatMap((op) => attemptOf(op) ?? []);
+  if (attempts.length === 0 || attempts.some(({ failure }) => failure === undefined)) return undefined;
+  const reasons = new Set(attempts.map(({ fault, failure }) => `${fault}: ${failure}`));
+  return `none of the scheduled faults could be injected (${[...reasons].slice(0, reasonsMax).join('; ')})`;
+}
+
+const noTargets = 'its targets did not exist';
+const reasonsMax = 3;
+
+/** The attempt to start a fault that an event records. It failed if it had no target or all its actions failed. */
+function attemptOf({
+  process,
+  f,
+  value,
+}: Op): { readonly fault: string; readonly failure?: string } | undefined {
+  const [, verb, fault] = (process === 'nemesis' && /^(start|unavailable)-(.+)$/.exec(f)) || [];
+  if (fault === undefined) return undefined;
+  const { why = noTargets, changed, problems } = fieldsOf(value);
+  if (verb === 'unavailable') return { fault, failure: textOf(why) };
+  if (changed !== false || !Array.isArray(problems)) return { fault };
+  return { fault, failure: textOf((problems as readonly Json[])[0]).replace(`${fault}: `, '') };
 }
 
 /** A node ended, and nobody had killed it. */
@@ -124,7 +148,7 @@ function onNemesis(tallies: ReadonlyMap<string, Tally>, op: Op, isWaiting: boole
   if (tally === undefined) return;
   const fields = fieldsOf(op.value);
   const entry = Number(fields['entry']);
-  if (verb === 'unavailable') {
+  if (attemptOf(op)?.failure !== undefined) {
     tally.unavailable++;
   } else if (verb === 'start') {
     tally.injected++;

@@ -3,9 +3,13 @@ import type { Claim, Guarantee } from '../../nodes/kernel/model.ts';
 import { guarantees } from '../../nodes/kernel/model.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { expectations } from '../checkers/expectations.ts';
-import { unlessUnread } from '../checkers/objects/index.ts';
+import { forSingleCopy, unlessUnread } from '../checkers/objects/index.ts';
 import { stats } from '../checkers/stats.ts';
+import type { Op } from '../contract/event.ts';
+import { whyFaultless } from '../faults/faultReports.ts';
 import type { Workload } from '../generator/workload.ts';
+import { nemesisProcess } from '../history/columns/events.ts';
+import type { History } from '../history/columns/history.ts';
 import { specNamed } from '../specs/index.ts';
 import { implies, measuresOf } from '../verdict/levels.ts';
 import type { CheckPlan } from '../verdict/checkPlan.ts';
@@ -28,9 +32,13 @@ export function claimQuestion(workload: JudgingWorkload, claim: Claim, asked: Gu
     checker && spec && implies(level, 'no-lost-writes') && workload.checker('no-lost-writes')
       ? unlessUnread(checker, spec)
       : checker;
+  const isLossExtra = !levels.includes('no-lost-writes') && levels.some((level) => implies(level, 'regular'));
   return {
     levels,
-    checkerOf: (level) => (isBlind(level) ? null : asClaimed(level, workload.checker(level))),
+    checkerOf: (level) => {
+      const checker = isBlind(level) ? null : asClaimed(level, workload.checker(level));
+      return checker && level === 'no-lost-writes' && isLossExtra ? forSingleCopy(checker) : checker;
+    },
     whyNot: () => whyNot(workload),
     always: [stats, ...workload.always, ...entailed],
     measures: spec ? measuresOf({ spec }) : [],
@@ -39,6 +47,15 @@ export function claimQuestion(workload: JudgingWorkload, claim: Claim, asked: Gu
       asked === null &&
       !workload.always.includes(expectations) && { nothing: 'no guarantee is claimed, so none was checked' }),
   };
+}
+
+/** A run that could inject none of its faults has not tested what it was meant to, so it is unknown at best. */
+export function requiringFaults(plan: CheckPlan, history: History): CheckPlan {
+  const events: Op[] = [];
+  for (let index = 0; index <= history.lastNemesisEvent; index++)
+    if (history.events.process[index] === nemesisProcess) events.push(history.op(index));
+  const nothing = plan.nothing ?? whyFaultless(events);
+  return nothing === undefined ? plan : { ...plan, nothing };
 }
 
 function whyNot({ name, checker }: JudgingWorkload): string {

@@ -16,7 +16,7 @@ import { History } from '../history/columns/history.ts';
 import { specNamed } from '../specs/index.ts';
 import { judgeHistory } from '../verdict/judgeHistory.ts';
 import { claimCheckers } from './claimCheckers.ts';
-import { claimQuestion, type JudgingWorkload } from './claimQuestion.ts';
+import { claimQuestion, requiringFaults, type JudgingWorkload } from './claimQuestion.ts';
 import { figuresOf, isUnchanged } from './headlines.ts';
 import { reproLine, type ModelDefaults } from './repro.ts';
 import { roamingWarnings } from './sessions.ts';
@@ -42,18 +42,22 @@ export interface JudgeInput {
 export function judge(input: JudgeInput): Results {
   const { config, claim, workload, budget, isBrief = false } = input;
   const history = History.of(input.history);
-  const question = claimQuestion(workload, claim, config.guarantee);
+  const claimed = claimQuestion(workload, claim, config.guarantee);
+  // A simulation reports no faults per seed: it is the campaign that must cover them.
+  const question = Object.keys(input.faults).length > 0 ? requiringFaults(claimed, history) : claimed;
   const { valid, levels, checkers, deciding } = judgeHistory(history, question, {
     budget,
     ...(isBrief
       ? { strongest: 'never', measured: 'never', minimisedMax: 1 }
       : { strongest: 'extra', measured: 'always' }),
   });
+  // Missing faults take nothing away from a violation.
+  const { nothing } = valid === false ? claimed : question;
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
   return {
     valid,
     reasons: [
-      ...(question.nothing === undefined ? [] : [question.nothing]),
+      ...(nothing === undefined ? [] : [nothing]),
       ...deciding.flatMap((name) => reasonOf(name, checkers.get(name))),
     ],
     model: config.model,

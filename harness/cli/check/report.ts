@@ -55,6 +55,7 @@ export function describeFile(checked: CheckedFile): string {
 function reasonsOf({ row, input, judgement, isStrongestRequested }: CheckedFile): readonly string[] {
   const { checkers, deciding, levels } = judgement;
   const lines = [...whatHappened(input, judgement)];
+  if (row.valid === 'unknown' && input.plan.nothing !== undefined) lines.push(`  ${input.plan.nothing}`);
   const printed = new Set<string>();
   const verdicts = deciding.flatMap((name) => {
     const verdict = checkers.get(name);

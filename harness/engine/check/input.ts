@@ -18,6 +18,7 @@ import { readProblem } from '../../run/runFolder.ts';
 import { counter } from '../../specs/counter.ts';
 import { specs, whyNotInitial } from '../../specs/index.ts';
 import { queue } from '../../specs/queue.ts';
+import { requiringFaults } from '../../run/claimQuestion.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { stack } from '../../specs/stack.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
@@ -101,6 +102,7 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
     flags.spec === undefined ? undefined : shapeMismatch(history, spec, flags.initial ?? null);
   const unwritten =
     run === undefined && flags.initial === undefined ? unwrittenValue(history, spec) : undefined;
+  const plan = planFor(run, flags, spec, final !== undefined);
   return {
     file: path,
     format,
@@ -112,7 +114,7 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
       ...(final === undefined ? [] : [`${path}: ${finalReadsWarning}`]),
     ],
     spec,
-    plan: planFor(run, flags, spec, final !== undefined),
+    plan: run === undefined ? plan : requiringFaults(plan, history),
     isStartKnown: (run !== undefined && flags.spec === undefined) || flags.initial !== undefined,
     ...(unwritten === undefined ? {} : { unwritten }),
     hasOwnUnit,
