@@ -22,42 +22,51 @@ export interface Suited {
 /** Who has none says so. */
 const offeredUsual: readonly ActionKind[] = ['cas'];
 
+/** A requirement of a test that a program does not meet. */
+export type Mismatch =
+  | { readonly kind: 'model' | 'deduplication' }
+  | { readonly kind: 'operation' | 'guarantee' | 'fault'; readonly name: string }
+  | { readonly kind: 'option'; readonly name: string; readonly value: string | number }
+  | { readonly kind: 'nodes'; readonly count: number };
+
 /**
- * The tests that a program has to pass: they are about what it claims, and need nothing but operations that it has for sure,
- * options as they are, and faults that it survives.
+ * The tests that a program has to pass: they check what it claims, and need only operations that it certainly has, its own
+ * options, and faults that it survives.
  */
-export function testsFor({
-  model,
-  options,
-  nodes,
-  profile,
-  offered = offeredUsual,
-}: Suited): readonly DirectedTest[] {
-  // A data type says by itself which operations it has.
-  const usual =
+export function testsFor(program: Suited): readonly DirectedTest[] {
+  return directedTests.filter((test) => mismatches(test, program).length === 0);
+}
+
+/** Why a test does not apply to a program, the most basic reason first; empty if it applies. */
+export function mismatches(
+  test: DirectedTest,
+  { model, options, nodes, profile, offered = offeredUsual }: Suited,
+): readonly Mismatch[] {
+  const { models, level = 'none', nodesMin = nodesUsual } = test;
+  if (!models.includes(model.name)) return [{ kind: 'model' }];
+  // A data type defines its own operations.
+  const standard =
     options['type'] === undefined
       ? (workloadNamed(model.workloads[0] ?? '')?.needs.flat() ?? [])
       : (Object.keys(profile.operations) as ActionKind[]);
   const service = serviceOf(profile);
-  const { guarantees } = model.claim(options);
+  const known = new Set([...standard, ...offered].filter((kind) => service.knows(kind)));
   const survived = survivedBy(model, options);
-  const known = new Set([...usual, ...offered].filter((kind) => service.knows(kind)));
   const { deduplicates } = model;
   const isRepeatable = typeof deduplicates === 'function' ? deduplicates(options) : deduplicates;
-  return directedTests.filter((test) => {
-    const { models, level, nodesMin = nodesUsual } = test;
-    const needed = Object.entries(neededOptions(test, model));
-    const sized = model.sized?.({ ...options, ...Object.fromEntries(needed) }, nodes) ?? {};
-    return (
-      models.includes(model.name) &&
-      nodes >= nodesMin &&
-      (level === undefined || level === 'none' || guarantees.some((claimed) => implies(claimed, level))) &&
-      needed.every(([name, value]) => options[name] === (sized[name] ?? value)) &&
-      faultsIn(test).every((fault) => survived.includes(fault)) &&
-      (isRepeatable || !repeats(test)) &&
-      kindsIn(test, service).every((kind) => known.has(kind))
-    );
-  });
+  const needed = neededOptions(test, model);
+  const sized = model.sized?.({ ...options, ...needed }, Math.max(nodes, nodesMin)) ?? {};
+  const found: Mismatch[] = [];
+  for (const [name, value] of Object.entries(needed))
+    if (options[name] !== (sized[name] ?? value))
+      found.push({ kind: 'option', name, value: sized[name] ?? value });
+  for (const name of kindsIn(test, service)) if (!known.has(name)) found.push({ kind: 'operation', name });
+  if (nodes < nodesMin) found.push({ kind: 'nodes', count: nodesMin });
+  if (level !== 'none' && !model.claim(options).guarantees.some((claimed) => implies(claimed, level)))
+    found.push({ kind: 'guarantee', name: level });
+  for (const name of faultsIn(test)) if (!survived.includes(name)) found.push({ kind: 'fault', name });
+  if (repeats(test) && !isRepeatable) found.push({ kind: 'deduplication' });
+  return found;
 }
 
 /** The options that a test needs of this model. */
