@@ -110,7 +110,9 @@ export class Script implements Lead {
       nodes,
       value: this.asWritten(value),
       until: until === undefined ? undefined : this.asWritten(until),
-      deadlineNs: port.inMs(until === undefined ? this.patienceMs : this.exchangeMs),
+      deadlineNs: port.inMs(
+        until === undefined || step.expect === 'answer' ? this.patienceMs : this.exchangeMs,
+      ),
       invoke: (attempt) => {
         // Sessions stay with one node, so each node has threads of its own.
         const index = entrances.indexOf(by === undefined ? attempt.node : this.entranceOf(by));

@@ -15,7 +15,8 @@ export const anyStoreTests: readonly DirectedTest[] = [
     // No number that a program answers before it stores anything.
     steps: [
       { ask: 'write', value: 17, at: 1, expect: 'answer', since: 'all nodes were up' },
-      { ask: 'read', at: 1, expect: 'answer', since: 'all nodes were up' },
+      // A write that shows late is a matter for other tests.
+      { ask: 'read', at: 1, until: 17, expect: 'answer', since: 'all nodes were up' },
     ],
   },
   {

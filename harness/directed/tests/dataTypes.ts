@@ -32,7 +32,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
     level: 'none',
     steps: [
       { ask: 'add', key, value: 1, at: 1, expect: 'answer', since: alone },
-      { ask: 'read', key, at: 1, expect: 'answer', since: alone },
+      { ask: 'read', key, at: 1, until: 1, expect: 'answer', since: alone },
     ],
   },
   {
