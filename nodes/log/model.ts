@@ -34,9 +34,15 @@ export function localReadsClaim(isProxied: boolean, converges: Settling): Claim 
     };
   }
   return {
-    guarantees: ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', ...keptByOneLog],
+    guarantees: [
+      'monotonic-reads',
+      'monotonic-writes',
+      'writes-follow-reads',
+      'convergence',
+      ...keptByOneLog,
+    ],
     because:
-      "each node serves reads from a prefix of the log that only grows, even across restarts, but it may lag behind the client's own writes",
+      "each node serves reads from a prefix of the log that only grows, even across restarts, and eventually catches up, but it may lag behind the client's own writes",
     sessions: 'reads-at-one-node',
     converges,
   };

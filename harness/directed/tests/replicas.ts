@@ -17,7 +17,8 @@ export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'missed-while-away',
     mistake: 'never retransmits writes that a replica missed',
-    models: ['eventual', 'causal', 'crdt'],
+    models: ['eventual', 'causal', 'crdt', 'leader-follower'],
+    options: { reads: 'any' },
     workload: 'register',
     level: 'convergence',
     steps: [

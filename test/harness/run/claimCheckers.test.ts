@@ -101,7 +101,7 @@ describe('what a workload shows of a claim', () => {
 
   it('is what a replica has acknowledged itself only where that is claimed: a node of a log may be behind', () => {
     assert(decides('crdt', { type: 'g-counter' }, 'counter').includes('replica-counter-bounds'));
-    assert.deepEqual(decides('raft', { reads: 'follower' }, 'counter'), ['no-lost-writes']);
+    assert.deepEqual(decides('raft', { reads: 'follower' }, 'counter'), ['convergence', 'no-lost-writes']);
     assert(
       !decides('raft', { reads: 'follower', proxy: 'on' }, 'counter').includes('replica-counter-bounds'),
     );

@@ -9,7 +9,13 @@ import { parseOptions } from '../../../nodes/leader-follower/options.ts';
 import { n1 } from './stepper.ts';
 
 const strong = ['linearizable', 'strict-serializable'];
-const perNode = ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', ...keptByOneLog];
+const perNode = [
+  'monotonic-reads',
+  'monotonic-writes',
+  'writes-follow-reads',
+  'convergence',
+  ...keptByOneLog,
+];
 
 describe('the leader-follower model', () => {
   for (const [failover, acks, reads, guarantees] of [

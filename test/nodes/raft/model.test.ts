@@ -11,7 +11,10 @@ describe('the raft model', () => {
     ['read-index', ['linearizable', 'strict-serializable']],
     ['lease', ['linearizable', 'strict-serializable']],
     ['leader', ['sequential', 'ccv', ...keptByOneLog]],
-    ['follower', ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', ...keptByOneLog]],
+    [
+      'follower',
+      ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', 'convergence', ...keptByOneLog],
+    ],
   ] as const) {
     it(`claims ${guarantees.join(', ')} with reads=${reads}, with and without check-quorum`, () => {
       for (const checkQuorum of ['on', 'off']) {

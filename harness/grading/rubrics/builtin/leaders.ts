@@ -52,7 +52,7 @@ const ofLeaders: readonly RubricItem[] = [
   },
 ];
 
-const rubricOf = (model: string, title: Text): Rubric => ({
+const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
   version: 1,
   title,
   model,
@@ -68,12 +68,13 @@ const rubricOf = (model: string, title: Text): Rubric => ({
       'lock-forgotten',
       'queue-forgotten',
     ),
-    underFaults(15),
+    faults,
   ],
 });
 
-export const raft = rubricOf('raft', 'Raft');
-export const leaderFollower = rubricOf('leader-follower', {
-  en: 'Leader-follower replication',
-  es: 'Líder y seguidores',
-});
+export const raft = rubricOf('raft', 'Raft', underFaults(15));
+export const leaderFollower = rubricOf(
+  'leader-follower',
+  { en: 'Leader-follower replication', es: 'Líder y seguidores' },
+  { ...underFaults(15), tests: ['missed-while-away'] },
+);
