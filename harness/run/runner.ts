@@ -9,8 +9,10 @@
  * reports give the same commands.
  */
 import type { Settling } from '../../nodes/kernel/model.ts';
+import type { NodeId } from '../../nodes/kernel/ids.ts';
 import { createPrng } from '../../nodes/kernel/prng.ts';
 import { rosterOf } from '../../nodes/kernel/roster.ts';
+import { proxyEvent } from '../checkers/objects/behindProxy.ts';
 import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
@@ -31,6 +33,8 @@ export class Runner implements Run {
   private readonly timings: RunTimings;
   /** How long replicas are given to agree, if that is judged. */
   private readonly settling: Settling | undefined;
+  /** The proxy, if clients have only one. */
+  private readonly onlyProxy: NodeId | undefined;
   private readonly port = new WorldPort();
   private readonly clients: ClientPool;
   private readonly faults: FaultInjection;
@@ -57,6 +61,7 @@ export class Runner implements Run {
     this.config = config;
     this.timings = { ...timingsDefault, ...options.timings };
     this.settling = settlingFor(claim, config.guarantee);
+    this.onlyProxy = fronts.length === 1 ? fronts[0] : undefined;
     this.requests = requests;
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
     this.clients = new ClientPool({
@@ -244,6 +249,8 @@ export class Runner implements Run {
     for (const event of this.recovery.events) clients.recordNemesis(event, port.nowNs);
     if (this.recoveryOverdue && clients.succeeded === 0) return this.finish();
     if (this.lead?.readsAll === true && this.settling === undefined) return this.finish();
+    if (this.onlyProxy !== undefined && this.settling !== undefined)
+      clients.recordNemesis(proxyEvent(this.onlyProxy), port.nowNs);
     this.phase = 'final-reads';
     const answerMs = this.timings.finalReadsTimeoutMs;
     const endNs = port.inMs(answerMs + (this.settling?.deadlineMs ?? 0));

@@ -35,6 +35,10 @@ const verdicts: Catalog = [
   ['{a} ({1} failed, {2} unknown) {c} <b>', '{a} ({1} fallidas, {2} desconocidas), <b>'],
   ['{a} ({1} failed, {2} unknown)', '{a} ({1} fallidas, {2} desconocidas)'],
   ['{c}: the check ran out of budget{a}', '{c}: se agotó el presupuesto de cálculo de la comprobación'],
+  [
+    '{c}: too few final reads through the proxy returned the same value',
+    '{c}: muy pocas lecturas finales a través del proxy devolvieron el mismo valor',
+  ],
   ['{c}: the search reached its memory limit', '{c}: la búsqueda alcanzó su límite de memoria'],
   ['{c}: unknown, with no reason given', '{c}: resultado desconocido, sin motivo indicado'],
   [

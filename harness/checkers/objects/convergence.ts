@@ -7,6 +7,8 @@
  * node answered, that nobody changed its mind; and if they would show that to somebody who sees a single copy, too:
  * each round in which two answers were given takes a change of that copy, and only operations without a response can
  * have made one. Hence more rounds than those, and two at least. Everything else is undecided.
+ *
+ * A single proxy hides which node responded, so its successive responses are compared instead (behindProxy.ts).
  */
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -16,6 +18,7 @@ import { appendTo } from '../graph/groups.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { AnswerNames } from './answerNames.ts';
 import { described } from './answers.ts';
+import { compareBehindProxy, isBehindProxy, type Alternating } from './behindProxy.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { quiescenceOf } from './quiescence.ts';
@@ -48,15 +51,19 @@ function check(
   const gone = goneNodes(history);
   if (gone.length > 0) findings.leaveOpen(silenceReason(gone));
   const names = new AnswerNames(history, spec);
+  const isProxied = isBehindProxy(history);
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
     const { finalReads, openUpdates } = quiescenceOf(history, rows, spec);
     for (const reads of byRequest(history, finalReads)) {
       const nodes = new Set(reads.map((row) => nodeOf(history, row)));
-      if (nodes.size < 2) continue;
+      if (nodes.size < 2 && !isProxied) continue;
       if (!budget.spend(reads.length)) return budgetUsedUp;
       stats.compared++;
-      const outcome = compare(history, names, reads, { nodes: nodes.size, openUpdates, rounds });
+      const outcome =
+        nodes.size < 2
+          ? compareBehindProxy(history, names, reads, openUpdates)
+          : compare(history, names, reads, { nodes: nodes.size, openUpdates, rounds });
       if (outcome.kind === 'agreed') stats.agreed++;
       else if (outcome.kind === 'undecided') {
         stats.undecided++;
@@ -83,7 +90,8 @@ type Outcome =
   | { readonly kind: 'agreed' }
   | { readonly kind: 'undecided'; readonly reason: string }
   /** The last reads of two nodes that disagree, after so many rounds without a change. */
-  | { readonly kind: 'diverged'; readonly reads: readonly [number, number]; readonly rounds: number };
+  | { readonly kind: 'diverged'; readonly reads: readonly [number, number]; readonly rounds: number }
+  | Alternating;
 
 interface Setting {
   readonly nodes: number;
@@ -158,10 +166,15 @@ function undecidedReason(
 function report(
   history: History,
   findings: Findings,
-  { reads, rounds }: Extract<Outcome, { readonly kind: 'diverged' }>,
+  outcome: Extract<Outcome, { readonly kind: 'diverged' | 'alternating' }>,
 ): void {
+  const { reads } = outcome;
   findings.add('diverged', reads, (one, other) => {
     const [a, b] = reads.map((row) => described(history.operation(row).completion?.value ?? null));
-    return `after the last update, ${one} returned ${a} but ${other} returned ${b}, and no node changed its value in ${rounds} rounds of reads`;
+    const proof =
+      outcome.kind === 'diverged'
+        ? `no node changed its value in ${outcome.rounds} rounds of reads`
+        : `the proxy's response changed ${outcome.changes} times after the replicas had had time to converge`;
+    return `after the last update, ${one} returned ${a} but ${other} returned ${b}, and ${proof}`;
   });
 }

@@ -161,7 +161,7 @@ export function submissionWarnings(
         ]),
     ...(proxiesOf(manifest) === 1 && claimed.includes('convergence')
       ? [
-          'convergence cannot be checked through a single proxy, which hides the nodes behind it. Set "count": 2 in "proxy"',
+          'convergence was checked only on the nodes that the single proxy reads from. "count": 2 in "proxy" may reach more of them',
         ]
       : []),
     ...(manifest.durable === false && killed.length > 0
