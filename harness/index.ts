@@ -28,6 +28,7 @@ export type {
   Operations,
   Status,
 } from './contract/clientDefinition.ts';
+export type { Adapter, AdapterNode } from './contract/adapter.ts';
 export { NotApplied, Rejected } from './contract/definiteErrors.ts';
 export type { RunProgress, RunResult, RunTestOptions } from './contract/runOptions.ts';
 export { runTest } from './engine/runTest.ts';

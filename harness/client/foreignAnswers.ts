@@ -55,9 +55,20 @@ export function meaningOfDone(body: Json): AnswerMeaning | 'mismatch' | null {
   return soundsFailed(body) || saysNo(body, wentWell) ? 'info' : null;
 }
 
+/** Whether a boolean field of this name is true when the request failed. */
+export function isFailureFlag(name: string): boolean {
+  return /^(is|has|es)?((wrong|not?|noes|sin)(leader|lider|primary|master)|err(or)?|fail(ed|ure)?|rejected|redirect(ed)?)$/i.test(
+    name.replaceAll('_', ''),
+  );
+}
+
+export function flagsFailure(body: Json): boolean {
+  return Object.entries(fieldsOf(body)).some(([name, value]) => value === true && isFailureFlag(name));
+}
+
 function soundsFailed(body: Json): boolean {
   return Object.entries(fieldsOf(body)).some(([name, value]) => {
-    if (typeof value !== 'string' || value === '') return value === true && isError.test(name);
+    if (typeof value !== 'string' || value === '') return value === true && isFailureFlag(name);
     return isError.test(name) || (tells.test(name) && soundsBad.test(value));
   });
 }

@@ -34,9 +34,12 @@ export function toWire(
 ): WireRequest {
   const operation = operationOf(profile, action.kind);
   const { path, body } = templatesOf(operation);
-  const fields: Fields = action;
+  const fields: Fields = profile.hasStringValues === true ? withStringValues(action) : action;
   const known: Known = (name) => {
-    if (name.startsWith('context.')) return memberOf(contexts, name.slice('context.'.length));
+    if (name.startsWith('context.')) {
+      const context = name.slice('context.'.length);
+      return memberOf(contexts, context) ?? profile.contexts?.[context]?.initial;
+    }
     if (name.startsWith('option.')) return memberOf(profile.options ?? {}, name.slice('option.'.length));
     return memberOf(fields, name);
   };
@@ -47,6 +50,17 @@ export function toWire(
   if (requestId !== undefined) request.requestId = requestId;
   if (body !== null) request.body = body(known);
   return request;
+}
+
+/** The fields of actions that a program stores without interpreting them, unlike amounts and offsets. */
+export const valueFields: readonly string[] = ['value', 'from', 'to', 'element', 'message', 'owner'];
+
+function withStringValues(action: Fields): Fields {
+  const quoted = ([name, value]: [string, Json]): [string, Json] => [
+    name,
+    typeof value === 'number' && valueFields.includes(name) ? String(value) : value,
+  ];
+  return Object.fromEntries(Object.entries(action).map(quoted));
 }
 
 function memberOf(fields: Fields, name: string): Json | undefined {

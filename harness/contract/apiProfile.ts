@@ -29,6 +29,8 @@ export interface ApiContext {
   readonly field: string;
   /** What is given back where: with requests for the same key, or with all requests of the process. */
   readonly scope: 'key' | 'session';
+  /** Sent until a response has the field. Without it, the request omits the field until then. */
+  readonly initial?: Json;
 }
 
 export interface ApiProfile {
@@ -42,6 +44,8 @@ export interface ApiProfile {
   readonly isOwnProto?: boolean;
   /** A client translates requests into another protocol: a path is the name of what is asked, and nobody sees statuses. */
   readonly isTranslated?: boolean;
+  /** Written values are sent as JSON strings. */
+  readonly hasStringValues?: boolean;
   /** Nothing may be taken from counters. */
   readonly onlyGrows?: boolean;
   /** The model's options, for templates. */

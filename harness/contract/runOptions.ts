@@ -22,6 +22,8 @@ export interface ModelSettings {
 export interface RunSettings extends ModelSettings {
   /** A folder with a submission.json. */
   readonly submission?: string;
+  /** A file to use instead of the folder's submission.json. Its adapter is trusted. */
+  readonly manifest?: string;
   /** JSON that overrides fields of the submission.json. */
   readonly rules?: string;
   /** A built-in database, or the path of a system definition. */

@@ -1,9 +1,12 @@
-/** A program that somebody handed in, as its submission.json describes it. */
+/** A program under test, as its submission.json describes it. */
 import type { OptionValues } from '../../nodes/kernel/model.ts';
 import type { Transport } from '../../nodes/kernel/transport.ts';
 import type { ApiContext, ApiOperation } from './apiProfile.ts';
 
 export type Command = readonly string[];
+
+/** `leader` is the first node, and `nodes` are the others. */
+export type StartGroup = 'proxy' | 'leader' | 'nodes';
 
 /** As in harness/contract/schemas/submission.schema.json. */
 export interface Manifest {
@@ -11,7 +14,7 @@ export interface Manifest {
   readonly model: string;
   readonly nodes?: number;
   readonly transport?: Transport;
-  /** Its own protocol over gRPC: a file in its folder. */
+  /** The .proto file of its own gRPC service. */
   readonly proto?: string;
   readonly durable?: boolean;
   readonly deduplicates?: boolean;
@@ -23,26 +26,36 @@ export interface Manifest {
   readonly proxy?: { readonly count?: number; readonly run: Command };
   readonly stdin?: string;
   readonly ports?: readonly number[];
+  /** Hard-coded host names or IPv4 addresses, in the order of `ports`. */
+  readonly hosts?: readonly string[];
+  readonly startOrder?: readonly StartGroup[];
+  /** All processes run in one working copy. */
+  readonly sharedFolder?: boolean;
   readonly env?: Readonly<Record<string, string>>;
-  /** What differs from the profile of the model; or the name of another one. */
+  /** Overrides for the model's API profile, or the name of another profile. */
   readonly api?: ApiOverrides | string;
+  /** The file of a client adapter, relative to the manifest. */
+  readonly client?: string;
 }
 
-/** A program that somebody handed in. */
 export interface Submission {
-  /** Absolute. */
+  /** The program's folder. Absolute. */
   readonly folder: string;
   readonly manifest: Manifest;
-  /** What somebody else says of it, over what its submission.json says; part of the manifest. */
+  /** The file given to `--manifest`, which replaces the folder's submission.json. Absolute. */
+  readonly manifestFile?: string;
+  /** The fields that `--rules` overrode. `manifest` includes them. */
   readonly rules?: Partial<Manifest>;
 }
 
-/** Every part may be left out, or null. */
+/** Every field may be omitted, or null. */
 export type OperationOverride = { readonly [Part in keyof ApiOperation]?: ApiOperation[Part] | null };
 
 export interface ApiOverrides {
-  /** The name of the profile that is changed, if it is not the model's. */
+  /** The profile to start from, instead of the model's. */
   readonly profile?: string;
+  /** `string` sends written values as JSON strings. */
+  readonly values?: 'number' | 'string';
   readonly operations?: Readonly<Record<string, OperationOverride | null>>;
   readonly contexts?: Readonly<Record<string, ApiContext>>;
   readonly leader?: { readonly method: 'GET'; readonly path: string } | null;

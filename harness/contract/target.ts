@@ -42,13 +42,17 @@ export function describeTarget({ model, submission, system, maelstrom }: TargetC
       defaultNetwork: 'netns',
     };
   if (submission !== undefined) {
-    const { folder, manifest, rules } = submission;
+    const { folder, manifest, manifestFile, rules } = submission;
     return {
       ...reference,
       name: manifest.name,
       facts: [['submission', manifest.name], ...reference.facts],
       resultFields: { submission: manifest.name },
-      flags: [['submission', folder], ...optional('rules', rules && JSON.stringify(rules))],
+      flags: [
+        ['submission', folder],
+        ...optional('manifest', manifestFile),
+        ...optional('rules', rules && JSON.stringify(rules)),
+      ],
       hidesSeed: true,
     };
   }

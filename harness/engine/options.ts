@@ -40,7 +40,7 @@ const texts: Rule = {
 const clients = wholeNumber(runLimits.concurrency);
 
 const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
-  ...{ model: text, bug: text, submission: text, system: text, maelstrom: text, args: texts },
+  ...{ model: text, bug: text, submission: text, manifest: text, system: text, maelstrom: text, args: texts },
   ...{ topology: text, challenge: text, failIf: texts, latency: text, latencyDist: text },
   ...{ workload: text, test: text, schedule: text, network: text, guarantee: text, out: text },
   set: {

@@ -8,6 +8,7 @@ import { faultReports } from '../faults/faultReports.ts';
 import { History } from '../history/columns/history.ts';
 import { failureWarnings } from '../run/failureWarnings.ts';
 import { judge, meaningsOf } from '../run/judgeRun.ts';
+import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { RunFolder } from '../run/runFolder.ts';
 import { linkWarnings } from '../runtime/process/linkReport.ts';
 import { environment } from './environment.ts';
@@ -36,6 +37,7 @@ function check({ target, config, model, workload, profile }: Plan, run: Executio
       ...(target.warnings?.(config) ?? []),
       ...view.warnings,
       ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), output.by),
+      ...unreadWarnings(history, profile),
       ...linkWarnings(linkProbes, (fault) => faults[fault]?.injected ?? 0),
     ],
   });

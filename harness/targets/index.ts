@@ -7,6 +7,7 @@ import type { RunSettings } from '../contract/runOptions.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';
 import { findSubmissionAbove } from './submission/manifestFile.ts';
+import { submissionNetwork } from './submission/network.ts';
 import type { SystemUnderTest } from './systemUnderTest.ts';
 
 interface TargetKind {
@@ -29,7 +30,11 @@ const kinds: readonly TargetKind[] = [
     network: databaseNetwork,
     open: async (name, settings) => (await import('./database/target.ts')).databaseTarget(name, settings),
   },
-  { flag: 'submission', network: linkedNetwork, open: openSubmission },
+  {
+    flag: 'submission',
+    network: (settings) => submissionNetwork(settings.submission ?? '.', settings),
+    open: openSubmission,
+  },
   {
     flag: 'model',
     network: linkedNetwork,
@@ -52,16 +57,20 @@ export async function openTarget(settings: RunSettings): Promise<SystemUnderTest
 
 /** Decided without loading the target, since a user's system definition must be loaded inside the namespaces. */
 export function networkFor(settings: RunSettings): NetworkKind {
-  return select(settings).kind.network(settings);
+  const { kind, value } = select(settings);
+  return kind.network({ ...settings, [kind.flag]: value });
 }
 
 /** With nothing selected, the target is the submission in or above the current folder. */
 function select(settings: RunSettings): { readonly kind: TargetKind; readonly value: string } {
   for (const kind of kinds) {
     const value = settings[kind.flag];
-    if (value !== undefined) return { kind, value };
+    if (value === undefined) continue;
+    if (settings.manifest !== undefined && kind.flag !== 'submission')
+      throw new UsageError(`--manifest describes a submission, and cannot be used with --${kind.flag}`);
+    return { kind, value };
   }
-  const submission = findSubmissionAbove(process.cwd());
+  const submission = settings.manifest === undefined ? findSubmissionAbove(process.cwd()) : '.';
   if (submission !== undefined) return select({ submission });
   throw new UsageError(
     `--model is missing. Choose one of ${namesOf(models)}, or test your own program with --submission DIR, or a database with --system NAME`,
@@ -70,11 +79,12 @@ function select(settings: RunSettings): { readonly kind: TargetKind; readonly va
 
 /** A submission.json declares whether its program speaks Maelstrom's protocol. */
 async function openSubmission(folder: string, settings: RunSettings): Promise<SystemUnderTest> {
-  const forMaelstrom = (await import('./maelstrom/submission.ts')).maelstromSubmissionIn(folder);
+  const { maelstromSubmissionIn } = await import('./maelstrom/submission.ts');
+  const forMaelstrom = settings.manifest === undefined ? maelstromSubmissionIn(folder) : undefined;
   if (forMaelstrom !== undefined)
     return (await import('./maelstrom/target.ts')).maelstromSubmissionTarget(forMaelstrom, settings);
   const { readSubmission, underRules } = await import('./submission/manifest.ts');
-  const declared = readSubmission(folder, models);
+  const declared = readSubmission(folder, models, settings.manifest);
   const submission = settings.rules === undefined ? declared : underRules(declared, settings.rules, models);
-  return (await import('./submission/target.ts')).submissionTarget(submission, settings);
+  return (await import('./submission/target.ts')).openSubmissionTarget(submission, settings);
 }

@@ -93,7 +93,9 @@ function targetsOf(config: BenchConfig): readonly NamedTarget[] {
   }));
   if (config.submission === undefined) return references;
   const submission = readSubmission(config.submission, models);
-  const { name } = submission.manifest;
+  const { name, client } = submission.manifest;
+  if (client !== undefined)
+    throw new UsageError(`${name} uses a client adapter, which bench does not support`);
   if (references.some((reference) => reference.name === name))
     throw new UsageError(
       `the submission has the same name as the model ${name}: rename it in submission.json`,

@@ -7,12 +7,14 @@ import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts
 import type { Submission } from '../../contract/submission.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
+import { requireGradable } from '../../targets/submission/trust.ts';
 import type { TrialOptions } from '../trials/trialOptions.ts';
 
 /** Throws UsageError if the program is missing or its submission.json is invalid. */
 export function programOptions(folder: string, rubric: Rubric, item: RubricItem): TrialOptions {
   const submission = programOf(folder, rubric, item);
   const rules = overrides(submission, rulesFor(rubric, item));
+  requireGradable({ ...submission, rules });
   return {
     submission: submission.folder,
     ...(Object.keys(rules).length > 0 && { rules: JSON.stringify(rules) }),

@@ -13,6 +13,7 @@ import {
 } from '../../../nodes/kernel/wire.ts';
 import { meaningOf } from '../../client/answers.ts';
 import { attemptOutcome, isError, isSuccess, successStatuses } from '../../client/outcome.ts';
+import { valueFields } from '../../client/profile.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { OperationOverride } from '../../contract/submission.ts';
 import type { RawAnswer, WireOutcome } from '../../contract/world.ts';
@@ -26,6 +27,10 @@ export interface Rejection {
   readonly why: string;
   /** True if the mismatch does not depend on earlier writes. */
   readonly isPlain?: boolean;
+  /** True if a program that is still electing its first leader may respond like this too. */
+  readonly mayBeStarting?: boolean;
+  /** True if the program may expect values as JSON strings. */
+  readonly mayWantStrings?: boolean;
   /** The entry of `api.operations` that would fix it. */
   readonly fix?: OperationOverride;
   /** The transport that the program seems to use instead. */
@@ -54,6 +59,9 @@ export function classify(
   printed: () => string,
 ): Classification {
   const { action, request } = asked;
+  // An adapter makes its own requests, so there is no mapping to correct.
+  if (profile.isTranslated === true)
+    return attemptOutcome(profile, action, outcome).kind === 'ok' ? understood : nothing;
   const operation = profile.operations[action.kind];
   const bodyTemplate = operation?.body ?? null;
   if (outcome.kind === 'broken')
@@ -65,11 +73,13 @@ export function classify(
   const ended = attemptOutcome(profile, action, outcome);
   if (ended.kind === 'ok' || (ended.kind === 'noEffect' && ended.decided)) return understood;
   if (ended.kind === 'noEffect' && ended.leader !== undefined) return elsewhere;
-  // The body reports a failure in a form that we know, so the request was understood.
-  if (isObject(body) && meaningOf(profile, action.kind, body) !== null) return nothing;
   const text = raw?.text ?? JSON.stringify(body ?? null);
+  const isUnparsed = status === 400 && namesParsing.test(text);
+  // The body reports a failure in a form that we know, so the request was understood.
+  if (!isUnparsed && isObject(body) && meaningOf(profile, action.kind, body) !== null) return nothing;
   if (successStatuses.has(status) || operation?.statuses?.ok?.includes(status) === true)
     return successReading(asked, body);
+  if (operation?.statuses?.fail?.includes(status) === true) return nothing;
   if (status < 300)
     return misfit(`${status} does not count as success unless submission.json says so`, {
       statuses: { ok: [status] },
@@ -87,9 +97,7 @@ export function classify(
     case 422:
       // Some programs use these statuses for temporary failures.
       if (namesReason.test(text)) return nothing;
-      return misfit('the program rejected the request body', {
-        body: bodyWithFields(bodyTemplate, missingFields(text)),
-      });
+      return bodyReading(asked, profile, missingFields(text));
     case 500:
       return failureReading(request, bodyTemplate, `${text}\n${printed()}`);
     default:
@@ -100,12 +108,26 @@ export function classify(
 const namesReason =
   /leader|l[ií]der|primary|master|qu[oó]rum|majorit|mayor[ií]a|elect|elecci|ready|available|disponible|timeout|peer/i;
 
+const namesParsing = /\bpars|unmarshal|decod|deserial|\bjson\b|\bstring\b/i;
+
 /** Never suggest treating these statuses as success. */
 const soundsBad =
   /err|fail|fall|pend|reject|rechaz|out|\bno|abort|cancel|conflict|busy|queue|retry|deni|refus|unavail|invalid|partial|locked/i;
 
 function misfit(why: string, fix?: OperationOverride): Rejection {
   return { kind: 'misfit', why, ...(fix && { fix }) };
+}
+
+/** Typed languages reject a number where they expect a string, often without naming the field. */
+function bodyReading({ action }: SentRequest, profile: ApiProfile, missing: readonly string[]): Rejection {
+  const template = profile.operations[action.kind]?.body ?? null;
+  const sendsNumber = valueFields.some((name) => JSON.stringify(template).includes(`"{${name}}"`));
+  if (missing.length > 0 || !sendsNumber || profile.hasStringValues === true)
+    return misfit('the program rejected the request body', { body: bodyWithFields(template, missing) });
+  return {
+    ...misfit('the program rejected the request body; it may expect the value as a string'),
+    mayWantStrings: true,
+  };
 }
 
 function methodReading({ method }: WireRequest, raw: RawAnswer | undefined, isOwnProto = false): Rejection {
@@ -152,11 +174,12 @@ function successReading({ request, written }: SentRequest, body: Json | undefine
     const example = request.method === 'GET' ? '{"value": 1}' : '{}';
     return misfit(`the response must be a JSON object, such as ${example}`);
   }
-  if (status !== undefined && !isSuccess(status))
-    return misfit(
-      `the status ${JSON.stringify(status)} does not count as success unless submission.json says so`,
-      typeof status === 'string' && !soundsBad.test(status) ? { answers: { ok: { status } } } : undefined,
-    );
+  if (status !== undefined && !isSuccess(status)) {
+    const why = `the status ${JSON.stringify(status)} does not count as success unless submission.json says so`;
+    return typeof status === 'string' && !soundsBad.test(status) && !namesReason.test(status)
+      ? misfit(why, { answers: { ok: { status } } })
+      : { ...misfit(why), mayBeStarting: true };
+  }
   const result = pathTo(
     body,
     written.map(({ value }) => value),
@@ -173,8 +196,8 @@ function redirectReading({ path }: WireRequest, template: string, location = '')
   const target = location.replace(/^https?:\/\/[^/]*/, '').split('?', 1)[0] ?? '';
   if (target === '' || target === asked) return elsewhere;
   const [usual = ''] = template.split('?', 1);
-  return misfit(
-    `the program redirects to ${target}`,
-    target === `${asked}/` ? { path: `${usual}/` } : undefined,
-  );
+  const why = `the program redirects to ${target}`;
+  return target === `${asked}/`
+    ? misfit(why, { path: `${usual}/` })
+    : { ...misfit(why), mayBeStarting: true };
 }

@@ -27,7 +27,7 @@ export function exchangeOf(
 
 /** Frameworks parse a body as JSON only if Content-Type says so. */
 function curlOf({ method, path, body }: WireRequest, url: string): string {
-  if (method === 'GET') return `curl ${shellQuote(url + path)}`;
+  if (method === 'GET' && body === undefined) return `curl ${shellQuote(url + path)}`;
   const data =
     body === undefined ? '' : ` -H 'Content-Type: application/json' -d ${shellQuote(exactText(body))}`;
   return `curl -X ${method} ${shellQuote(url + path)}${data}`;

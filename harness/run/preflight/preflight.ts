@@ -4,7 +4,8 @@
  * requests and are part of the history. Pure.
  *
  * A mismatch is certain when, for one second, every node that received an operation rejected it as malformed
- * or redirected it, and none executed it. A single success ends the check for that kind of operation.
+ * or redirected it, and none executed it. A single success ends the check for that kind of operation. Responses
+ * that a cluster without a leader may also give count only after the start-up timeout.
  *
  * A 404 can mean "no such key" or "no such route". It counts only for a key whose write the same node has
  * acknowledged, and only if it equals the response to a path that no program has, which is requested once. A
@@ -136,7 +137,7 @@ export class Preflight implements Run {
     this.hasEnded =
       this.unresponsive !== null ||
       [...this.evidence].some(
-        ([kind, evidence]) => this.isCertain(kind, evidence) && nowNs - evidence.sinceNs >= certainAfterNs,
+        ([kind, evidence]) => this.isCertain(kind, evidence) && this.hasLasted(evidence, nowNs),
       );
     return this.hasEnded
       ? [...commands, ...run.on({ kind: 'interrupt' }, nowNs)]
@@ -195,6 +196,13 @@ export class Preflight implements Run {
 
   private isCertain(kind: ActionKind, { count, byNode }: Evidence): boolean {
     return count >= countMin && [...(this.asked.get(kind) ?? [])].every((node) => byNode.has(node));
+  }
+
+  private hasLasted(evidence: Evidence, nowNs: number): boolean {
+    const mayBeStarting = mismatchesIn(evidence).some(({ reading }) => reading.mayBeStarting);
+    return (
+      nowNs - evidence.sinceNs >= certainAfterNs && (!mayBeStarting || nowNs >= this.options.readyMs * 1e6)
+    );
   }
 
   /** Requests the unknown path, after the first read that returned 404. */

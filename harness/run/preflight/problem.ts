@@ -23,6 +23,7 @@ export interface ProblemContext {
 }
 
 const routesShownMax = 12;
+const slowStartHint = 'if the nodes were still electing a leader, raise "readySeconds" and --time-limit';
 
 export function apiProblem(
   mismatches: readonly Mismatch[],
@@ -46,9 +47,12 @@ export function apiProblem(
   const exchanges = found.map((each) => exchangeOf(each, urlOf(each.node)));
   const operations = found.flatMap(({ kind, fix }) => (fix === null ? [] : [[kind, fix] as const]));
   const transport = found.find(({ reading }) => reading.transport !== undefined)?.reading.transport;
+  const wantsStrings = found.some(({ reading }) => reading.mayWantStrings);
+  const api = { ...overridesIn(manifest.api), ...(wantsStrings && { values: 'string' }) };
   const suggestion = {
     ...(transport !== undefined && { transport }),
-    ...(operations.length > 0 && { api: withOperations(manifest.api, operations) }),
+    ...(wantsStrings && { api }),
+    ...(operations.length > 0 && { api: withOperations(api, operations) }),
   };
   const hasSuggestion = Object.keys(suggestion).length > 0;
   const lacking = found.filter(({ reading, fix }) => reading.kind === 'no-route' && fix === null);
@@ -58,6 +62,7 @@ export function apiProblem(
       `${manifest.name} does not handle ${found.map(({ kind }) => kind).join(' and ')} as submission.json describes`,
       ...exchanges.flatMap(exchangeLines),
       ...(hasSuggestion ? suggestionLines(suggestion) : []),
+      ...(found.some(({ reading }) => reading.mayBeStarting) ? [slowStartHint] : []),
       ...lacking.flatMap(({ kind }) => routeLines(kind, routes)),
     ].join('\n'),
     exchanges,
@@ -90,12 +95,16 @@ function fixFor(
   return route && { ...route, ...(body !== undefined && { body }) };
 }
 
+function overridesIn(api: unknown): JsonObject {
+  return typeof api === 'string' ? { profile: api } : isObject(api) ? api : {};
+}
+
 /** Keeps what the file already says about the API. */
-function withOperations(
+export function withOperations(
   api: unknown,
   operations: readonly (readonly [string, OperationOverride])[],
 ): JsonObject {
-  const given = typeof api === 'string' ? { profile: api } : isObject(api) ? api : {};
+  const given = overridesIn(api);
   const spelled = isObject(given['operations']) ? given['operations'] : {};
   const changed = operations.map(([kind, fix]) => {
     const before = spelled[kind];
@@ -113,7 +122,7 @@ function exchangeLines({ operation, node, request, answer, why, curl }: Exchange
   ];
 }
 
-function suggestionLines(suggestion: JsonObject): readonly string[] {
+export function suggestionLines(suggestion: JsonObject): readonly string[] {
   const members = Object.entries(suggestion).map(
     ([name, value]) => `${JSON.stringify(name)}: ${laidOut(value)}`,
   );

@@ -2,24 +2,51 @@
  * Gives every node a network namespace whose only exits are its link proxies. Network faults work exactly as
  * they do without namespaces.
  */
+import { writeFileSync } from 'node:fs';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { LinkAddress } from '../process/links/mesh.ts';
 import type { NodeNetwork } from '../process/nodeIsolation.ts';
+import {
+  hasHosts,
+  hostsFileText,
+  takeAddress,
+  uniqueAddress,
+  withHostName,
+  type FixedAddresses,
+} from './fixedAddresses.ts';
 import { Namespaces } from './namespaces.ts';
 import { nodePorts, openLinks, translation, ways, type PortMapping } from './translation.ts';
+
+/** For programs with hard-coded addresses. The harness still reaches every node on 127.0.0.1, at a port of its own. */
+export interface FixedLayout {
+  readonly addresses: FixedAddresses;
+  /** Where to write the nodes' /etc/hosts. */
+  readonly hostsFile: string;
+}
+
+const loopback = '127.0.0.1';
 
 export class LinkedNetwork implements NodeNetwork {
   private readonly namespaces = new Namespaces(translation);
   private readonly ports = new Map<NodeId, number>();
+  private readonly fixed: FixedLayout | undefined;
+
+  constructor(fixed?: FixedLayout) {
+    this.fixed = fixed;
+    if (fixed && hasHosts(fixed.addresses)) writeFileSync(fixed.hostsFile, hostsFileText(fixed.addresses));
+  }
 
   async add(ports: ReadonlyMap<NodeId, number>, links: readonly LinkAddress[]): Promise<void> {
     const { namespaces } = this;
     await namespaces.add([...ports.keys()]);
     for (const [node, port] of ports) this.ports.set(node, port);
     await namespaces.run('harness', [nodePorts(ports), openLinks(links)].join('\n'));
-    const mappingsOf = (node: NodeId): readonly PortMapping[] =>
-      this.mappingsOf(links.filter(({ from }) => from === node));
-    await Promise.all(namespaces.nodes.map((node) => namespaces.run(node, ways(mappingsOf(node)))));
+    const scriptOf = (node: NodeId): string => {
+      const own = ports.has(node) ? this.fixed?.addresses.get(node) : undefined;
+      const address = own && this.fixed ? takeAddress(own, this.fixed.addresses) : ':';
+      return [address, ways(this.mappingsOf(links.filter(({ from }) => from === node)))].join('\n');
+    };
+    await Promise.all(namespaces.nodes.map((node) => namespaces.run(node, scriptOf(node))));
   }
 
   async enter(node: NodeId, port: number): Promise<readonly string[]> {
@@ -27,7 +54,10 @@ export class LinkedNetwork implements NodeNetwork {
       this.ports.set(node, port);
       await this.namespaces.run('harness', nodePorts(new Map([[node, port]])));
     }
-    return this.namespaces.enter(node);
+    const { fixed } = this;
+    const own = fixed?.addresses.get(node);
+    const naming = fixed && own && hasHosts(fixed.addresses) ? withHostName(node, own, fixed.hostsFile) : [];
+    return [...this.namespaces.enter(node), ...naming];
   }
 
   tablesOf(node: NodeId): string {
@@ -38,11 +68,20 @@ export class LinkedNetwork implements NodeNetwork {
     this.namespaces.close();
   }
 
-  /** Peers' real ports also map to the links, for programs with hard-coded ports. */
+  /** Peers' real addresses also map to the links, for programs that have them hard-coded. */
   private mappingsOf(links: readonly LinkAddress[]): readonly PortMapping[] {
-    const direct = links.map(({ port }) => ({ from: port, to: port }));
-    const taken = new Set(links.map(({ port }) => port));
-    const dialled = links.map(({ to, port }) => ({ from: this.ports.get(to) ?? port, to: port }));
-    return [...direct, ...dialled.filter(({ from }) => !taken.has(from))];
+    const direct = links.map(({ port }) => ({ address: loopback, from: port, to: port }));
+    const dialled = links.flatMap(({ to, port }) => {
+      const real = this.realAddress(to);
+      return real === undefined ? [] : [{ address: real.address, from: real.port, to: port }];
+    });
+    const isTaken = ({ address, from }: PortMapping): boolean =>
+      direct.some((link) => link.address === address && link.from === from);
+    return [...direct, ...dialled.filter((mapping) => !isTaken(mapping))];
+  }
+
+  private realAddress(node: NodeId): { readonly address: string; readonly port: number } | undefined {
+    if (this.fixed === undefined) return { address: loopback, port: this.ports.get(node) ?? 0 };
+    return uniqueAddress(node, this.fixed.addresses);
   }
 }

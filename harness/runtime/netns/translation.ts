@@ -11,8 +11,9 @@ import type { LinkAddress } from '../process/links/mesh.ts';
 import { addressOf, harnessAddress } from './veth.ts';
 import type { Rules } from './namespaces.ts';
 
-/** The port that a node dials, and the harness port that it reaches. */
+/** The address and port that a node dials, and the harness port that it reaches. */
 export interface PortMapping {
+  readonly address: string;
   readonly from: number;
   readonly to: number;
 }
@@ -58,10 +59,13 @@ ${settings}`;
 
 const ofNode = `nft -f - <<'END'
 table inet ordeal {
-  map links { type inet_service : ipv4_addr . inet_service; }
+  map links { type ipv4_addr . inet_service : ipv4_addr . inet_service; }
   chain to_links {
     type nat hook output priority -100;
-    ip daddr 127.0.0.1 dnat ip addr . port to tcp dport map @links;
+    dnat ip addr . port to ip daddr . tcp dport map @links;
+  }
+  chain unlinked {
+    type filter hook output priority 0;
   }
   chain from_node {
     type nat hook postrouting priority 100;
@@ -101,7 +105,7 @@ export function openLinks(links: readonly Pick<LinkAddress, 'from' | 'port'>[]):
 export function ways(found: readonly PortMapping[]): string {
   return added(
     'links',
-    found.map(({ from, to }) => `${from} : ${harnessAddress} . ${to}`),
+    found.map(({ address, from, to }) => `${address} . ${from} : ${harnessAddress} . ${to}`),
   );
 }
 

@@ -210,7 +210,7 @@ function rawOf(text: string, head: string): RawAnswer {
 function encodeRequest({ host, port }: Endpoint, request: WireRequest): string {
   const id = request.requestId === undefined ? '' : `Request-Id: ${request.requestId}\r\n`;
   const head = `${request.method} ${request.path} HTTP/1.1\r\nHost: ${host}:${port}\r\n${id}`;
-  if (request.method === 'GET') return `${head}\r\n`;
+  if (request.method === 'GET' && request.body === undefined) return `${head}\r\n`;
   const body = request.body === undefined ? '' : exactText(request.body);
   return `${head}Content-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
 }

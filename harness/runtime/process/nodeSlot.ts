@@ -252,7 +252,7 @@ export class NodeSlot {
     }
     const { readyMs } = this.options;
     const isOver = (): boolean => this.exit() !== null || signal?.aborted === true;
-    const wrongPort = new WrongPort(port, readyMs);
+    const wrongPort = new WrongPort(program.listens?.port ?? port, readyMs);
     const isHopeless = (): boolean => wrongPort.isCertain(performance.now(), () => this.listensOn());
     const { handshake } = this.options;
     const isReady = handshake
@@ -269,7 +269,8 @@ export class NodeSlot {
 
   private async neverReady(program: NodeProgram): Promise<HarnessError> {
     const exit = this.exit();
-    const { node, port } = this.place;
+    const place = { ...this.place, ...program.listens };
+    const { node, port } = place;
     const listensOn = exit === null ? this.listensOn() : [];
     if (exit === null) {
       await this.supervisor.order({ kind: 'kill', node });
@@ -279,7 +280,7 @@ export class NodeSlot {
     const output = join(this.options.folder, 'stdout.log');
     return new NotStarted(
       describeNeverReady({
-        place: this.place,
+        place,
         program,
         readyMs: this.options.readyMs,
         exit,

@@ -136,13 +136,13 @@ export class ProcessCluster implements DrivenCluster {
     this.watchers.add(watcher);
   }
 
-  async startAll(): Promise<void> {
-    const { nodes: count, firstNumber = 1, signal } = this.options;
+  /** `waves` lists the nodes in groups that start one after another. It replaces the `first` option. */
+  async startAll(waves?: readonly (readonly NodeId[])[]): Promise<void> {
+    const { nodes: count, firstNumber = 1, first = count, signal } = this.options;
     const nodes = Array.from({ length: count }, (_, index) => nodeId(firstNumber + index));
     await this.addSlots(nodes);
-    const { first = count } = this.options;
     try {
-      for (const wave of [nodes.slice(0, first), nodes.slice(first)])
+      for (const wave of waves ?? [nodes.slice(0, first), nodes.slice(first)])
         await Promise.all(wave.map((node) => this.slot(node).start(signal)));
     } catch (error) {
       throw signal?.aborted === true ? new Interrupted('interrupted while nodes were starting') : error;

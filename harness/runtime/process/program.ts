@@ -22,6 +22,8 @@ export interface NodeProgram {
   readonly env?: Readonly<Record<string, string>>;
   /** Default: its data directory. */
   readonly workingDirectory?: string;
+  /** Where it listens inside its own network, if NAT makes that differ from its place. */
+  readonly listens?: Pick<NodePlace, 'host' | 'port'>;
   /** Extra paths to expose in a sandbox, read-only. */
   readonly reads?: readonly string[];
   /** Written to its standard input. */

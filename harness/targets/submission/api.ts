@@ -36,7 +36,7 @@ type Spoken = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options'>;
  * sets the format of requests: the model still decides whether there is a cas or a leader.
  */
 export function spokenProfile(manifest: Spoken, usual: ApiProfile): ApiProfile {
-  const { operations, contexts, leader } = overridesOf(manifest);
+  const { operations, contexts, leader, values } = overridesOf(manifest);
   const profile = changedProfile(manifest, usual);
   const { leader: baseLeader = null, ...rest } = profile;
   const asked = leader === undefined ? usual.leader && baseLeader : leader;
@@ -59,6 +59,7 @@ export function spokenProfile(manifest: Spoken, usual: ApiProfile): ApiProfile {
   return {
     ...rest,
     isForeign: true,
+    ...(values === 'string' && { hasStringValues: true }),
     operations: Object.fromEntries(all),
     contexts: { ...rest.contexts, ...contexts },
     ...(asked && { leader: asked }),
@@ -141,8 +142,14 @@ function optionsOf(model: NodeModel, { options = {} }: Spoken): OptionValues {
 }
 
 /** Without `proto` the service is that of kv.proto, so operations can be removed but not changed. */
-function grpcProblems({ profile, operations = {}, contexts, leader }: ApiOverrides): readonly string[] {
-  const parts = { profile, contexts, leader, ...prefixed('operations', operations) };
+function grpcProblems({
+  profile,
+  operations = {},
+  contexts,
+  leader,
+  values,
+}: ApiOverrides): readonly string[] {
+  const parts = { profile, contexts, leader, values, ...prefixed('operations', operations) };
   return Object.entries(parts)
     .filter(([, part]) => part !== undefined && part !== null)
     .map(

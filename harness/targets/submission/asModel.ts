@@ -96,7 +96,7 @@ function claimOf(manifest: Manifest, base: NodeModel, options: OptionValues): Cl
   const ofKeys = Object.keys(contexts).filter((name) => contexts[name]?.scope === 'key');
   const write = JSON.stringify(operations.write ?? null);
   const isSaid = ofKeys.some((name) => write.includes(`{context.${name}}`));
-  return siblings === true && isSaid ? { ...claim, siblings } : claim;
+  return siblings === true && isSaid && manifest.client === undefined ? { ...claim, siblings } : claim;
 }
 
 /** Guarantees that do not depend on which node serves a client. */
@@ -163,6 +163,9 @@ export function submissionWarnings(
       ? [
           'convergence was checked only on the nodes that the single proxy reads from. "count": 2 in "proxy" may reach more of them',
         ]
+      : []),
+    ...(manifest.sharedFolder === true && faultsOf(...ofLinks).some((fault) => faults.includes(fault))
+      ? ['the nodes share one folder, so network faults did not affect what they exchange through files']
       : []),
     ...(manifest.durable === false && killed.length > 0
       ? [

@@ -6,7 +6,7 @@ import { serviceOf } from '../../client/profile.ts';
 import type { Action } from '../../contract/action.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Problem } from '../../contract/results.ts';
-import type { Submission } from '../../contract/submission.ts';
+import type { Manifest, Submission } from '../../contract/submission.ts';
 import type { Run } from '../../contract/world.ts';
 import { failureWarnings } from '../../run/failureWarnings.ts';
 import { exitIn, failureCause } from '../../run/preflight/failureCause.ts';
@@ -15,7 +15,9 @@ import { apiProblem } from '../../run/preflight/problem.ts';
 import { routesIn } from '../../run/preflight/routes.ts';
 import type { SilenceKind } from '../../run/preflight/silence.ts';
 import { unreadBody } from '../../run/preflight/unreadBody.ts';
+import { keyNotSent, neverFound, valuesIn, valuesInText } from '../../run/preflight/unreadValues.ts';
 import type { RunPaths } from '../../run/runFolder.ts';
+import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import type { Preflight, RunPlan } from '../systemUnderTest.ts';
 import { printedBy, sourcesIn } from './sources.ts';
@@ -38,6 +40,11 @@ const symptoms: Readonly<
     what: 'returned an error for every request',
     hint: 'send a request to a node with curl to see why it fails',
   },
+};
+
+const adapterFailed = {
+  what: 'completed no operation through its adapter',
+  hint: 'the errors above are those that the adapter threw',
 };
 
 export function submissionPreflight(
@@ -70,13 +77,20 @@ export function submissionPreflight(
         urlOf: (node) => (isHttp ? cluster.url(node as NodeId) : null),
       });
     }
-    return history.some(({ process, type }) => process !== 'nemesis' && type === 'ok')
-      ? unreadBody(manifest.name, profile, history, sourcesIn(folder))
-      : noSuccess('rejecting', history);
+    if (!history.some(({ process, type }) => process !== 'nemesis' && type === 'ok'))
+      return noSuccess('rejecting', history);
+    const values = valuesIn(history, actionOf);
+    if (!neverFound(values) || profile.isTranslated === true) return valuesInText(manifest, values);
+    const sources = sourcesIn(folder);
+    return (
+      unreadBody(manifest.name, profile, history, sources) ??
+      keyNotSent(manifest, profile, values, sources.flatMap(routesIn))
+    );
   }
 
   function noSuccess(symptom: keyof typeof symptoms, history: readonly Op[]): Problem {
-    const { what, hint } = symptoms[symptom];
+    const { what, hint } =
+      profile.isTranslated === true && symptom !== 'ended' ? adapterFailed : symptoms[symptom];
     const output = printedBy(paths.nodes, 'n1' as NodeId).trimEnd() || '(nothing)';
     const lastLines = output.split('\n').slice(-linesShown);
     const explanation = [
@@ -90,4 +104,17 @@ export function submissionPreflight(
   }
 
   return { run: check, diagnose };
+}
+
+/** A program that misreads its list of peers runs as separate stores, which explains any violation that follows. */
+export function unusedLinkWarnings({ ports }: Manifest, traffic: readonly LinkTraffic[]): readonly string[] {
+  if (
+    traffic.some(({ passed, held, dropped, delayed, reset }) => passed + held + dropped + delayed + reset > 0)
+  )
+    return [];
+  const hint =
+    ports === undefined
+      ? 'Check the format of the peers: {peerUrls} is a JSON list, while {peerUrlList}, {peerAddresses} and {peerPorts} are comma-separated'
+      : 'Check that "ports" and "hosts" list the addresses that the program dials';
+  return [`no node ever connected to another. ${hint}`];
 }

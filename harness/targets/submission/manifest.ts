@@ -2,7 +2,7 @@
  * Reads and validates submission.json. All problems are reported at once, each with its location and, for a
  * typo, a suggestion.
  */
-import { dirname } from 'node:path';
+import { resolve } from 'node:path';
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import { checkOptions, closest, OptionsError } from '../../../nodes/kernel/options.ts';
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
@@ -10,17 +10,22 @@ import { markVariable, nodeVariable } from '../../runtime/process/supervisor/mar
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { apiProblems } from './api.ts';
-import { nodesDefault } from './asModel.ts';
 import { readHandwritten } from './handwrittenJson.ts';
-import { example, findManifest, isForMaelstrom, readManifest } from './manifestFile.ts';
+import { example, isForMaelstrom, locateManifest, readManifest } from './manifestFile.ts';
 import { placeholderProblems, templatesOf } from './placeholders.ts';
 import { protoProblems } from './protoProblems.ts';
+import { topologyProblems } from './topology.ts';
+import { protoFolder } from './trust.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 
-/** Reads and checks a folder's submission.json. Throws UsageError. */
-export function readSubmission(given: string, models: readonly NodeModel[]): Submission {
-  const file = findManifest(given);
-  const folder = dirname(file);
+/** Reads and checks a folder's submission.json, or `manifestFile` in its place. Runs no code. Throws UsageError. */
+export function readSubmission(
+  given: string,
+  models: readonly NodeModel[],
+  manifestFile?: string,
+): Submission {
+  const { folder, file } = locateManifest(given, manifestFile);
+  const place = { folder, ...(manifestFile !== undefined && { manifestFile: file }) };
   const { value, mistakes } = readHandwritten(readManifest(file));
   if (isForMaelstrom(value))
     throw new UsageError(
@@ -29,17 +34,19 @@ export function readSubmission(given: string, models: readonly NodeModel[]): Sub
   const problems = [
     ...mistakes,
     ...(value === undefined ? [] : formProblems(value)),
-    ...(isObject(value) ? contentProblems(folder, value, models) : []),
+    ...(isObject(value) ? contentProblems(place, value, models) : []),
   ];
   if (problems.length > 0)
     throw new UsageError([`${file}:`, ...problems.map((problem) => `  ${problem}`), example].join('\n'));
-  return { folder, manifest: value as unknown as Manifest };
+  return { ...place, manifest: value as unknown as Manifest };
 }
 
 /** Overrides fields of the manifest with the JSON given to `--rules`. Throws UsageError. */
 export function underRules(submission: Submission, text: string, models: readonly NodeModel[]): Submission {
   const { value, mistakes } = readHandwritten(text);
-  const rules = (isObject(value) ? value : {}) as Partial<Manifest>;
+  const given = (isObject(value) ? value : {}) as Partial<Manifest>;
+  // Absolute, so that it is never looked up in the submission and the reproduce command works from any folder.
+  const rules = { ...given, ...(typeof given.client === 'string' && { client: resolve(given.client) }) };
   const manifest = { ...submission.manifest, ...rules };
   const problems = [
     ...(isObject(value) ? mistakes : ['expected an object, such as {"durable": true}']),
@@ -70,7 +77,11 @@ const quotable = [
 ] as const;
 
 /** Checks the fields that match the schema, even if others do not. */
-function contentProblems(folder: string, value: JsonObject, models: readonly NodeModel[]): readonly string[] {
+function contentProblems(
+  place: Omit<Submission, 'manifest'>,
+  value: JsonObject,
+  models: readonly NodeModel[],
+): readonly string[] {
   const needed = { name: 'x', model: '', run: ['x'] };
   const sound = Object.entries(value).filter(
     ([name, member]) => schemaProblems('submission', { ...needed, [name]: member }).length === 0,
@@ -78,7 +89,7 @@ function contentProblems(folder: string, value: JsonObject, models: readonly Nod
   const manifest = { ...needed, ...Object.fromEntries(sound) } as Manifest;
   return [
     ...(manifest.model === '' ? [] : manifestProblems(manifest, models)),
-    ...protoProblems(folder, manifest),
+    ...protoProblems(protoFolder({ ...place, manifest }), manifest),
   ];
 }
 
@@ -94,7 +105,7 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
     ...Object.entries(templatesOf(manifest)).flatMap(([where, texts]) =>
       texts.flatMap((text) => placeholderProblems(text, optionNames).map((problem) => `${where} ${problem}`)),
     ),
-    ...portProblems(manifest),
+    ...topologyProblems(manifest),
     ...[markVariable, nodeVariable]
       .filter((name) => Object.hasOwn(manifest.env ?? {}, name))
       .map((name) => `env.${name} cannot be set: Ordeal uses it to find its processes`),
@@ -115,11 +126,4 @@ function optionProblems(model: NodeModel, options: OptionValues): readonly strin
     if (error instanceof OptionsError) return error.problems.map((problem) => `options: ${problem}`);
     throw error;
   }
-}
-
-function portProblems({ ports, nodes = nodesDefault, proxy }: Manifest): readonly string[] {
-  const needed = nodes + (proxy === undefined ? 0 : (proxy.count ?? 1));
-  if (ports === undefined || ports.length === needed) return [];
-  const whose = proxy === undefined ? `${nodes} nodes` : `${nodes} nodes and ${needed - nodes} proxies`;
-  return [`ports lists ${ports.length} ports, but the cluster has ${whose}`];
 }

@@ -37,6 +37,20 @@ export function findManifest(given: string): string {
   );
 }
 
+/** The program's folder and its manifest: the file given to `--manifest`, or else its own. Throws UsageError. */
+export function locateManifest(given: string, manifestFile?: string): { folder: string; file: string } {
+  if (manifestFile === undefined) {
+    const file = findManifest(given);
+    return { folder: dirname(file), file };
+  }
+  const [folder, file] = [resolve(given), resolve(manifestFile)];
+  if (!isFolder(folder))
+    throw new UsageError(`${folder} is not a folder; --submission expects the program's folder`);
+  if (!isFile(file))
+    throw new UsageError(`${file} is not a file; --manifest expects a file like ${manifestName}`);
+  return { folder, file };
+}
+
 /** The text of the file, whatever its encoding. Throws UsageError. */
 export function readManifest(file: string): string {
   const { size } = statSync(file);

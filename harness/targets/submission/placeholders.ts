@@ -8,7 +8,11 @@ import type { Manifest } from '../../contract/submission.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 
 /** A node's place plus the cluster size. A proxy's peers are all the nodes. */
-export type ClusterPlace = NodePlace & { readonly nodes: number };
+export type ClusterPlace = NodePlace & {
+  readonly nodes: number;
+  /** Where this process reaches the first proxy. */
+  readonly proxyUrl?: string | undefined;
+};
 
 /** In the order in which error messages list them. */
 const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
@@ -17,11 +21,18 @@ const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
   nodes: ({ nodes }) => String(nodes),
   host: ({ host }) => host,
   port: ({ port }) => String(port),
-  peerPorts: ({ peers }) => peers.map(({ url }) => new URL(url).port).join(','),
-  peerUrls: ({ peers }) => JSON.stringify(peers.map(({ url }) => url)),
+  peerPorts: (place) => peerUrls(place).map(portOf).join(','),
+  peerAddresses: (place) => peerUrls(place).map(addressOf).join(','),
+  peerUrlList: (place) => peerUrls(place).join(','),
+  allPorts: (place) => allUrls(place).map(portOf).join(','),
+  allAddresses: (place) => allUrls(place).map(addressOf).join(','),
+  allUrlList: (place) => allUrls(place).join(','),
+  peerUrls: (place) => JSON.stringify(peerUrls(place)),
   peers: ({ peers }) => peers.map(({ number, url }) => `${number}=${url}`).join(','),
   leaderUrl: leaderUrl,
   isLeader: ({ number }) => (number === leaderNumber ? '1' : '0'),
+  role: ({ number, nodes }) => (number > nodes ? 'proxy' : number === leaderNumber ? 'leader' : 'follower'),
+  proxyUrl: ({ proxyUrl = '' }) => proxyUrl,
   dataDir: ({ dataDirectory }) => dataDirectory,
 };
 
@@ -29,7 +40,7 @@ const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
 export const leaderNumber = 1;
 
 /** Placeholders for peer addresses. A program that uses none of them bypasses the links. */
-const peerPlaceholders = new Set(['peerPorts', 'peerUrls', 'peers', 'leaderUrl']);
+const peerPlaceholders = new Set(Object.keys(meanings).filter((name) => /^(peer|all|leaderUrl)/.test(name)));
 
 const placeholder = /\{([A-Za-z][\w.]*)\}/g;
 
@@ -82,6 +93,24 @@ export function templatesOf({
 
 function namesIn(text: string): string[] {
   return [...text.matchAll(placeholder)].map(([, name = '']) => name);
+}
+
+function peerUrls({ peers }: NodePlace): string[] {
+  return peers.map(({ url }) => url);
+}
+
+/** The nodes in order, including this one unless it is a proxy. */
+function allUrls({ number, nodes, host, port, peers }: ClusterPlace): string[] {
+  const own = number > nodes ? [] : [{ number, url: `http://${host}:${port}` }];
+  return [...peers, ...own].sort((one, other) => one.number - other.number).map(({ url }) => url);
+}
+
+function addressOf(url: string): string {
+  return url.slice('http://'.length);
+}
+
+function portOf(url: string): string {
+  return url.slice(url.lastIndexOf(':') + 1);
 }
 
 /** The link to the first node or, on that node, its own address. */

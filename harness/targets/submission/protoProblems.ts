@@ -43,7 +43,7 @@ export function protoProblems(folder: string, manifest: Manifest): readonly stri
   if (typeof methods === 'string') return [methods];
   const profile = spokenProfile(manifest, { name: proto, operations: {} });
   const operations = Object.entries(profile.operations) as [ActionKind, ApiOperation][];
-  if (operations.length === 0)
+  if (operations.length === 0 && manifest.client === undefined)
     return [
       `api must map operations to the methods of ${proto} (${[...methods.keys()].join(', ')}), for example: ${example}`,
     ];

@@ -2,9 +2,10 @@
 import { mkdirSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { prepareFaketime } from '../../runtime/process/faketime.ts';
-import type { NodeNetwork } from '../../runtime/process/nodeIsolation.ts';
+import { uniqueAddress, type FixedAddresses } from '../../runtime/netns/fixedAddresses.ts';
+import { LinkedNetwork } from '../../runtime/netns/linkedNetwork.ts';
 import type { RunJob } from '../../runtime/process/job.ts';
 import { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
@@ -16,6 +17,7 @@ import { build, packagesFor, runsOf } from './build.ts';
 import { keepPackageScope } from './packageScope.ts';
 import { filled, leaderNumber, type ClusterPlace } from './placeholders.ts';
 import { SharedPackages } from './sharedPackages.ts';
+import { fixedAddressesOf, startWaves } from './topology.ts';
 import { copyFolder, makeRunnable, copyOf } from './workingCopies.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
@@ -29,7 +31,8 @@ export interface StartOptions {
   readonly seed: number;
   /** Latency between nodes. */
   readonly latency?: NetworkLatency;
-  readonly network?: NodeNetwork;
+  /** Give each node a network namespace. */
+  readonly hasNamespaces?: boolean;
   /** Run the build and the nodes in sandboxes. */
   readonly isSandboxed?: boolean;
   /** Runs the build on the host's network, so that it can download packages. Default: next to the nodes. */
@@ -60,35 +63,43 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
   const reads = [join(nodesFolder, 'package.json'), ...(preload?.split(delimiter) ?? [])];
   const isSandboxed = options.isSandboxed === true;
   const packages = packagesFor(isSandboxed ? 'sandboxed node' : 'node');
+  const addresses: FixedAddresses = options.hasNamespaces === true ? fixedAddressesOf(manifest) : new Map();
+  const layout = addresses.size === 0 ? undefined : { addresses, hostsFile: join(nodesFolder, 'hosts') };
+  // Where ports repeat, the harness reaches each node through a free port instead.
+  const { ports } = manifest;
+  const arePortsDistinct = ports !== undefined && new Set(ports).size === ports.length;
   const cluster = await ProcessCluster.open({
     nodes: all,
-    first: nodes,
     folder,
     seed,
     program: (place) => {
-      const program = programOf(manifest, seated(place, nodes), options.options);
-      const workingDirectory = copyOf(folder, place.node);
-      return { ...program, env: { ...packages, ...program.env }, ...clock, workingDirectory, reads };
+      const inside = viewFrom(place, nodes, addresses);
+      const program = programOf(manifest, inside, options.options);
+      const workingDirectory = workingCopyOf(manifest, folder, place.node);
+      const listens = { host: inside.host, port: inside.port };
+      return { ...program, env: { ...packages, ...program.env }, ...clock, workingDirectory, reads, listens };
     },
     readyMs: readyMsOf(manifest),
     ...(options.latency && { latency: options.latency }),
-    ...(options.network && { network: options.network }),
+    ...(options.hasNamespaces === true && { network: new LinkedNetwork(layout) }),
     ...(isSandboxed && { sandbox: sandboxFor(folder, limitsOfNodes, submission.folder) }),
     ...(options.signal && { signal: options.signal }),
-    ...(manifest.ports && { ports: manifest.ports }),
+    ...(arePortsDistinct && { ports }),
   });
   let isBuilt = false;
   try {
     const built = await build({ runJob: (job) => cluster.runJob(job), ...options });
     isBuilt = true;
     const shared = new SharedPackages(dirname(folder), built !== submission.folder);
-    for (let number = 1; number <= all; number++) {
-      const copy = copyOf(folder, nodeId(number));
+    const copies = Array.from({ length: all }, (_, index) =>
+      workingCopyOf(manifest, folder, nodeId(index + 1)),
+    );
+    for (const copy of new Set(copies)) {
       copyFolder(built, copy, runsOf(folder), shared);
       for (const { run } of [manifest, manifest.leader, manifest.proxy].flatMap((one) => one ?? []))
         makeRunnable(copy, run);
     }
-    await cluster.startAll();
+    await cluster.startAll(startWaves(manifest, nodes));
     return cluster;
   } catch (error) {
     await cluster.close();
@@ -97,9 +108,24 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
   }
 }
 
-/** Proxies are numbered after the nodes and are never listed as peers. */
-function seated(place: NodePlace, nodes: number): ClusterPlace {
-  return { ...place, nodes, peers: place.peers.filter(({ number }) => number <= nodes) };
+/** The folder in which a process runs. */
+export function workingCopyOf({ sharedFolder }: Manifest, runFolder: string, node: NodeId): string {
+  return copyOf(runFolder, sharedFolder === true ? 'shared' : node);
+}
+
+/**
+ * The cluster as one process sees it. Fixed addresses lead to its links too, and are preferred because they are the same
+ * on every node. Proxies are numbered after the nodes and are never listed as peers.
+ */
+function viewFrom(place: NodePlace, nodes: number, addresses: FixedAddresses): ClusterPlace {
+  const { host, port } = addresses.get(place.node) ?? place;
+  const others = place.peers.map((peer) => {
+    const fixed = uniqueAddress(peer.node, addresses);
+    return fixed === undefined ? peer : { ...peer, url: `http://${fixed.host}:${fixed.port}` };
+  });
+  const all = [...others, { number: place.number, url: `http://${host}:${port}` }];
+  const proxyUrl = all.find(({ number }) => number === nodes + 1)?.url;
+  return { ...place, host, port, nodes, proxyUrl, peers: others.filter(({ number }) => number <= nodes) };
 }
 
 /** The command, environment and input of one node or proxy. */

@@ -1,40 +1,62 @@
 /** `--submission DIR`: a user's program, which takes the place of the reference model that it names. */
 import { modelNamed } from '../../../nodes/index.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
-import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { NetworkKind } from '../../contract/config.ts';
+import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
+import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import type { Adapter } from '../../contract/adapter.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { NetworkKind, RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
+import { networkNamed } from '../../latency/networks.ts';
 import { timingsDefault } from '../../run/runnerOptions.ts';
-import { clientOf } from '../../runtime/process/clientFor.ts';
 import { movesClocks, requireFaketime, survivedHere } from '../clocks.ts';
-import { linkedNetwork, linkOptions } from '../networks.ts';
-import type { SystemUnderTest } from '../systemUnderTest.ts';
+import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
+import { adapterProfile, loadAdapter } from './adapter.ts';
 import { isCuttable, modelOf, possibleFaults, profileOf, submissionWarnings } from './asModel.ts';
-import { submissionPreflight } from './diagnosis.ts';
+import { awaitCluster, connectTo } from './clients.ts';
+import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
+import { networkOf } from './network.ts';
 import { leaderNumber } from './placeholders.ts';
 import { readyMsOf, startSubmission } from './start.ts';
+import { adapterFile, requireSandboxable } from './trust.ts';
 
+/** Loads the adapter, if the manifest names one and the settings allow it. Throws UsageError. */
+export async function openSubmissionTarget(
+  submission: Submission,
+  settings: RunSettings = {},
+): Promise<SystemUnderTest<NodeModel>> {
+  if (settings.sandbox === true) requireSandboxable(submission);
+  const file = adapterFile(submission);
+  return submissionTarget(submission, settings, file === undefined ? undefined : await loadAdapter(file));
+}
+
+/** Runs none of the submission's code. Without its adapter, a submission that needs one can be planned but not started. */
 export function submissionTarget(
   submission: Submission,
   settings: RunSettings = {},
+  adapter?: Adapter<unknown>,
 ): SystemUnderTest<NodeModel> {
   if (settings.model !== undefined) throw new UsageError('--submission and --model cannot be used together');
   if (settings.bug !== undefined)
     throw new UsageError('--bug applies only to reference models, not to a submission');
   const { manifest } = submission;
-  const network = linkedNetwork(settings);
+  const network = networkOf(manifest, settings);
   const baseModel = baseModelOf(manifest);
   const model = modelOf(manifest, baseModel, network);
   const startupMs = readyMsOf(manifest);
+  const profile = (options: OptionValues): ApiProfile => {
+    const declared = profileOf(manifest, baseModel, options);
+    return adapter === undefined ? declared : adapterProfile(adapter, declared);
+  };
   return {
     model,
     baseModel,
     settings,
     network,
     startupMs,
-    profile: (options) => profileOf(manifest, baseModel, options),
+    profile,
     survivedFaults: (options) => survivedHere(model, options),
     validateFaults: (faults) => validateFaults(manifest, faults, network),
     validateSize(nodes) {
@@ -44,19 +66,8 @@ export function submissionTarget(
       );
     },
     describe: () => ({ submission }),
-    async start(config, { folder, signal, runOnHost }) {
-      const { nodes, options, seed } = config;
-      const cluster = await startSubmission({
-        ...{ submission, nodes, options, seed, folder, signal },
-        ...linkOptions(config),
-        ...(runOnHost && { runJob: runOnHost }),
-        isSandboxed: config.sandbox === true,
-        movesClocks: movesClocks(config.faults),
-      });
-      const proto =
-        manifest.proto === undefined ? undefined : { folder: submission.folder, file: manifest.proto };
-      return { cluster, connect: () => clientOf(options, proto), close: () => cluster.close() };
-    },
+    start: (config, context) =>
+      start({ submission, adapter, model, profile: profile(config.options) }, config, context),
     runnerOptions: () => ({
       timings: {
         performTimeoutMs: timingsDefault.performTimeoutMs + startupMs,
@@ -68,6 +79,47 @@ export function submissionTarget(
     warnings: ({ faults, options }) =>
       submissionWarnings(manifest, faults, model.claim(options).guarantees, network),
   };
+}
+
+interface Program {
+  readonly submission: Submission;
+  readonly adapter: Adapter<unknown> | undefined;
+  readonly model: NodeModel;
+  readonly profile: ApiProfile;
+}
+
+async function start(
+  { submission, adapter, model, profile }: Program,
+  config: RunConfig,
+  { folder, signal, runOnHost }: StartContext,
+): Promise<RunningSystem> {
+  const { manifest } = submission;
+  if (manifest.client !== undefined && adapter === undefined)
+    throw new UsageError(`${manifest.name} needs its adapter, which only jepsen and grade can load`);
+  const { nodes, options, seed } = config;
+  const cluster = await startSubmission({
+    ...{ submission, nodes, options, seed, folder, signal },
+    ...(config.latency !== undefined && { latency: networkNamed(config.latency) }),
+    hasNamespaces: config.network === 'netns',
+    ...(runOnHost && { runJob: runOnHost }),
+    isSandboxed: config.sandbox === true,
+    movesClocks: movesClocks(config.faults),
+  });
+  const clients = {
+    ...{ submission, adapter, cluster, options, folder },
+    entrances: rosterOf(model, options, nodes).entrances,
+    profile,
+    hasLeader: model.leaderless !== true,
+  };
+  await awaitCluster(clients, signal).catch(async (error: unknown) => {
+    await cluster.close();
+    throw error;
+  });
+  const warnings = async (): Promise<readonly string[]> =>
+    nodes > 1 && isCuttable(manifest, config.network)
+      ? unusedLinkWarnings(manifest, await cluster.traffic())
+      : [];
+  return { cluster, connect: () => connectTo(clients), warnings, close: () => cluster.close() };
 }
 
 /** The reference model that a manifest names. */

@@ -292,7 +292,7 @@ describe('submission.json', () => {
       [{ ...needed, readySeconds: '5' }, 'readySeconds must be a number'],
       [{ ...needed, transport: 'tcp' }, 'transport must be one of'],
       [{ ...needed, durable: 'no' }, 'durable must be true or false'],
-      [{ ...needed, ports: [5001, 5001, 5002] }, 'ports must not contain duplicates'],
+      [{ ...needed, startOrder: ['nodes', 'nodes'] }, 'startOrder must not contain duplicates'],
       [{ ...needed, env: { 'A B': '' } }, 'property name'],
       [{ ...needed, name: 'a\nb' }, 'name must match'],
       [{ ...needed, rum: 1 }, "unknown field 'rum'"],

@@ -1,0 +1,24 @@
+/** A client adapter: the default export of the file that `"client"` names in submission.json. */
+import type { Json } from '../../nodes/kernel/wire.ts';
+import type { ClientDefinition, NodeAddress } from './clientDefinition.ts';
+
+/** A node or proxy of a submission, as its adapter sees it. */
+export interface AdapterNode extends NodeAddress {
+  /** `http://address:port`. */
+  readonly url: string;
+  /** The folder in which it runs. */
+  readonly folder: string;
+  /** Its `{dataDir}`. */
+  readonly dataDir: string;
+  /**
+   * Calls a unary gRPC method of the manifest's `proto`, such as `/store.Store/Get`, and returns the response's fields.
+   * Throws `NotApplied` if the connection was refused, and an ordinary error for any status other than OK.
+   */
+  call<Response = Readonly<Record<string, Json>>>(method: string, request?: Json): Promise<Response>;
+}
+
+/**
+ * Without `connect`, the connection is the node itself. Without `operations`, requests follow the manifest's `api`, and
+ * the adapter only runs `setup` and waits for `status`.
+ */
+export type Adapter<Connection = AdapterNode> = Partial<ClientDefinition<Connection, AdapterNode>>;

@@ -1,0 +1,72 @@
+/** Loads and validates a client adapter, and derives the API profile that clients use with it. */
+import { closest } from '../../../nodes/kernel/options.ts';
+import { serviceOf } from '../../client/profile.ts';
+import { operationsProfile } from '../../client/profiles/operations.ts';
+import { membersOf, type ActionKind } from '../../contract/action.ts';
+import type { Adapter } from '../../contract/adapter.ts';
+import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { importUserModule } from '../../runtime/userModule.ts';
+
+const hooks = ['connect', 'close', 'isOpen', 'setup', 'status'];
+const kinds = Object.keys(operationsProfile.operations);
+
+/** Runs the file in this process, so the caller must trust it (trust.ts). Throws UsageError. */
+export async function loadAdapter(file: string): Promise<Adapter<unknown>> {
+  const exported = await importUserModule(file);
+  const problems = adapterProblems(exported);
+  if (problems.length > 0) throw new UsageError([`${file}:`, ...problems].join('\n  '));
+  return exported as Adapter<unknown>;
+}
+
+export function adapterProblems(exported: unknown): readonly string[] {
+  const { operations, ...rest } = (isRecord(exported) ? exported : {}) as Record<string, unknown>;
+  if (operations === undefined && Object.keys(rest).length === 0)
+    return ['the default export must be an object, such as { operations: { read, write } }'];
+  return [
+    ...functionProblems('', rest, [...hooks, 'operations']),
+    ...(operations === undefined
+      ? []
+      : isRecord(operations)
+        ? functionProblems('operations.', operations, kinds)
+        : ['operations must be an object of functions']),
+  ];
+}
+
+function functionProblems(prefix: string, fields: object, known: readonly string[]): readonly string[] {
+  return Object.entries(fields).flatMap(([name, value]) => {
+    if (known.includes(name))
+      return typeof value === 'function' ? [] : [`${prefix}${name} must be a function`];
+    const nearest = closest(name, known);
+    const hint = nearest === null ? `expected one of ${known.join(', ')}` : `did you mean ${nearest}?`;
+    return [`${prefix}${name} is unknown; ${hint}`];
+  });
+}
+
+function isRecord(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** `declared` is the profile without the adapter. Where that has a single object, such as one counter, no key is passed. */
+export function adapterProfile({ operations, status }: Adapter<unknown>, declared: ApiProfile): ApiProfile {
+  if (operations === undefined) return declared;
+  const service = serviceOf(declared);
+  const operationOf = (kind: ActionKind): ApiOperation => {
+    const isKeyless = service.knows(kind) && !service.hasKeys(kind);
+    const fields = membersOf[kind].filter((field) => field !== 'key' || !isKeyless);
+    const body = Object.fromEntries(fields.map((field) => [field, `{${field}}`]));
+    return { method: 'POST', path: `/${kind}`, body, result: 'result' };
+  };
+  const { leader, ready } = operationsProfile;
+  return {
+    name: 'adapter',
+    isTranslated: true,
+    isForeign: true,
+    operations: Object.fromEntries(
+      (Object.keys(operations) as ActionKind[]).map((kind) => [kind, operationOf(kind)]),
+    ),
+    ...(declared.onlyGrows === true && { onlyGrows: true }),
+    ...(declared.hasStringValues === true && { hasStringValues: true }),
+    ...(status !== undefined && leader && ready && { leader, ready }),
+  };
+}

@@ -1,0 +1,88 @@
+/** Creates the clients of a running submission, and waits until its cluster can serve them. */
+import { resolve } from 'node:path';
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
+import { Interrupted } from '../../contract/exit.ts';
+import type { Submission } from '../../contract/submission.ts';
+import { clientOf } from '../../runtime/process/clientFor.ts';
+import type { NodeClient } from '../../runtime/process/nodeClient.ts';
+import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
+import { readProto } from '../../runtime/process/protoFile.ts';
+import { adapterClient, adapterNode, setUpCluster, type AdapterClient } from './adapterClient.ts';
+import { awaitFirstLeader } from './firstLeader.ts';
+import { readyMsOf, workingCopyOf } from './start.ts';
+import { protoFolder } from './trust.ts';
+
+export interface ClientSettings {
+  readonly submission: Submission;
+  readonly adapter: Adapter<unknown> | undefined;
+  readonly cluster: ProcessCluster;
+  /** The nodes that clients talk to. */
+  readonly entrances: readonly NodeId[];
+  readonly options: OptionValues;
+  readonly profile: ApiProfile;
+  readonly hasLeader: boolean;
+  /** The run folder. */
+  readonly folder: string;
+}
+
+/** The caller closes the client. */
+export async function connectTo(settings: ClientSettings): Promise<NodeClient> {
+  const { adapter } = settings;
+  return adapter?.operations === undefined
+    ? declaredClient(settings)
+    : (await adapted(adapter, settings)).client;
+}
+
+/** Throws ProgramError if the adapter's `setup` or `status` does not succeed in time. */
+export async function awaitCluster(settings: ClientSettings, signal: AbortSignal): Promise<void> {
+  const { submission, adapter, cluster, entrances, profile, hasLeader } = settings;
+  const timeout = AbortSignal.timeout(readyMsOf(submission.manifest));
+  const patience = AbortSignal.any([signal, timeout]);
+  try {
+    if (adapter !== undefined) {
+      const { client, nodes } = await adapted(adapter, settings);
+      await setUpCluster(client, nodes, patience).finally(() => client.close());
+    }
+    if (!hasLeader) return;
+    const client = await connectTo(settings);
+    const endpoints = entrances.map((node) => cluster.endpoint(node));
+    await awaitFirstLeader(client, endpoints, profile, patience).finally(() => client.close());
+  } catch (error) {
+    throw signal.aborted && !timeout.aborted
+      ? new Interrupted('interrupted while nodes were starting')
+      : error;
+  }
+}
+
+function declaredClient({ submission, options }: ClientSettings): Promise<NodeClient> {
+  const { proto } = submission.manifest;
+  return clientOf(
+    options,
+    proto === undefined ? undefined : { folder: protoFolder(submission), file: proto },
+  );
+}
+
+/** An adapter's client, and its view of the nodes that clients talk to. */
+async function adapted(
+  adapter: Adapter<unknown>,
+  settings: ClientSettings,
+): Promise<{ client: AdapterClient; nodes: readonly AdapterNode[] }> {
+  const { submission, cluster, entrances, folder } = settings;
+  const { manifest } = submission;
+  const grpc =
+    manifest.proto === undefined
+      ? undefined
+      : {
+          client: await declaredClient(settings),
+          methods: [...readProto(protoFolder(submission), manifest.proto).keys()],
+        };
+  const nodeOf = (node: NodeId): AdapterNode =>
+    adapterNode(cluster.place(node), resolve(workingCopyOf(manifest, folder, node)), grpc);
+  const all = new Map(cluster.nodes.map((node) => [node, nodeOf(node)]));
+  const client = adapterClient(adapter, [...all.values()]);
+  client.onClose = () => grpc?.client.close();
+  return { client, nodes: entrances.flatMap((node) => all.get(node) ?? []) };
+}

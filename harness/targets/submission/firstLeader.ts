@@ -1,0 +1,39 @@
+/** Waits for a program's first election, so that a slow one does not use up the time of a short run. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { attemptOutcome } from '../../client/outcome.ts';
+import { toWire } from '../../client/profile.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { WireOutcome } from '../../contract/world.ts';
+import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
+
+const probe = { kind: 'read', key: 'recovery-probe' } as const;
+const timeoutMs = 500;
+const pauseMs = 100;
+
+/**
+ * Reads a key that is never written, until not every node reports that it needs a leader, or `signal` aborts. Any other
+ * trouble ends the wait too: the run will show it. The reads are not part of the history.
+ */
+export async function awaitFirstLeader(
+  client: NodeClient,
+  entrances: readonly Endpoint[],
+  profile: ApiProfile,
+  signal: AbortSignal,
+): Promise<void> {
+  if (profile.operations.read === undefined) return;
+  const request = toWire(profile, probe);
+  while (!signal.aborted) {
+    const outcomes = await Promise.all(entrances.map((node) => client.send(node, request, timeoutMs)));
+    if (!outcomes.every((outcome) => lacksLeader(profile, outcome))) return;
+    await sleep(pauseMs);
+  }
+}
+
+function lacksLeader(profile: ApiProfile, outcome: WireOutcome): boolean {
+  if (outcome.kind !== 'answer' || outcome.status === 404) return false;
+  if (attemptOutcome(profile, probe, outcome).kind === 'ok') return false;
+  const { status, body = null, raw } = outcome;
+  // Field names are not evidence: a response in an unexpected format may always have one named "leader".
+  const text = body === null ? (raw?.text ?? '') : JSON.stringify(Object.values(body));
+  return status === 421 || /leader|l[ií]der|election|elecci/i.test(`${text} ${raw?.location ?? ''}`);
+}

@@ -1,0 +1,34 @@
+/** Chooses a submission's network. It runs before the manifest is validated, and outside the namespaces. */
+import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import type { NetworkKind } from '../../contract/config.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { orElse } from '../../contract/orElse.ts';
+import type { RunSettings } from '../../contract/runOptions.ts';
+import { linkedNetwork } from '../networks.ts';
+import { readHandwritten } from './handwrittenJson.ts';
+import { locateManifest, readManifest } from './manifestFile.ts';
+
+interface Layout {
+  readonly hosts?: unknown;
+  readonly ports?: unknown;
+}
+
+/**
+ * A program with hard-coded hosts runs only in namespaces, because elsewhere it would connect to whichever machines
+ * really have those addresses. Throws UsageError.
+ */
+export function networkOf({ hosts, ports }: Layout, settings: RunSettings): NetworkKind {
+  const sharesPorts = Array.isArray(ports) && new Set(ports).size < ports.length;
+  if (hosts === undefined && !sharesPorts) return linkedNetwork(settings);
+  const network = linkedNetwork({ network: 'netns', ...settings });
+  if (network === 'netns') return network;
+  const reason = hosts === undefined ? 'several nodes use the same port' : 'it sets "hosts"';
+  throw new UsageError(`this submission needs --network netns, because ${reason}`);
+}
+
+/** A manifest that cannot be read is reported later, when the submission is opened. */
+export function submissionNetwork(folder: string, settings: RunSettings): NetworkKind {
+  const declared = orElse(() => readManifest(locateManifest(folder, settings.manifest).file), '{}');
+  const fieldsIn = (text: string): Layout => fieldsOf(readHandwritten(text).value);
+  return networkOf({ ...fieldsIn(declared), ...fieldsIn(settings.rules ?? '{}') }, settings);
+}

@@ -1,0 +1,56 @@
+/** The layout that a program expects: hard-coded ports and hosts, and the order in which its processes start. Pure. */
+import { isIPv4 } from 'node:net';
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { Manifest, StartGroup } from '../../contract/submission.ts';
+import type { FixedAddress } from '../../runtime/netns/fixedAddresses.ts';
+import { nodesDefault, proxiesOf } from './asModel.ts';
+import { leaderNumber } from './placeholders.ts';
+
+const loopback = '127.0.0.1';
+/** Addresses that no interface can have, and those of the namespaces' own network. */
+const reserved = /^(0\.|10\.77\.|2(2[4-9]|[3-5]\d)\.)/;
+
+/** The address that each process must have in its own namespace. Empty unless the manifest fixes its ports. */
+export function fixedAddressesOf({ ports = [], hosts = [] }: Manifest): ReadonlyMap<NodeId, FixedAddress> {
+  return new Map(
+    ports.map((port, index) => {
+      const host = hosts[index] ?? loopback;
+      // A name gets an address of its own, shared by all processes with that name.
+      const named = host === 'localhost' ? loopback : `10.77.1.${hosts.indexOf(host) + 1}`;
+      return [nodeId(index + 1), { host, address: isIPv4(host) ? host : named, port }];
+    }),
+  );
+}
+
+/** The processes, in groups. Each group starts when the one before it accepts connections. */
+export function startWaves(manifest: Manifest, nodes: number): readonly (readonly NodeId[])[] {
+  const { startOrder = [] } = manifest;
+  const order = [...new Set<StartGroup>([...startOrder, 'nodes', 'proxy'])];
+  const groupOf = (number: number): StartGroup =>
+    number > nodes ? 'proxy' : number === leaderNumber && order.includes('leader') ? 'leader' : 'nodes';
+  const numbers = Array.from({ length: nodes + proxiesOf(manifest) }, (_, index) => index + 1);
+  return order.map((group) => numbers.filter((number) => groupOf(number) === group).map(nodeId));
+}
+
+/** One message for each problem. */
+export function topologyProblems(manifest: Manifest): readonly string[] {
+  const { ports, hosts, nodes = nodesDefault, proxy, startOrder = [] } = manifest;
+  const needed = nodes + proxiesOf(manifest);
+  const whose = proxy === undefined ? `${nodes} nodes` : `${nodes} nodes and ${needed - nodes} proxies`;
+  return [
+    ...Object.entries({ ports, hosts }).flatMap(([name, list]) =>
+      list === undefined || list.length === needed
+        ? []
+        : [`${name} lists ${list.length} ${name}, but the cluster has ${whose}`],
+    ),
+    ...(hosts !== undefined && ports === undefined
+      ? ['hosts needs "ports", with one port for each host']
+      : []),
+    ...(hosts ?? [])
+      .filter((host) => /^[\d.]+$/.test(host) && (!isIPv4(host) || reserved.test(host)))
+      .map((host) => `hosts: ${host} cannot be a node's address`),
+    ...(startOrder.includes('proxy') && proxy === undefined
+      ? ['startOrder names "proxy", but there is none']
+      : []),
+  ];
+}

@@ -1,0 +1,46 @@
+/**
+ * What a submission may decide for itself, and where the files that its manifest names are found. An adapter runs inside
+ * the harness, with the user's rights and outside any sandbox, and it can make up every response. So when the program is
+ * untrusted, only the user may name one: with `--manifest`, `--rules` or a rubric.
+ */
+import { dirname, join, resolve } from 'node:path';
+import { UsageError } from '../../contract/exit.ts';
+import type { Manifest, Submission } from '../../contract/submission.ts';
+import { isFile } from './manifestFile.ts';
+
+/** Whether the submission's own submission.json set this field. */
+function isSelfDeclared({ manifest, manifestFile, rules = {} }: Submission, field: keyof Manifest): boolean {
+  return Boolean(manifest[field]) && manifestFile === undefined && rules[field] === undefined;
+}
+
+/** Throws UsageError if the submission names its own adapter. */
+export function requireSandboxable(submission: Submission): void {
+  if (isSelfDeclared(submission, 'client'))
+    throw new UsageError(
+      `--sandbox does not load an adapter that a submission names (${submission.manifest.client}), because it would run outside the sandbox. Pass a manifest that you trust with --manifest FILE`,
+    );
+}
+
+/** Throws UsageError if the submission chooses something that only the teacher may. Apply the rubric's rules first. */
+export function requireGradable(submission: Submission): void {
+  if (isSelfDeclared(submission, 'client'))
+    throw new UsageError(
+      `grading does not load an adapter that a submission names (${submission.manifest.client}), because it would run inside the grader. Only the rubric can supply "client"`,
+    );
+  if (isSelfDeclared(submission, 'sharedFolder'))
+    throw new UsageError(
+      'only the rubric can set "sharedFolder", because nodes that share their files cannot be partitioned',
+    );
+}
+
+/** The absolute path of the adapter, if there is one. */
+export function adapterFile({ folder, manifest, manifestFile }: Submission): string | undefined {
+  const base = manifestFile === undefined ? folder : dirname(manifestFile);
+  return manifest.client === undefined ? undefined : resolve(base, manifest.client);
+}
+
+/** The folder that `proto` is relative to: that of the manifest if the file is there, or else the program's. */
+export function protoFolder({ folder, manifest, manifestFile }: Submission): string {
+  const base = manifestFile === undefined ? folder : dirname(manifestFile);
+  return isFile(join(base, manifest.proto ?? '')) ? base : folder;
+}
