@@ -9,6 +9,7 @@
  * have made one. Hence more rounds than those, and two at least. Everything else is undecided.
  *
  * A single proxy hides which node responded, so its successive responses are compared instead (behindProxy.ts).
+ * Reads that the history marks as final were made after a wait, so one round of them is enough.
  */
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -21,7 +22,7 @@ import { described } from './answers.ts';
 import { compareBehindProxy, isBehindProxy, type Alternating } from './behindProxy.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
-import { quiescenceOf } from './quiescence.ts';
+import { markedFinal, quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
 import { goneNodes, silenceReason } from './silence.ts';
 
@@ -55,15 +56,19 @@ function check(
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
     const { finalReads, openUpdates } = quiescenceOf(history, rows, spec);
-    for (const reads of byRequest(history, finalReads)) {
-      const nodes = new Set(reads.map((row) => nodeOf(history, row)));
-      if (nodes.size < 2 && !isProxied) continue;
+    const marked = markedFinal(history, finalReads);
+    const isMarked = marked.length > 1;
+    const compared = isMarked ? marked : finalReads.filter((row) => nodeOf(history, row) >= 0);
+    for (const reads of byRequest(history, compared)) {
+      const nodes = isMarked ? reads.length : new Set(reads.map((row) => nodeOf(history, row))).size;
+      if (nodes < 2 && !isProxied) continue;
       if (!budget.spend(reads.length)) return budgetUsedUp;
       stats.compared++;
-      const outcome =
-        nodes.size < 2
+      const outcome = isMarked
+        ? compareMarked(names, reads, openUpdates)
+        : nodes < 2
           ? compareBehindProxy(history, names, reads, openUpdates)
-          : compare(history, names, reads, { nodes: nodes.size, openUpdates, rounds });
+          : compare(history, names, reads, { nodes, openUpdates, rounds });
       if (outcome.kind === 'agreed') stats.agreed++;
       else if (outcome.kind === 'undecided') {
         stats.undecided++;
@@ -78,11 +83,11 @@ function check(
   return { ...stats, diverged: findings.count('diverged') };
 }
 
-/** The reads that asked the same, as they began; those without a node are left out. */
+/** The reads grouped by request, in the order of their starts. */
 function byRequest(history: History, reads: readonly number[]): number[][] {
   const { f, input } = history.operations;
   const groups = new Map<string, number[]>();
-  for (const row of reads) if (nodeOf(history, row) >= 0) appendTo(groups, `${f[row]} ${input[row]}`, row);
+  for (const row of reads) appendTo(groups, `${f[row]} ${input[row]}`, row);
   return [...groups.values()];
 }
 
@@ -108,6 +113,17 @@ function compare(history: History, names: AnswerNames, reads: readonly number[],
   if (rounds >= setting.rounds && rounds > setting.openUpdates)
     return { kind: 'diverged', reads: [first, differing], rounds };
   return { kind: 'undecided', reason: undecidedReason(history, names, [first, differing], rounds, setting) };
+}
+
+function compareMarked(names: AnswerNames, reads: readonly number[], openUpdates: number): Outcome {
+  const [first = 0] = reads;
+  const differing = reads.find((row) => names.of(row) !== names.of(first));
+  if (differing === undefined) return { kind: 'agreed' };
+  if (openUpdates === 0) return { kind: 'diverged', reads: [first, differing], rounds: 1 };
+  return {
+    kind: 'undecided',
+    reason: 'the final reads disagree, but updates with unknown outcomes could explain that',
+  };
 }
 
 /** How many times in a row, at the end, every node answered what it answers last. */
@@ -172,9 +188,11 @@ function report(
   findings.add('diverged', reads, (one, other) => {
     const [a, b] = reads.map((row) => described(history.operation(row).completion?.value ?? null));
     const proof =
-      outcome.kind === 'diverged'
-        ? `no node changed its value in ${outcome.rounds} rounds of reads`
-        : `the proxy's response changed ${outcome.changes} times after the replicas had had time to converge`;
+      outcome.kind === 'alternating'
+        ? `the proxy's response changed ${outcome.changes} times after the replicas had had time to converge`
+        : outcome.rounds === 1
+          ? 'both reads are marked as final'
+          : `no node changed its value in ${outcome.rounds} rounds of reads`;
     return `after the last update, ${one} returned ${a} but ${other} returned ${b}, and ${proof}`;
   });
 }

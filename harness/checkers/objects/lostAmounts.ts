@@ -1,12 +1,14 @@
-/** Amounts that a counter or an inventory lost: in the end it shows less, or more, than what was acknowledged leaves. */
+/** Amounts that a counter or an inventory lost: its final value is not a sum of its acknowledged and open updates. */
 import type { History } from '../../history/columns/history.ts';
+import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { type Bounds, StockBounds } from './bounds.ts';
+import { StockBounds } from './bounds.ts';
 import type { Findings, Judged } from './findings.ts';
-import { lastPerNode, lastChangeBy } from './quiescence.ts';
+import { lastPerNode, lastChangeBy, markedFinal } from './quiescence.ts';
 import { Silence, silenceReason } from './silence.ts';
 import { stocksOf, type Stock } from './stocks.ts';
+import { subsetSums, type Range } from './subsetSums.ts';
 
 /** Judges every stock by the last reads of all nodes. O(n log n) in operations. */
 export function findLostAmounts(
@@ -30,27 +32,43 @@ function judgeStock(history: History, stock: Stock, findings: Findings, silence:
   const seenAt = new Map(stock.reads.map((row, at) => [row, stock.seen[at] ?? 0]));
   const finalReads = stock.reads.filter((row) => (start[row] ?? 0) > lastChange);
   const last = [...lastPerNode(history, finalReads).values()];
-  if (last.length === 0) return false;
+  const [first] = last;
+  if (first === undefined) return false;
   const bounds = new StockBounds(history, stock);
-  const isOutside = (row: number, { least, most }: Bounds): boolean => {
+  const { least, most } = bounds.everywhere(start[first] ?? 0, end[first] ?? 0);
+  const totals = totalsOf(history, stock) ?? [[least, most]];
+  const isIn = (row: number, [low, high]: Range): boolean => {
     const seen = seenAt.get(row) ?? 0;
-    return seen < least || seen > most;
+    return seen >= low && seen <= high;
   };
-  if (!last.every((row) => isOutside(row, bounds.everywhere(start[row] ?? 0, end[row] ?? 0)))) return true;
-  const row = last[0] ?? 0;
-  const silent = silence.about(row);
-  if (silent.length > 0 && !last.every((other) => isOutside(other, bounds.ofSome(end[other] ?? 0)))) {
-    findings.leaveOpen(silenceReason(silent));
-    return true;
+  const isWrong = (row: number): boolean => !totals.some((range) => isIn(row, range));
+  const report = (row: number): void =>
+    findings.add('lost-write', [row], (read) => {
+      const range = least === most ? `${least}` : `between ${least} and ${most}`;
+      const why = isIn(row, [least, most])
+        ? 'no subset of the updates with unknown outcomes gives that total'
+        : `the updates add up to ${range}${least === most ? '' : ', depending on those with unknown outcomes'}`;
+      return `after the last update, ${read} returned ${seenAt.get(row) ?? 0}, but ${why}`;
+    });
+  const marked = markedFinal(history, finalReads);
+  if (marked.length > 0) marked.filter(isWrong).forEach(report);
+  else if (last.every(isWrong)) {
+    const silent = silence.about(first);
+    const mayLag = (row: number): boolean => {
+      const lagging = bounds.ofSome(end[row] ?? 0);
+      return isIn(row, [lagging.least, lagging.most]);
+    };
+    if (silent.length > 0 && last.some(mayLag)) findings.leaveOpen(silenceReason(silent));
+    else report(first);
   }
-  const { least, most } = bounds.everywhere(start[row] ?? 0, end[row] ?? 0);
-  const range = least === most ? `${least}` : `between ${least} and ${most}`;
-  findings.add(
-    'lost-write',
-    [row],
-    (read) =>
-      `after the last update, ${read} returned ${seenAt.get(row) ?? 0}, ` +
-      `but the updates add up to ${range}${least === most ? '' : ', depending on those with unknown outcomes'}`,
-  );
   return true;
+}
+
+/** What the stock can hold after all updates; undefined if there are too many possibilities to list. */
+function totalsOf({ operations }: History, { initial, moves, amounts }: Stock): readonly Range[] | undefined {
+  const isAcknowledged = (at: number): boolean => operations.outcome[moves[at] ?? 0] === okOutcome;
+  return subsetSums(
+    amounts.reduce((sum, amount, at) => (isAcknowledged(at) ? sum + amount : sum), initial),
+    amounts.filter((_, at) => !isAcknowledged(at)),
+  );
 }

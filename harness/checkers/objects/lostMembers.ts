@@ -7,7 +7,7 @@ import { budgetUsedUp } from '../undecided.ts';
 import { described, listAnswered, notAList } from './answers.ts';
 import { Elements } from './elements.ts';
 import type { Findings, Judged } from './findings.ts';
-import { lastWholeReads } from './quiescence.ts';
+import { lastWholeReads, markedFinal, quiescenceOf } from './quiescence.ts';
 import { judgeEachKey } from './rows.ts';
 import { silenceReason, silentNodes } from './silence.ts';
 
@@ -41,8 +41,28 @@ function judgeKey(
   spec: SequentialSpec,
   findings: Findings,
 ): boolean | string {
+  const read = history.events.fNames.find('read');
+  const marked = markedFinal(history, quiescenceOf(history, rows, spec).finalReads).filter(
+    (row) => history.operations.f[row] === read,
+  );
+  const check = (reads: readonly number[], silent: () => readonly string[]): boolean | string =>
+    reportMissing(history, rows, budget, spec, findings, reads, silent);
+  if (marked.length === 0)
+    return check(lastWholeReads(history, rows, spec), () => silentNodes(history, rows, spec));
+  return marked.map((row) => check([row], () => [])).find((result) => result !== true) ?? true;
+}
+
+/** Reports the elements that all of the `last` reads miss, unless a silent node may have them. */
+function reportMissing(
+  history: History,
+  rows: Int32Array,
+  budget: Budget,
+  spec: SequentialSpec,
+  findings: Findings,
+  last: readonly number[],
+  findSilent: () => readonly string[],
+): boolean | string {
   const { operations, events } = history;
-  const last = lastWholeReads(history, rows, spec);
   const [first, ...rest] = last;
   if (first === undefined) return false;
   const elements = new Elements();
@@ -55,7 +75,7 @@ function judgeKey(
     for (const [id, count] of elements.countsIn(list)) shown[id] = Math.max(shown[id] ?? 0, count);
   }
   const missing = unshown(history, rows, spec, elements, shown);
-  const silent = missing.length === 0 ? [] : silentNodes(history, rows, spec);
+  const silent = missing.length === 0 ? [] : findSilent();
   if (silent.length > 0) {
     findings.leaveOpen(silenceReason(silent));
     return true;

@@ -12,7 +12,7 @@ import { describeOperation } from '../describe.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import type { Findings, Judged } from './findings.ts';
 import { ascending, logOf, positionOf, type Poll, type Send } from './logs.ts';
-import { quiescenceOf } from './quiescence.ts';
+import { isMarkedFinal, quiescenceOf } from './quiescence.ts';
 import { judgeEachKey, nodeOf } from './rows.ts';
 import { silenceReason, silentNodes } from './silence.ts';
 
@@ -36,7 +36,11 @@ function judgeLog(
   const log = logOf(history, rows);
   if (typeof log === 'string') return log;
   if (!budget.spend(log.polls.reduce((sum, { page }) => sum + page.length, 0))) return budgetUsedUp;
-  const isFinal = new Set(quiescenceOf(history, rows, spec).finalReads);
+  const { finalReads } = quiescenceOf(history, rows, spec);
+  const marked = finalReads.filter((row) => isMarkedFinal(history, row));
+  const isFinal = new Set(marked.length > 0 ? marked : finalReads);
+  // Marked polls continue until every message was seen, so it does not matter which node served them.
+  const replicaOf = (row: number): number => (marked.length > 0 ? 0 : nodeOf(history, row));
   const final = log.polls.filter(({ row }) => isFinal.has(row));
   const seen = messagesIn(log.polls);
   const left = messagesIn(final);
@@ -44,14 +48,14 @@ function judgeLog(
     .filter((send): send is Placed => send.offset !== null && !left.has(send.message))
     .sort((one, other) => ascending(one.offset, other.offset));
   const offsets = missing.map(({ offset }) => offset);
-  const nodes = new Set(final.map(({ row }) => nodeOf(history, row)));
+  const nodes = new Set(final.map(({ row }) => replicaOf(row)));
   const told = [...nodes].map((node) =>
     tellersOf(
-      final.filter(({ row }) => nodeOf(history, row) === node),
+      final.filter(({ row }) => replicaOf(row) === node),
       offsets,
     ),
   );
-  const silent = missing.length === 0 ? [] : silentNodes(history, rows, spec);
+  const silent = missing.length === 0 || marked.length > 0 ? [] : silentNodes(history, rows, spec);
   missing.forEach((send, at) => {
     const tellers = told.map((of) => of[at]).filter((poll) => poll !== undefined);
     const name = describeValue(history.events.values.get(send.message));

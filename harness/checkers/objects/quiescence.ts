@@ -58,6 +58,20 @@ export function lastWholeReads(history: History, rows: Int32Array, spec: Sequent
   return [...lastPerNode(history, reads).values()];
 }
 
+/** Whether the history marks this read as final. */
+export function isMarkedFinal({ events, operations }: History, row: number): boolean {
+  return events.finalReads?.has(operations.completion[row] ?? noEvent) === true;
+}
+
+/**
+ * Of these completed reads, the last one of each process that the history marks as final. The test waited for the
+ * replicas to converge before them, so each must be correct on its own.
+ */
+export function markedFinal(history: History, reads: readonly number[]): number[] {
+  const marked = reads.filter((row) => isMarkedFinal(history, row));
+  return [...new Map(marked.map((row) => [history.operations.process[row], row])).values()];
+}
+
 /** Of these reads, the last one to begin at each node; those without a node are taken as one node's. */
 export function lastPerNode(history: History, reads: readonly number[]): Map<number, number> {
   return new Map(reads.map((row) => [nodeOf(history, row), row]));

@@ -3,6 +3,7 @@ import { garbageRead } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
 import { described } from './answers.ts';
+import { isMarkedFinal } from './quiescence.ts';
 import { noRow } from './rows.ts';
 import type { Findings } from './findings.ts';
 import type { Latencies } from './latencies.ts';
@@ -133,7 +134,11 @@ function reportKept(
     tally.stale++;
     if (isLinearizable) reportMissed('stale', fates, findings, id, knownAt);
   } else if (!isMissedKnown || (mayRollBack && fates.ackedAt[id] === never)) tally.neverRead++;
-  else if (isLinearizable || (fates.lastFinalRows.length > 0 && fates.shownFinally[id] === 0)) {
+  else if (
+    isLinearizable ||
+    (fates.lastFinalRows.length > 0 && fates.shownFinally[id] === 0) ||
+    isMarkedFinal(history, missed)
+  ) {
     tally.lostLatencies.add(timeOf(knownAt), shown === noRow ? 0 : timeOf(operations.start[shown] ?? 0));
     reportMissed('lost', fates, findings, id, knownAt);
   } else tally.missing++;

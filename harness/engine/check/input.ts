@@ -5,8 +5,10 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
+import { changedWrite } from '../../history/changedWrites.ts';
 import { withElementsOfRows } from '../../history/elementsOfRows.ts';
 import type { OnBytes } from '../../history/formats/fileBytes.ts';
+import { finalReadsAlone } from '../../history/formats/finalReads.ts';
 import type { HistoryFormat, HistoryRead } from '../../history/formats/format.ts';
 import { historyFormats, readHistoryFile, recognisedFormat } from '../../history/formats/index.ts';
 import { json } from '../../history/formats/json.ts';
@@ -28,7 +30,7 @@ import type { InputOptions } from './options.ts';
 import { locate } from './locate.ts';
 import { specAmbiguity, shapeMismatch, type SpecContext } from './ambiguity/spec.ts';
 import { inferSpecs, mismatchOf, operationNames, specsWith } from './inferSpec.ts';
-import { untimedLevel, untimedPlan } from './untimed.ts';
+import { comparesTimes, untimedLevel, untimedPlan } from './untimed.ts';
 import { unwrittenValue } from './ambiguity/nullTokens.ts';
 
 export interface CheckInput {
@@ -80,16 +82,19 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
   const named = specName === undefined ? counterIn(read.history) : choose('spec', specs, specName);
   const whole = inUsualWords(read.history, named ? [named] : specs);
   const spec = named ?? inferredSpec(file, whole, flags.initial);
-  const final = spec === counter && flags.guarantee === undefined ? read.finalReadsAlone?.() : undefined;
-  const recorded = final === undefined ? whole : inUsualWords(final, [spec]);
+  const isEventual = flags.guarantee === undefined || withoutOrder.includes(flags.guarantee);
+  const final = spec === counter && isEventual ? finalReadsAlone(whole) : undefined;
+  const recorded = final ?? whole;
+  const claim = flags.guarantee === undefined ? read.claim : undefined;
   const whyNot = flags.initial === undefined ? undefined : whyNotInitial(spec, flags.initial);
   if (whyNot !== undefined) throw new UsageError(`${path}: --initial: ${whyNot}`);
   const answered = run === undefined ? inUsualAnswers(recorded, spec) : recorded;
   const history = run === undefined ? withElementsOfRows(answered, spec) : recorded;
-  const mismatch = mismatchOf(history, spec);
+  const mismatch =
+    mismatchOf(history, spec) ?? (read.repeatsArguments && !run ? changedWrite(history, spec) : undefined);
   if (mismatch) throw new HistoryFileError(file, lineOf(mismatch.index), mismatch.problem);
   if (specName === undefined) {
-    const isOrderChecked = !withoutOrder.includes(flags.guarantee);
+    const isOrderChecked = !withoutOrder.includes(flags.guarantee ?? claim?.levels[0]);
     rejectAmbiguousSpec(file, history, spec, {
       ...flags,
       isNativeFormat: format === jsonl || format === json,
@@ -100,9 +105,9 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
   // An explicit spec is always used, with a warning if the values do not seem to match it.
   const shapeWarning =
     flags.spec === undefined ? undefined : shapeMismatch(history, spec, flags.initial ?? null);
-  const unwritten =
-    run === undefined && flags.initial === undefined ? unwrittenValue(history, spec) : undefined;
-  const plan = planFor(run, flags, spec, final !== undefined);
+  const isStartGiven = flags.initial !== undefined || read.startsEmpty === true;
+  const unwritten = run === undefined && !isStartGiven ? unwrittenValue(history, spec) : undefined;
+  const plan = planFor(run, flags, spec, final !== undefined, claim?.levels);
   return {
     file: path,
     format,
@@ -111,11 +116,11 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
       ...warnings,
       ...(shapeWarning === undefined ? [] : [`${path}: ${shapeWarning}`]),
       ...(history === answered ? [] : [`${path}: ${rowsWarning}`]),
-      ...(final === undefined ? [] : [`${path}: ${finalReadsWarning}`]),
+      ...(final ? [`${path}: ${finalReadsWarning}`] : claim ? [`${path}: ${claim.reason}`] : []),
     ],
     spec,
     plan: run === undefined ? plan : requiringFaults(plan, history),
-    isStartKnown: (run !== undefined && flags.spec === undefined) || flags.initial !== undefined,
+    isStartKnown: (run !== undefined && flags.spec === undefined) || isStartGiven,
     ...(unwritten === undefined ? {} : { unwritten }),
     hasOwnUnit,
     hasClocks,
@@ -132,12 +137,12 @@ export function readCheckInput(path: string, flags: InputOptions, onBytes?: OnBy
 /** A history without times is checked for the strongest level that needs none, unless the options name another. */
 function untimedInput(
   path: string,
-  { history, warnings }: HistoryRead,
+  { history, warnings, claim }: HistoryRead,
   { guarantee, initial }: InputOptions,
   spec: SequentialSpec,
 ): Omit<CheckInput, 'file' | 'format'> {
   const subject = { spec, ...(initial === undefined ? {} : { initial }) };
-  const fallback = untimedLevel(subject);
+  const fallback = claim?.levels.find((level) => !comparesTimes(level)) ?? untimedLevel(subject);
   if (guarantee !== undefined && guarantee !== 'strongest') rejectUnsupported(guarantee, spec);
   const isRequested = guarantee !== undefined && guarantee !== 'strongest';
   const unwritten = initial === undefined ? unwrittenValue(history, spec, true) : undefined;
@@ -165,7 +170,7 @@ function inferredSpec(file: string, history: History, initial?: Json): Sequentia
 }
 
 const finalReadsWarning =
-  'only the reads marked as final were checked, as in Maelstrom; pass --guarantee to check every read';
+  'only the reads marked as final were checked, as in Maelstrom; pass --guarantee linearizable to check every read';
 
 const rowsWarning = 'reads return rows; only the field that holds the added element was checked';
 

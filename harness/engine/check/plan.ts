@@ -53,10 +53,11 @@ export function planFor(
   flags: InputOptions,
   spec: SequentialSpec,
   isOfFinalReads: boolean,
+  claimed: readonly Guarantee[] = [],
 ): CheckPlan {
   const isAsRecorded = flags.spec === undefined && flags.initial === undefined;
   const own = run !== undefined && isAsRecorded ? runPlan(run, flags, spec) : undefined;
-  return own ?? (isOfFinalReads ? finalReadsPlan(flags, spec) : filePlan(run, flags, spec));
+  return own ?? (isOfFinalReads ? finalReadsPlan(flags, spec) : filePlan(run, flags, spec, claimed));
 }
 
 /** The run's own plan, or that for the requested level; undefined if its workload cannot check that level. */
@@ -75,11 +76,13 @@ function filePlan(
   run: StoredRun | undefined,
   { guarantee, initial, spec: named }: InputOptions,
   spec: SequentialSpec,
+  claimed: readonly Guarantee[],
 ): CheckPlan {
   const subject = { spec, ...(initial === undefined ? {} : { initial }) };
   const requested = guarantee ?? run?.guarantee;
   if (requested && requested !== 'strongest') rejectUnsupported(requested, spec);
-  const defaults = run?.claim.guarantees ?? defaultLevels(spec);
+  const isClaimed = claimed.length > 0 && claimed.every((level) => checkerOf(level, subject) !== null);
+  const defaults = run?.claim.guarantees ?? (isClaimed ? claimed : defaultLevels(spec));
   const levels = requested === 'strongest' ? defaultLevels(spec) : requested ? [requested] : defaults;
   // If every operation failed, an inferred spec is too weak a basis for a valid verdict.
   const plan = run === undefined ? recordedCheckPlan(subject, levels) : checkPlanOf(subject, levels);
@@ -87,9 +90,10 @@ function filePlan(
 }
 
 /** Each final read must include every addition. */
-function finalReadsPlan({ initial }: InputOptions, spec: SequentialSpec): CheckPlan {
+function finalReadsPlan({ initial, guarantee }: InputOptions, spec: SequentialSpec): CheckPlan {
   const start = initial === undefined ? {} : { initial };
   const bounds = counterBounds(spec, { ...start, scope: 'global' });
+  if (guarantee === 'convergence') return checkPlanOf({ spec, ...start }, [guarantee]);
   return checkPlanOf({ spec, ...start }, ['no-lost-writes'], [bounds]);
 }
 

@@ -47,6 +47,8 @@ export interface Events {
   readonly values: Values;
   readonly processes: Processes;
   readonly errors: Errors;
+  /** The events marked `:final? true`: reads made after the system had time to converge. */
+  readonly finalReads?: ReadonlySet<number>;
   /** The name of two keys, if there are such: of 1 and "1". */
   readonly twoKeys?: string;
 }

@@ -22,7 +22,6 @@ import {
 } from './ednSyntax.ts';
 import { withoutDrains } from './drains.ts';
 import { withBytesOf } from './fileBytes.ts';
-import { finalReadsAlone } from './finalReads.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { splitKeys } from './independentKeys.ts';
 import { retireProcesses } from './retiredProcesses.ts';
@@ -30,8 +29,10 @@ import { transactionF } from './transactions.ts';
 
 /** As in Knossos: a read of nil tells nothing, a cas that failed tells nothing. */
 const knossosReading: Reading = { nilRead: 'unknown', failedCas: 'drop' };
-/** As in Elle: what a transaction read as nil was not there. */
+/** As in Elle and Jepsen's set checkers: a read of nil saw nothing. Go encodes an empty slice as null. */
 const elleReading: Reading = { nilRead: 'value', failedCas: 'drop' };
+/** Histories with one of these operations are not checked by Knossos's register models. */
+const notOfRegisters = [transactionF, 'add', 'broadcast'];
 
 /**
  * Reads the operations of a stream; `file` is for messages. Unless `reading` says how answers are meant, that depends on
@@ -54,14 +55,18 @@ export function readEdn(
     const invoked = withInvocations(recorded);
     const split = splitKeys(invoked?.events ?? recorded, reader.sawTupleTag);
     const { events, warnings } = retireProcesses(split);
-    const usual = events.fNames.find(transactionF) === noName ? knossosReading : elleReading;
+    const usual = notOfRegisters.some((f) => events.fNames.find(f) !== noName) ? elleReading : knossosReading;
     const drained = withoutDrains(events);
-    const history = new History(drained?.events ?? events, reading ?? usual);
-    const isAsMarked = operations.finals.size > 0 && history.length === recorded.length;
+    const expanded = drained?.events ?? events;
+    const { finals, rewinds } = operations;
+    // Marks are positions in the file.
+    const isAsMarked = expanded.length === recorded.length;
+    const marked = isAsMarked && finals.size > 0 ? { ...expanded, finalReads: finals } : expanded;
     return {
-      history,
+      history: new History(marked, reading ?? usual),
+      repeatsArguments: true,
       isTimeless: invoked !== undefined,
-      ...(isAsMarked && { finalReadsAlone: () => finalReadsAlone(history, operations.finals) }),
+      ...(isAsMarked && { rewinds }),
       lineOf: (index) => {
         const before = drained?.origin[index] ?? index;
         return lineOf(invoked?.origin[before] ?? before);
@@ -131,7 +136,7 @@ export const edn: HistoryFormat = {
     "Jepsen's history.edn, and Knossos and Elle files: {:process 0, :type :invoke, :f :read, :value nil}",
   readings: [
     { of: 'operations', reading: knossosReading },
-    { of: 'transactions', reading: elleReading },
+    { of: 'transactions, sets and counters', reading: elleReading },
   ],
   leavesStartOpen: true,
   // What begins with { or [ and then a string is JSON.

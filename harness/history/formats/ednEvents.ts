@@ -30,7 +30,8 @@ export const unnamedProcess = -2;
 
 /** The keys of an operation's map that mean something, then the types: the first tokens of the reader. */
 export const knownTokens = [
-  ...['process', 'type', 'f', 'value', 'time', 'index', 'error', 'key', 'node', 'final?'],
+  ...['process', 'type', 'f', 'value', 'time', 'index', 'error', 'key', 'node'],
+  ...['final?', 'seek-to-beginning?'],
   ...opTypes,
 ] as const;
 const tokenOf = (name: (typeof knownTokens)[number]): number => knownTokens.indexOf(name);
@@ -44,6 +45,7 @@ const errorField = tokenOf('error');
 const keyField = tokenOf('key');
 const nodeField = tokenOf('node');
 const finalField = tokenOf('final?');
+const rewindField = tokenOf('seek-to-beginning?');
 const invokeToken = tokenOf('invoke');
 
 const noType = -1;
@@ -55,8 +57,9 @@ export class EdnEvents {
   readonly lines = new Growing(Int32Array);
   /** Whether an `:index` was another one than the place in the file. */
   hasOtherIndices = false;
-  /** Those marked as final. */
+  /** The events marked `:final? true`, and those marked `:seek-to-beginning? true`. */
   readonly finals = new Set<number>();
+  readonly rewinds = new Set<number>();
   /** What members mean that are not known by their names alone, by their tokens. */
   private readonly others = new Map<number, 'key' | 'value' | 'output' | 'none'>();
   private readonly reader: EdnReader;
@@ -157,6 +160,9 @@ export class EdnEvents {
         return;
       case finalField:
         if (reader.form() === true) this.finals.add(this.builder.length);
+        return;
+      case rewindField:
+        if (reader.form() === true) this.rewinds.add(this.builder.length);
         return;
       default:
         return this.readOther(field);

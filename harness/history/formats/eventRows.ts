@@ -84,7 +84,7 @@ export function readEventRows(
   const timeNs = timesOf.filled().map((time) => time - earliest);
   const history = new History({ ...events, timeNs });
   const read = settledFromEitherEnd(file, history, (index) => lines.at(index) ?? 1, []);
-  return { ...read, hasOwnUnit: !times.isInNs };
+  return { ...read, repeatsArguments: false, hasOwnUnit: !times.isInNs };
 }
 
 /** What became of an operation whose event only says that it ended: its status or an error may say more. */

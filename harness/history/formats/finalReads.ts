@@ -1,17 +1,15 @@
-/**
- * Reads that a history marks as the last ones, `:final? true`. Maelstrom asks every node for them once all is healed, and judges
- * counters by nothing else.
- */
+/** Reads marked `:final? true`. Maelstrom makes them on every node after healing, and checks counters by them alone. */
 import { okType } from '../columns/events.ts';
 import { History } from '../columns/history.ts';
 import { nullId } from '../columns/interner.ts';
 
-/** The same history, in which other reads tell nothing. `marked` are the events of final reads. O(events). */
-export function finalReadsAlone({ events, reading }: History, marked: ReadonlySet<number>): History {
-  const { type, f, fNames } = events;
+/** The same history, in which other reads carry no information; undefined if no read is marked. O(events). */
+export function finalReadsAlone({ events, reading }: History): History | undefined {
+  const { type, f, fNames, finalReads } = events;
+  if (finalReads === undefined) return undefined;
   const read = fNames.find('read');
   const value = events.value.map((id, event) =>
-    f[event] === read && type[event] === okType && !marked.has(event) ? nullId : id,
+    f[event] === read && type[event] === okType && !finalReads.has(event) ? nullId : id,
   );
   return new History({ ...events, value }, { ...reading, nilRead: 'unknown' });
 }

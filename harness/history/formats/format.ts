@@ -1,4 +1,5 @@
 /** What a format of recorded histories is: a name, a way to tell its files, and a reader into columns. */
+import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Reading } from '../columns/events.ts';
 import type { History } from '../columns/history.ts';
 import type { ByteSource } from './byteWindow.ts';
@@ -19,8 +20,14 @@ export interface HistoryRead {
   readonly isOutOfOrder?: boolean;
   /** Set where times are too coarse to order all events: the same history with only what they prove. */
   readonly looser?: () => History;
-  /** Set where reads are marked as final: the same history, in which other reads tell nothing. */
-  readonly finalReadsAlone?: () => History;
+  /** What the tool that recorded the history checks, and why that is the default. */
+  readonly claim?: { readonly levels: readonly Guarantee[]; readonly reason: string };
+  /** Set if the workload is known to start with no keys. */
+  readonly startsEmpty?: boolean;
+  /** Set if a completion repeats the argument of a write, as in Jepsen, instead of holding a response. */
+  readonly repeatsArguments?: boolean;
+  /** The events marked `:seek-to-beginning? true`. */
+  readonly rewinds?: ReadonlySet<number>;
   /** The line of an event, from 1; without it every event stands on a line of its own. */
   readonly lineOf?: (index: number) => number;
 }

@@ -13,6 +13,7 @@ import type { HistoryFormat, HistoryRead } from './format.ts';
 import { splitKeys } from './independentKeys.ts';
 import { jepsenLog } from './jepsenLog.ts';
 import { jepsenText } from './jepsenText.ts';
+import { withWorkloadConventions } from './jepsenWorkloads.ts';
 import { json } from './json.ts';
 import { jsonl } from './jsonl.ts';
 import { jsonLog } from './jsonLog.ts';
@@ -36,6 +37,8 @@ export const historyFormats: readonly HistoryFormat[] = [
   csv,
   edn,
 ];
+
+const jepsenFormats = [edn, jepsenText, jepsenLog];
 
 /** The format that a file looks like, by its name and its first bytes. Throws UsageError if there is none. */
 export function recognisedFormat(file: string): HistoryFormat {
@@ -77,14 +80,15 @@ export function readHistoryFile(
   reading: Partial<Reading> = {},
   { onBytes, columns, sort = 'file' }: HowRead = {},
 ): WholeRead {
-  const given = readOrExplained(file, () => format.read(file, onBytes, columns));
+  const parsed = readOrExplained(file, () => format.read(file, onBytes, columns));
+  const given = jepsenFormats.includes(format) ? withWorkloadConventions(file, parsed) : parsed;
   const { isTimeless = false, lineOf: lineOfGiven = (index: number) => index + 1 } = given;
   let lineOf = lineOfGiven;
   try {
     const recorded = inOneForm(given.history).readAs({ ...given.history.reading, ...reading });
     refuseOtherCompletions(recorded);
     refuseSilentReads(file, format, recorded, columns);
-    const logs = asLogs(recorded);
+    const logs = asLogs(recorded, given.rewinds);
     const history = logs?.history ?? recorded;
     const read = { ...given, warnings: [...given.warnings, ...(logs ? [`${file}: ${takenApart}`] : [])] };
     if (logs) lineOf = (index) => lineOfGiven(logs.origin[index] ?? index);
@@ -92,7 +96,7 @@ export function readHistoryFile(
     if (outOfOrder === undefined) return { ...read, history, isTimeless, lineOf };
     if (sort === 'time') {
       const { origin, ...sorted } = sortedByTime(file, history, read.warnings);
-      return { ...sorted, isTimeless, lineOf: (index) => lineOf(origin[index] ?? index) };
+      return { ...read, ...sorted, isTimeless, lineOf: (index) => lineOf(origin[index] ?? index) };
     }
     const warning =
       `${file}:${lineOf(outOfOrder)}: timestamps go backwards here, but events are checked in ` +

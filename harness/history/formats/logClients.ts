@@ -7,7 +7,8 @@
  *     {:f :txn, :value [[:poll] [:send 3 9]]}
  *
  * Each is taken apart into sends and polls of one log. A client polls on from where its last poll ended, unless it was
- * given other logs meanwhile (`:assign`), or others may have been given its own (`:subscribe`).
+ * given other logs meanwhile (`:assign`), or others may have been given its own (`:subscribe`). An assign
+ * with `:seek-to-beginning? true` moves it to offset 0, and starts the final polls.
  *
  * Source: jepsen.tests.kafka.
  */
@@ -17,7 +18,7 @@ import { isObject } from '../../../nodes/kernel/wire.ts';
 import { sameValue, keyText } from '../../specs/describe.ts';
 import { jsonOf, moved, pageOf } from '../../specs/offsets.ts';
 import { invokeType, type Events } from '../columns/events.ts';
-import { type History, HistoryBuilder } from '../columns/history.ts';
+import { History, HistoryBuilder } from '../columns/history.ts';
 import { nullId } from '../columns/interner.ts';
 
 /** What clients do beside sending and polling. None of it changes a log. */
@@ -60,8 +61,11 @@ function isOfClients({ fNames, f, type, value, values }: Events): boolean {
 export const takenApart =
   'operations were split into sends and polls of single logs, so event numbers differ from those in the file';
 
-/** The same history as operations on single logs; undefined where it is of something else. O(events). */
-export function asLogs(given: History): SingleLogs | undefined {
+/**
+ * The same history as operations on single logs; undefined for other workloads. `rewinds` are the events marked
+ * `:seek-to-beginning?`. O(events).
+ */
+export function asLogs(given: History, rewinds?: ReadonlySet<number>): SingleLogs | undefined {
   if (!isOfClients(given.events)) return undefined;
   const answers = new Map<number, Op>();
   let free = 0;
@@ -75,6 +79,7 @@ export function asLogs(given: History): SingleLogs | undefined {
     builder.append(op);
     origin.push(op.index);
   };
+  const finalReads = new Set<number>();
   const consumers = new Map<Op['process'], Consumer>();
   const inFlight = new Map<Op['process'], readonly Part[]>();
   for (const op of given.ops()) {
@@ -87,6 +92,7 @@ export function asLogs(given: History): SingleLogs | undefined {
     consumers.set(process, consumer);
     if (asides.has(op.f)) {
       if (type !== 'invoke') consumer.moveAway(op.f === 'subscribe');
+      if (type === 'ok' && op.f === 'assign' && rewinds?.has(op.index)) consumer.rewind(op.value);
       continue;
     }
     if (type === 'invoke') {
@@ -99,13 +105,19 @@ export function asLogs(given: History): SingleLogs | undefined {
         append({ ...op, f, key, value: asked, process: own });
       continue;
     }
-    for (const { f, key, asked, answered, process: own } of inFlight.get(process) ?? [])
+    for (const { f, key, asked, answered, process: own } of inFlight.get(process) ?? []) {
+      if (f === 'poll' && consumer.hasRewound) finalReads.add(builder.length);
       append({ ...op, f, key, value: type === 'ok' ? answered : asked, process: own });
+    }
     inFlight.delete(process);
     // A poll that was refused may have moved on.
     if (type !== 'ok') consumer.moveAway(false);
   }
-  return { history: builder.build(given.reading), origin };
+  const { events } = builder.build();
+  return {
+    history: new History(finalReads.size > 0 ? { ...events, finalReads } : events, given.reading),
+    origin,
+  };
 }
 
 /** A client, which knows where it is in the logs that it has polled. */
@@ -114,10 +126,17 @@ class Consumer {
   private readonly next = new Map<string, Json>();
   /** Whether logs may come and go between any two polls. */
   private isSubscribed = false;
+  hasRewound = false;
 
   moveAway(subscribes: boolean): void {
     this.next.clear();
     this.isSubscribed ||= subscribes;
+  }
+
+  rewind(keys: Json): void {
+    this.isSubscribed = false;
+    this.hasRewound = true;
+    for (const key of Array.isArray(keys) ? (keys as readonly Json[]) : []) this.next.set(keyText(key), 0);
   }
 
   partsOf({ value }: Op, completion: Op | undefined): Omit<Part, 'process'>[] {
@@ -125,7 +144,12 @@ class Consumer {
     const answers = completion?.type === 'ok' ? (microsOf(completion.value) ?? []) : [];
     return asked.flatMap(([f, key = null, message = null], at) => {
       const [, first = null, second = null] = answers[at] ?? [f];
-      if (f === 'poll') return answers[at] === undefined ? [] : this.polled(isObject(first) ? first : {});
+      if (f === 'poll') {
+        if ((answers[at]?.length ?? 0) > 1) return this.polled(isObject(first) ? first : {});
+        // The result was not recorded, so the poll may have ended anywhere.
+        this.moveAway(false);
+        return [];
+      }
       const isPlaced =
         Array.isArray(second) &&
         second.length === 2 &&

@@ -24,6 +24,11 @@ import { transactionF } from './transactions.ts';
 /** DBCop writes all in one line. */
 const documentBytesMax = 256 * 1024 * 1024;
 
+const claim: NonNullable<HistoryRead['claim']> = {
+  levels: ['strong-session-serializable'],
+  reason: 'the tools that write this format include session order in serializability',
+};
+
 type Micro = readonly [f: 'r' | 'w', key: Json, value: Json];
 
 /** The transactions of a file, in the order in which they begin there. */
@@ -66,7 +71,7 @@ class Transactions {
       });
       lines.push(this.lines.at(at) ?? 1);
     }
-    return settledEvents(file, builder.build(), (index) => lines.at(index) ?? 1, []);
+    return { ...settledEvents(file, builder.build(), (index) => lines.at(index) ?? 1, []), claim };
   }
 
   private isAtFirst(f: 'r' | 'w', key: Json, value: Json): boolean {

@@ -24,7 +24,7 @@ export function settledEvents(
       throw new HistoryFileError(file, lineOfEvent(error.index), error.message);
     throw error;
   }
-  const read = { isTimeless: invoked !== undefined, lineOf: lineOfEvent };
+  const read = { isTimeless: invoked !== undefined, repeatsArguments: true, lineOf: lineOfEvent };
   if (!actsOnceRetired(history.events)) return { ...read, history, warnings };
   const settled = retireProcesses(history.events);
   return {

@@ -9,10 +9,11 @@ import { isTransaction, transactionF } from './transactions.ts';
 
 /** The lines of the file, with their ends. Memory is that of one line. */
 export function* toEdn(history: History): Generator<string> {
-  for (const op of history.ops()) yield `${lineOf(op)}\n`;
+  const { finalReads } = history.events;
+  for (const op of history.ops()) yield `${lineOf(op, finalReads?.has(op.index) === true)}\n`;
 }
 
-function lineOf({ index, timeNs, type, process, f, key, value, error, node }: Op): string {
+function lineOf({ index, timeNs, type, process, f, key, value, error, node }: Op, isFinal: boolean): string {
   const written = f === transactionF && isTransaction(value) ? ofTransaction(value) : ofValue(value);
   const fields = [
     `:index ${index}`,
@@ -25,6 +26,7 @@ function lineOf({ index, timeNs, type, process, f, key, value, error, node }: Op
       : [`:key ${ofText(key)}`, `:value [${ofText(key)} ${written}]`]),
     ...(error === undefined ? [] : [`:error ${ofText(error)}`]),
     ...(node === undefined ? [] : [`:node ${ofText(node)}`]),
+    ...(isFinal ? [':final? true'] : []),
   ];
   return `{${fields.join(', ')}}`;
 }

@@ -1,4 +1,5 @@
 /** The registry of special cases: one line each. At most one of them decides a part. */
+import { distinctIds } from './distinctIds.ts';
 import { fifoQueue } from './fifoQueue.ts';
 import { growOnlySet } from './growOnlySet.ts';
 import { listAppend } from './listAppend.ts';
@@ -12,4 +13,5 @@ export const specialCases: readonly SpecialCase[] = [
   growOnlySet,
   listAppend,
   unitCounter,
+  distinctIds,
 ];

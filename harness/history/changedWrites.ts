@@ -1,0 +1,48 @@
+/**
+ * Writes that complete with another value than they were invoked with. Ordeal takes the value from the invocation and
+ * Knossos from the completion, so either choice could hide a violation.
+ */
+import type { Json } from '../../nodes/kernel/wire.ts';
+import { describeValue } from '../specs/describe.ts';
+import type { SequentialSpec } from '../specs/spec.ts';
+import type { History } from './columns/history.ts';
+import { okOutcome } from './columns/operations.ts';
+
+const acknowledgement =
+  /^(?:|ok|success(?:ful)?|succeeded|done|stored|written|ack(?:ed|nowledged)?|20[014])$/i;
+
+/** Whether a completion could be the value written, and not an acknowledgement or a value with its version. */
+function isAlike(argument: Json, result: Json): boolean {
+  if (Array.isArray(argument) && Array.isArray(result)) return argument.length === result.length;
+  const isScalar = typeof result === 'number' || typeof result === 'string';
+  return isScalar && typeof argument === typeof result && !acknowledgement.test(String(result));
+}
+
+/** The completion of the first such write or cas of a register, and the problem. O(operations). */
+export function changedWrite(
+  { operations, events }: History,
+  { accesses }: SequentialSpec,
+): { readonly index: number; readonly problem: string } | undefined {
+  if (accesses === undefined) return undefined;
+  const { length, f, input, output, outcome, completion } = operations;
+  const { fNames, values } = events;
+  const writes = Array.from({ length: fNames.size }, (_, id) =>
+    ['write', 'cas'].includes(accesses[fNames.get(id)] ?? ''),
+  );
+  const isWrite = (row: number): boolean => writes[f[row] ?? 0] === true && outcome[row] === okOutcome;
+  for (let row = 0; row < length; row++) {
+    if (input[row] === output[row] || !isWrite(row)) continue;
+    const [argument, result] = [values.get(input[row] ?? 0), values.get(output[row] ?? 0)];
+    if (!isAlike(argument, result)) continue;
+    // A result that several writes share, and no write lacks, is a status code.
+    const others = [...f.keys()].filter((other) => f[other] === f[row] && isWrite(other));
+    if (others.length > 1 && others.every((other) => output[other] === output[row])) return undefined;
+    return {
+      index: completion[row] ?? 0,
+      problem:
+        `a ${fNames.get(f[row] ?? 0)} was invoked with ${describeValue(argument)} but completed with ` +
+        `${describeValue(result)}; record its argument in both events, or null in the completion`,
+    };
+  }
+  return undefined;
+}

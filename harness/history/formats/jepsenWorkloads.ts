@@ -1,0 +1,85 @@
+/**
+ * The conventions of Maelstrom's and Jepsen's workloads: response shapes, initial state and default guarantee. A workload
+ * is recognised by its operations where they are distinctive, and otherwise by its store folder.
+ *
+ * Sources: maelstrom.workload.*, maelstrom.core, jepsen.checker.
+ */
+import { guarantees } from '../../../nodes/kernel/model.ts';
+import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import { nemesisProcess, okType, type Events } from '../columns/events.ts';
+import { History } from '../columns/history.ts';
+import { noName } from '../columns/interner.ts';
+import type { HistoryRead } from './format.ts';
+import { storeOf, withPollResults } from './jepsenStore.ts';
+
+/** Maelstrom's eventually consistent workloads. */
+const eventual: ReadonlySet<string> = new Set(['broadcast', 'g-set', 'g-counter', 'pn-counter']);
+
+/** Applies the conventions of the workload that recorded a Jepsen history. O(events). */
+export function withWorkloadConventions(file: string, given: HistoryRead): HistoryRead {
+  const read = withPollResults(file, given);
+  const store = storeOf(file);
+  let { events } = read.history;
+  const has = (f: string): boolean => events.fNames.find(f) !== noName;
+  if (has('echo')) events = withEchoPayloads(events);
+  const isEventual =
+    has('broadcast') ||
+    (has('add') && (events.finalReads !== undefined || eventual.has(store?.workload ?? '')));
+  if (isEventual && events.finalReads === undefined) events = withFinalReadsMarked(events);
+  const claim = isEventual ? eventualClaim : claimOf(store?.models ?? []);
+  return {
+    ...read,
+    history: events === read.history.events ? read.history : new History(events, read.history.reading),
+    startsEmpty: store?.workload === 'lin-kv' || hasMaelstromKvErrors(events),
+    ...(claim && { claim }),
+  };
+}
+
+const eventualClaim: HistoryRead['claim'] = {
+  levels: ['no-lost-writes'],
+  reason:
+    'this workload is eventually consistent, so stale reads are allowed before the final ones, as in Maelstrom; ' +
+    'pass --guarantee linearizable to forbid them',
+};
+
+function claimOf(models: readonly string[]): HistoryRead['claim'] {
+  if (models.length === 0) return undefined;
+  const names = models.map((model) => (model === 'strong-serializable' ? 'strict-serializable' : model));
+  const levels = guarantees.filter((level) => names.includes(level));
+  const option = `the run was started with --consistency-models ${models.join(',')}`;
+  return levels.length === new Set(names).size
+    ? { levels, reason: `${option}, so that is the default guarantee` }
+    : { levels: [], reason: `${option}, which cannot be checked; choose a guarantee with --guarantee` };
+}
+
+/** Maelstrom records the whole `echo_ok` message, whose `echo` field is the response. */
+function withEchoPayloads(events: Events): Events {
+  const { type, values } = events;
+  const value = events.value.map((id, event) => {
+    const { type: message, echo = null } = fieldsOf(type[event] === okType ? values.get(id) : null);
+    return message === 'echo_ok' ? values.idOf(echo) : id;
+  });
+  return { ...events, value };
+}
+
+/** Maelstrom waits ten seconds before its final reads. */
+const recoveryNs = 9.9e9;
+
+/** The g-set workload and older releases do not mark final reads, but the wait before them shows in the times. */
+function withFinalReadsMarked(events: Events): Events {
+  const { length, process, f, timeNs } = events;
+  const read = events.fNames.find('read');
+  const finalReads = new Set<number>();
+  for (let event = length - 1; event > 0 && f[event] === read && process[event] !== nemesisProcess; event--) {
+    finalReads.add(event);
+    if ((timeNs[event] ?? 0) - (timeNs[event - 1] ?? 0) >= recoveryNs) return { ...events, finalReads };
+  }
+  return events;
+}
+
+/** Whether errors have the form of Maelstrom's errors 20 and 22. Only its lin-kv workload has registers. */
+function hasMaelstromKvErrors({ errors: { texts } }: Events): boolean {
+  for (let id = 0; id < texts.size; id++)
+    if (/^\["(?:key-does-not-exist|precondition-failed)",/.test(texts.get(id))) return true;
+  return false;
+}
