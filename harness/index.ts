@@ -1,4 +1,4 @@
-/** What the package exports: `runTest`, the checkers with their specs and guarantees, and the types of all of them. */
+/** What the package exports: `defineTest`, `verify` and `runTest`, the checkers with their specs and guarantees, and the types of all of them. */
 export { guarantees, type Guarantee } from '../nodes/kernel/model.ts';
 export type { Json } from '../nodes/kernel/wire.ts';
 export {
@@ -32,6 +32,24 @@ export type { Adapter, AdapterNode } from './contract/adapter.ts';
 export { NotApplied, Rejected } from './contract/definiteErrors.ts';
 export type { RunProgress, RunResult, RunTestOptions } from './contract/runOptions.ts';
 export { runTest } from './engine/runTest.ts';
+export { VerificationError, verify, type VerifyOptions } from './engine/verify.ts';
+export {
+  defineTest,
+  type Call,
+  type CustomFault,
+  type CustomTest,
+  type DatabaseRole,
+  type HistoryCheck,
+  type Random,
+  type RecordedOperation,
+  type ServerRole,
+  type TestNode,
+  type TestSpec,
+  type Violation,
+  type WorkloadTest,
+} from './targets/custom/defineTest.ts';
+export type { Database, DatabaseNode, ServerProgram } from './targets/database/database.ts';
+export type { Results } from './contract/results.ts';
 export type { EventInput, HistoryInput } from './history/eventInput.ts';
 export type { OperationInput } from './history/operationInput.ts';
 export { MalformedHistory, type Op, type Operation, type OpType, type Process } from './contract/event.ts';

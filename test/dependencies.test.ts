@@ -12,10 +12,11 @@ interface Manifest {
   readonly workspaces?: readonly string[];
   readonly allowScripts?: Readonly<Record<string, boolean>>;
   readonly dependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 const manifestIn = (file: string): Manifest => JSON.parse(readFileSync(file, 'utf8')) as Manifest;
-const { devDependencies, dependencies: ofPackage } = manifestIn('package.json');
+const { devDependencies, optionalDependencies, dependencies: ofPackage } = manifestIn('package.json');
 const { dependencies = {} } = manifestIn('harness/package.json');
 const lock = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
   readonly packages: Readonly<Record<string, Manifest & { readonly dev?: true }>>;
@@ -28,7 +29,7 @@ const forBuilding = ['build/packageMain.ts', 'build/shell.ts', 'build/loader.js'
 function packagesOf(folders: readonly string[]): ReadonlySet<string> {
   const files = folders.flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((file) => /\.(js|tsx?)$/.test(file) && !forBuilding.some((name) => file.endsWith(name)))
+      .filter((file) => /\.(c?js|tsx?)$/.test(file) && !forBuilding.some((name) => file.endsWith(name)))
       .map((file) => join(folder, file)),
   );
   const stated = /^(?:import|export)(?!\s+type)[^;'"]*?from\s+['"]([^'"]+)['"]/gm;
@@ -62,8 +63,9 @@ describe('what is installed', () => {
     });
   });
 
-  it('with the package is nothing', () => {
+  it('with the package is only what loads TypeScript, and is optional so that it still installs offline', () => {
     assert.equal(ofPackage, undefined);
+    assert.deepEqual(optionalDependencies, { esbuild: dependencies['esbuild'], tsx: dependencies['tsx'] });
   });
 
   it('is what the lock was made from', () => {

@@ -46,8 +46,11 @@ const mayImport: Record<string, readonly string[]> = {
     'nodes/kernel',
     ...rooms('contract', 'specs', 'history', 'checkers', 'verdict'),
     'harness/engine/runTest.ts',
+    'harness/engine/verify.ts',
+    'harness/targets/custom/defineTest.ts',
+    'harness/targets/database/database.ts',
   ],
-  'harness/generator': ['nodes/kernel', 'harness/contract', 'harness/checkers/checker.ts'],
+  'harness/generator': ['nodes/kernel', ...rooms('contract', 'specs'), 'harness/checkers/checker.ts'],
   'harness/client': ['nodes/kernel', ...rooms('contract', 'specs', 'generator')],
   workloads: ['nodes/kernel', ...rooms('contract', 'specs', 'checkers', 'verdict', 'generator')],
   'harness/run': [
@@ -71,6 +74,8 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/targets': [
     'nodes/',
     ...rooms('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build', 'runtime'),
+    ...rooms('specs', 'verdict'),
+    'workloads/',
     'node:',
     'ioredis',
     'jsonc-parser',

@@ -1,6 +1,7 @@
 /**
  * Builds `dist`. `npm run build` makes the library, as a package of its own. With the argument `programs`, which `npm pack`
- * passes, it also compiles the programs that the full package runs. Neither package has dependencies.
+ * passes, it also compiles the programs that the full package runs. The library has no dependencies, and the full
+ * package only those that load users' TypeScript.
  */
 import { build, type Metafile } from 'esbuild';
 import { cd, fs } from 'zx';

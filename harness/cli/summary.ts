@@ -95,9 +95,12 @@ function systemName({ submission, model, system }: Results): string {
 }
 
 /** The checks that passed, the guarantees that they stand in for, and the strongest guarantee if that is another one. */
-function heldLines({ valid, guarantee }: Results): string[] {
+function heldLines(results: Results): string[] {
+  const { valid, guarantee } = results;
   const { judged, instead = {}, strongestHeld } = guarantee;
   const held = new Set<string>([...judged, ...Object.values(instead).flat()]);
+  // A user's test may have checkers and no guarantee.
+  if (held.size === 0) for (const name of decidingChecks(results, true)) if (name !== 'stats') held.add(name);
   const partial = Object.entries(instead).flatMap(([level, checks = []]) =>
     checks.length > 0 ? [level] : [],
   );

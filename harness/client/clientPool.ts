@@ -13,9 +13,8 @@ import { stagger, type Generator } from '../generator/index.ts';
 import { Interpreter, type Dispatch } from '../generator/interpreter.ts';
 import { LatencyWindow } from './latencyWindow.ts';
 import { serviceOf } from './profile.ts';
-import { specNamed } from '../specs/index.ts';
 import type { RunView } from '../contract/runView.ts';
-import type { Workload, WorkloadOptions } from '../generator/workload.ts';
+import { specOfWorkload, type Workload, type WorkloadOptions } from '../generator/workload.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { WireOutcome } from '../contract/world.ts';
 import { isObserver, type Action, type Service } from '../contract/action.ts';
@@ -77,7 +76,7 @@ export class ClientPool {
     const { config, workload, prng } = options;
     this.options = options;
     this.nodes = options.nodes;
-    this.observers = specNamed(workload.spec)?.observers ?? [];
+    this.observers = specOfWorkload(workload)?.observers ?? [];
     this.service = serviceOf(options.profile);
     const generator = workload.generator(this.workloadOptions);
     this.interpreter = new Interpreter({

@@ -47,9 +47,11 @@ export function attemptOutcome(
 ): AttemptOutcome {
   switch (outcome.kind) {
     case 'refused':
-      return noEffect('connection refused');
+      return noEffect(outcome.why === undefined ? 'connection refused' : `cannot connect: ${outcome.why}`);
     case 'broken':
-      return unclear(`connection broken: ${outcome.why}`);
+      return unclear(
+        `${profile.name === 'operations' ? 'client error' : 'connection broken'}: ${outcome.why}`,
+      );
     case 'timeout':
       return unclear('timeout');
     case 'answer':

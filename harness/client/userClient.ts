@@ -94,8 +94,9 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
       else this.discard(lease);
       return outcome;
     } catch (error) {
-      this.errors.set(node, `connect threw: ${causeOf(error)}`);
-      return { kind: 'refused' };
+      const why = causeOf(error);
+      this.errors.set(node, `connect threw: ${why}`);
+      return { kind: 'refused', ...(!/ECONNREFUSED|connection refused/i.test(why) && { why }) };
     } finally {
       clearTimeout(timer);
     }
@@ -126,7 +127,9 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
   ): Promise<WireOutcome> {
     if (method === 'GET') return this.statusOf(connection, path, node);
     const kind = path.slice(1) as ActionKind;
-    const operation = this.definition.operations[kind] as Operation<Connection, Node> | undefined;
+    const operation = (
+      this.definition.operations as Partial<Record<ActionKind, Operation<Connection, Node>>>
+    )[kind];
     if (operation === undefined) throw new Error(`the client has no operation ${kind}`);
     const returned = await operation(connection, { kind, ...fieldsOf(body) }, node);
     return { kind: 'answer', status: 200, body: { result: resultOfOperation(kind, returned) } };
@@ -159,9 +162,9 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
 
   /** Null unless exactly one node matches, since several may share an address. */
   private nameOf(given: string | null | undefined): string | null {
-    const [node, other] = this.nodes.filter(({ number, address, port }) =>
-      [nodeId(number), address, `${address}:${port}`].includes(given ?? ''),
+    const [node, other] = this.nodes.filter(({ number, name = nodeId(number), address, port }) =>
+      [name, address, `${address}:${port}`].includes(given ?? ''),
     );
-    return node === undefined || other !== undefined ? null : nodeId(node.number);
+    return node === undefined || other !== undefined ? null : (node.name ?? nodeId(node.number));
   }
 }

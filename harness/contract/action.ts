@@ -53,6 +53,8 @@ export type Action =
   | { readonly kind: 'send'; readonly key: string; readonly message: Json }
   | { readonly kind: 'poll' | 'commit'; readonly key: string; readonly offset: Json }
   | { readonly kind: 'committed'; readonly key: string }
+  /** An operation that a user's test defines. */
+  | { readonly kind: 'call'; readonly f: string; readonly key: string; readonly value: Json }
   /** Who leads, as the asked node says: `{leader, term}`. */
   | { readonly kind: 'leader' };
 
@@ -86,6 +88,7 @@ export const membersOf: Readonly<Record<ActionKind, readonly string[]>> = {
   poll: ['key', 'offset'],
   commit: ['key', 'offset'],
   committed: ['key'],
+  call: ['f', 'key', 'value'],
   leader: [],
 };
 

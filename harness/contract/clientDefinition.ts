@@ -5,6 +5,8 @@ export type Awaitable<T> = T | PromiseLike<T>;
 
 /** The least that a client knows about a node. */
 export interface NodeAddress {
+  /** Its name in the history. Default: `n` and its number. */
+  readonly name?: string;
   /** From 1. */
   readonly number: number;
   readonly address: string;
@@ -38,7 +40,7 @@ export interface ClientDefinition<
  * from `cas`, `txn`, `transfer`, `acquire` or `release`. After any other error the outcome is unknown.
  */
 export type Operations<Connection, Node extends NodeAddress = NodeAddress> = {
-  readonly [Kind in ActionKind]?: (
+  readonly [Kind in Exclude<ActionKind, 'call'>]?: (
     connection: Connection,
     action: ActionOf<Kind>,
     node: Node,

@@ -17,6 +17,8 @@ export interface TestedSystem {
   /** Of its servers; null where they do not say. */
   readonly version: string | null;
   readonly claim: Claim;
+  /** The verdict depends on a spec or checkers in the user's file. */
+  readonly hasOwnChecks?: true;
 }
 
 /** A program that was written for Maelstrom. */

@@ -26,7 +26,7 @@ export interface RunSettings extends ModelSettings {
   readonly manifest?: string;
   /** JSON that overrides fields of the submission.json. */
   readonly rules?: string;
-  /** A built-in database, or the path of a system definition. */
+  /** A built-in database, or the path of a test or system definition. */
   readonly system?: string;
   /** A program that speaks Maelstrom's protocol. */
   readonly maelstrom?: string;
@@ -55,6 +55,8 @@ export interface RunSettings extends ModelSettings {
   /** A file with a fault schedule. */
   readonly schedule?: string;
   readonly seed?: number;
+  /** How many runs to make, each with another seed: consecutive ones from `seed`, or else random ones. */
+  readonly repeat?: number;
   /** `links`, `netns`, or `loopback` for databases. */
   readonly network?: string;
   readonly sandbox?: boolean;
@@ -110,6 +112,7 @@ export const runLimits = {
   rate: [0, 1_000_000],
   /** Seeds are printed and typed again, so nine digits are enough. */
   seed: [0, 999_999_999],
+  repeat: [1, 100_000],
   timeLimit: 86_400,
   faultInterval: 3600,
 } as const;

@@ -60,6 +60,13 @@ export type ClusterAction =
   | { readonly kind: 'resume'; readonly node: NodeId }
   /** Makes the node's wall clock wrong by so much, also while it is down or paused, and over its restarts. */
   | { readonly kind: 'clock'; readonly node: NodeId; readonly offsetMs: number }
+  /** Starts or stops a fault of a user's test. Its target performs this, not the runtime. */
+  | {
+      readonly kind: 'custom';
+      readonly fault: string;
+      readonly node: NodeId;
+      readonly step: 'start' | 'stop';
+    }
   /** Sets the rule of the directed link `from` → `to` (messages of `from` to `to`, answers included). */
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId; readonly rule: LinkRule };
 
@@ -85,7 +92,7 @@ export type WireOutcome =
       readonly raw?: RawAnswer;
     }
   /** The fresh connection was refused: the request never left. */
-  | { readonly kind: 'refused' }
+  | { readonly kind: 'refused'; readonly why?: string }
   /** The connection broke, or the answer was cut or malformed, after the request may have left. */
   | { readonly kind: 'broken'; readonly why: string }
   /** No answer in time. */

@@ -63,6 +63,7 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   nodes: wholeNumber(runLimits.nodes),
   rate: wholeNumber(runLimits.rate),
   seed: wholeNumber(runLimits.seed),
+  repeat: wholeNumber(runLimits.repeat),
   timeLimit: seconds(runLimits.timeLimit),
   faultInterval: seconds(runLimits.faultInterval),
   sandbox: rule('true or false', (value) => typeof value === 'boolean'),

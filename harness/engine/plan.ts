@@ -10,6 +10,7 @@ import { UsageError } from '../contract/exit.ts';
 import { guaranteeNamed } from '../contract/guaranteeNamed.ts';
 import { runLimits, type RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import { customFault } from '../faults/custom.ts';
 import { faults as allFaults, faultsDefault } from '../faults/index.ts';
 import { drawSchedule, withoutLeader } from '../faults/schedule.ts';
 import { networkNamed } from '../latency/networks.ts';
@@ -49,15 +50,16 @@ export function planRun<Model extends System>(
   if (guarantee === null) requireCheckable(target, workload, options);
 
   const { all: members, fronts } = rosterOf(model, options, nodes);
-  const scripted = scriptedSchedule(settings, members);
+  const scripted = scriptedSchedule(settings, members, model);
   const faults =
     scripted === null
-      ? chooseFaults(settings.faults, target.survivedFaults(options))
+      ? chooseFaults(settings.faults, target.survivedFaults(options), model)
       : [...new Set(scripted.map(({ fault }) => fault))];
   target.validateFaults(faults, { hasProxies: fronts.length > 0, isScripted: scripted !== null });
   const generate = (): readonly ScheduleEntry[] => {
     const entries = drawSchedule(createPrng(seed).fork('schedule'), {
       ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
+      customFaults: model.customFaults,
       duplicates: target.toleratesDuplicates === true,
       exchangeMs: model.claim(options).converges?.intervalMs,
     });
@@ -84,7 +86,7 @@ export function planRun<Model extends System>(
     guarantee: guarantee === null ? null : guaranteeNamed<never>(guarantee),
     bug: null,
     ...identity,
-    schedule: target.adaptSchedule?.(schedule) ?? schedule,
+    schedule: target.adaptSchedule?.(schedule, nodes) ?? schedule,
     ...(settings.schedule !== undefined && { scheduleFile: settings.schedule }),
   };
   const claim = target.claimFor?.(options, workload.name);
@@ -105,16 +107,23 @@ function clusterSize(target: SystemUnderTest, requested: number | undefined, opt
 function scriptedSchedule(
   { schedule, faults }: RunSettings,
   nodes: readonly NodeId[],
+  { customFaults }: System,
 ): readonly ScheduleEntry[] | null {
   if (schedule === undefined) return null;
   if (faults !== undefined) throw new UsageError('--faults and --schedule cannot be used together');
-  return readSchedule(schedule, nodes);
+  return readSchedule(schedule, nodes, customFaults);
 }
 
 /** Faults that the system does not claim to survive are injected only if they are named. */
-function chooseFaults(text: string | undefined, survived: readonly string[]): readonly string[] {
-  if (text === undefined) return faultsDefault.filter((fault) => survived.includes(fault));
+function chooseFaults(
+  text: string | undefined,
+  survived: readonly string[],
+  model: System,
+): readonly string[] {
+  const known = [...allFaults, ...(model.customFaults ?? []).map(customFault)];
+  if (text === undefined)
+    return model.faultsDefault ?? faultsDefault.filter((fault) => survived.includes(fault));
   if (text === 'none') return [];
-  if (text === 'all') return allFaults.map(({ name }) => name).filter((name) => survived.includes(name));
-  return [...new Set(text.split(',').map((name) => choose('fault', allFaults, name.trim()).name))];
+  if (text === 'all') return known.map(({ name }) => name).filter((name) => survived.includes(name));
+  return [...new Set(text.split(',').map((name) => choose('fault', known, name.trim()).name))];
 }

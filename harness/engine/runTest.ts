@@ -1,5 +1,5 @@
 /** The public entry of the engine. Everything that it imports is loaded with the library, so it must stay small. */
-import type { RunResult, RunTestOptions } from '../contract/runOptions.ts';
+import { runLimits, type RunProgress, type RunResult, type RunTestOptions } from '../contract/runOptions.ts';
 import { settingsOf } from './options.ts';
 import { runInWorker } from './worker.ts';
 
@@ -8,10 +8,31 @@ import { runInWorker } from './worker.ts';
  * `ordeal jepsen --json` prints, whatever the verdict. If the program under test does not start or does not understand its
  * requests, `valid` is `'unknown'` and `problem` says why. Prints nothing, and several calls may run at once.
  *
+ * With `repeat`, it stops at the first run that fails or cannot start, and resolves to that run. Otherwise it resolves to the
+ * first run without a verdict, or else to the last one.
+ *
  * @throws UsageError if the options are invalid.
  * @throws Interrupted if `signal` aborts before the cluster is up. After that, the history so far is checked and returned.
  * @throws HarnessError if the harness fails, for example on a full disk.
  */
 export async function runTest(options: RunTestOptions): Promise<RunResult> {
-  return runInWorker(settingsOf(options), { signal: options.signal, onProgress: options.onProgress });
+  const { repeat = 1, ...settings } = settingsOf(options);
+  const { signal } = options;
+  let interrupted = false;
+  const onProgress = (progress: RunProgress): void => {
+    if (progress.kind === 'checked') ({ interrupted } = progress);
+    options.onProgress?.(progress);
+  };
+  let undecided: RunResult | undefined;
+  for (let run = 0; ; run++) {
+    const seed = settings.seed === undefined ? {} : { seed: (settings.seed + run) % (runLimits.seed[1] + 1) };
+    const result = await runInWorker({ ...settings, ...seed }, { signal, onProgress });
+    if (hasFailed(result)) return result;
+    if (result.valid === 'unknown') undecided ??= result;
+    if (interrupted || run + 1 >= repeat) return undecided ?? result;
+  }
+}
+
+function hasFailed({ valid, problem, traffic }: RunResult): boolean {
+  return valid === false || problem !== undefined || traffic?.missed !== undefined;
 }

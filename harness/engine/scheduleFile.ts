@@ -7,8 +7,9 @@ import type { NodeId } from '../../nodes/kernel/ids.ts';
 import { createPrng } from '../../nodes/kernel/prng.ts';
 import { textOf } from '../contract/encoding.ts';
 import { messageOf, UsageError } from '../contract/exit.ts';
-import { MalformedEntry } from '../faults/fault.ts';
-import { faultNamed, faults } from '../faults/index.ts';
+import { customFault } from '../faults/custom.ts';
+import { MalformedEntry, type Fault } from '../faults/fault.ts';
+import { faults } from '../faults/index.ts';
 import { Population } from '../faults/population.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
@@ -17,7 +18,12 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 type WrittenEntry = Pick<ScheduleEntry, 'fault' | 'atMs' | 'durationMs'> & Partial<ScheduleEntry>;
 
 /** Reads a schedule for a cluster of these nodes. Throws UsageError. */
-export function readSchedule(file: string, nodes: readonly NodeId[]): readonly ScheduleEntry[] {
+export function readSchedule(
+  file: string,
+  nodes: readonly NodeId[],
+  customFaults: readonly string[] = [],
+): readonly ScheduleEntry[] {
+  const known = [...faults, ...customFaults.map(customFault)];
   const written = entriesOf(file);
   const problems = schemaProblems('schedule', written);
   if (problems.length > 0) throw unusable(file, problems);
@@ -27,7 +33,7 @@ export function readSchedule(file: string, nodes: readonly NodeId[]): readonly S
     seed: String(at),
     ...entry,
   }));
-  const wrong = [...repeatedIds(entries), ...entries.flatMap((entry) => problemsOf(entry, nodes))];
+  const wrong = [...repeatedIds(entries), ...entries.flatMap((entry) => problemsOf(entry, nodes, known))];
   if (wrong.length > 0) throw unusable(file, wrong);
   return entries;
 }
@@ -54,12 +60,14 @@ function repeatedIds(entries: readonly ScheduleEntry[]): string[] {
 }
 
 /** Whether the fault could start, with any leader. */
-function problemsOf({ id, fault: name, params, seed }: ScheduleEntry, nodes: readonly NodeId[]): string[] {
-  const fault = faultNamed(name);
+function problemsOf(
+  { id, fault: name, params, seed }: ScheduleEntry,
+  nodes: readonly NodeId[],
+  known: readonly Fault[],
+): string[] {
+  const fault = known.find((one) => one.name === name);
   if (fault === undefined) {
-    return [
-      `entry ${id}: unknown fault '${name}'. Choose from: ${faults.map((known) => known.name).join(', ')}`,
-    ];
+    return [`entry ${id}: unknown fault '${name}'. Choose from: ${known.map((one) => one.name).join(', ')}`];
   }
   try {
     // Which nodes there will be then, only the run can say.

@@ -5,7 +5,8 @@ import { runOnHost, serveHostJobs } from '../runtime/netns/hostJobs.ts';
 import { isolatedCommand } from '../runtime/netns/isolation.ts';
 import { whyNoNamespaces, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { systemPath } from '../runtime/netns/systemPath.ts';
-import { networkFor } from '../targets/index.ts';
+import { noteUncaught } from '../runtime/userCode.ts';
+import { needsHostNetwork, networkFor } from '../targets/index.ts';
 import { runInWorker } from './worker.ts';
 import { serializeError, type FromWorker, type RunRequest, type ToWorker } from './workerProtocol.ts';
 
@@ -25,7 +26,12 @@ async function serve({ settings: given, launcher, isIsolated }: RunRequest): Pro
       `--network netns${settings.sandbox === true ? ' --sandbox' : ''} is unavailable: ${why}`,
     );
   const isolation = { wrap: isolatedCommand, serve: serveHostJobs };
-  return runInWorker(settings, { ...context, isolation, env: { PATH: systemPath() } });
+  try {
+    return await runInWorker(settings, { ...context, isolation, env: { PATH: systemPath() } });
+  } catch (error) {
+    if (!(error instanceof UsageError && (await needsHostNetwork(given)))) throw error;
+    return (await import('./run.ts')).run({ ...given, network: 'loopback' }, context);
+  }
 }
 
 function onProgress(progress: RunProgress): void {
@@ -45,7 +51,7 @@ process.on('message', (message: ToWorker) => {
   if (message.kind === 'abort') stop.abort();
   if (message.kind === 'run') serve(message).then((result) => finish({ kind: 'result', result }), fail);
 });
-process.on('uncaughtException', fail);
+process.on('uncaughtException', (error) => noteUncaught(error) || fail(error));
 // A batch scheduler or service manager signals every process, not only our parent.
 for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => stop.abort());
 // The supervisor then kills the nodes. The parent may have died while this program was loading.

@@ -15,6 +15,8 @@ export interface ClusterState {
   readonly clocks: ReadonlyMap<NodeId, number>;
   /** Rules other than the open one, by link. */
   readonly links: ReadonlyMap<string, LinkRule>;
+  /** The active faults of a user's test; absent if there are none. */
+  readonly custom?: NonNullable<FaultEffect['custom']>;
 }
 
 export const healthy: ClusterState = {
@@ -49,7 +51,8 @@ export function unionOf(effects: readonly FaultEffect[]): ClusterState {
   }
   for (const [node, offsetMs] of clocks) if (offsetMs === 0) clocks.delete(node);
   for (const [name, rule] of links) if (isOpen(rule)) links.delete(name);
-  return { down, paused, clocks, links };
+  const custom = effects.flatMap((effect) => effect.custom ?? []);
+  return { down, paused, clocks, links, ...(custom.length > 0 && { custom }) };
 }
 
 /** From the orderly end to the one that leaves least. */
@@ -154,7 +157,18 @@ export function transition(
   }
   const clocks = moveClocks(current.clocks, wanted.clocks, nodes, actions);
   actions.push(...linkActions(current.links, wanted.links, nodes));
-  return { actions, next: { down, paused, clocks, links: wanted.links } };
+  actions.push(...customActions(current, wanted, 'stop'), ...customActions(wanted, current, 'start'));
+  return { actions, next: { ...wanted, down, paused, clocks } };
+}
+
+/** One action for each custom fault and node that `state` has and `other` lacks. */
+function customActions(state: ClusterState, other: ClusterState, step: 'start' | 'stop'): ClusterAction[] {
+  const known = [...(other.custom ?? [])];
+  return (state.custom ?? []).flatMap(({ fault, node }) => {
+    if (known.some((one) => one.fault === fault && one.node === node)) return [];
+    known.push({ fault, node });
+    return [{ kind: 'custom', fault, node, step }];
+  });
 }
 
 function downing(node: NodeId, by: Downing): ClusterAction {
@@ -202,8 +216,9 @@ function linkActions(
 export function hitsLeader(effect: FaultEffect, nodes: readonly NodeId[], leader: NodeId | null): boolean {
   if (leader === null) return false;
   if (effect.members?.leaves === leader) return true;
-  const { down = [], paused = [], clocks = [], links = [] } = effect;
-  if ([...down, ...clocks].some(({ node }) => node === leader) || paused.includes(leader)) return true;
+  const { down = [], paused = [], clocks = [], links = [], custom = [] } = effect;
+  if ([...down, ...clocks, ...custom].some(({ node }) => node === leader) || paused.includes(leader))
+    return true;
   const ofLeader = links.filter(({ from, to }) => from === leader || to === leader);
   if (!links.some(isCut)) return ofLeader.length > 0;
   const unheard = new Set(ofLeader.filter(isCut).flatMap(({ from, to }) => [from, to]));

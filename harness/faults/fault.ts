@@ -59,6 +59,8 @@ export interface FaultEffect {
     readonly rule: Partial<LinkRule>;
   }[];
   readonly members?: MemberEffect;
+  /** Faults of a user's test. */
+  readonly custom?: readonly { readonly fault: string; readonly node: NodeId }[];
   /** The symbolic target and what it resolved to, for the history: `{target: "leader", nodes: ["n3"]}`. */
   readonly resolved: { readonly [name: string]: Json };
 }

@@ -3,6 +3,7 @@ import type { FaultKind, System, OptionValues } from '../../nodes/kernel/model.t
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type Fault } from './fault.ts';
 import { clock } from './clock.ts';
+import { customFault } from './custom.ts';
 import { disk } from './disk.ts';
 import { flaky } from './flaky.ts';
 import { kill } from './kill.ts';
@@ -41,8 +42,11 @@ export function faultsOf(...kinds: readonly FaultKind[]): readonly string[] {
 }
 
 /** The names of the faults that the model claims to survive with these options. */
-export function survivedBy(model: Pick<System, 'survives'>, options: OptionValues): readonly string[] {
-  return faultsOf(...model.survives(options));
+export function survivedBy(
+  model: Pick<System, 'survives' | 'customFaults'>,
+  options: OptionValues,
+): readonly string[] {
+  return [...faultsOf(...model.survives(options)), ...(model.customFaults ?? [])];
 }
 
 const byName = new Map(faults.map((fault) => [fault.name, fault]));
@@ -52,7 +56,8 @@ export function faultNamed(name: string): Fault | undefined {
 }
 
 /** The fault of an entry. Throws MalformedEntry for one that there is not. */
-export function faultOf(entry: Pick<ScheduleEntry, 'fault'>): Fault {
+export function faultOf(entry: Pick<ScheduleEntry, 'fault'> & Partial<ScheduleEntry>): Fault {
+  if (entry.params?.['among'] !== undefined) return faultNamed(entry.fault) ?? customFault(entry.fault);
   const fault = faultNamed(entry.fault);
   if (fault === undefined) throw new MalformedEntry(`the schedule has an unknown fault "${entry.fault}"`);
   return fault;

@@ -10,6 +10,7 @@
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
+import { customFault } from './custom.ts';
 import type { Fault } from './fault.ts';
 import { faultNamed } from './index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
@@ -18,6 +19,8 @@ export interface ScheduleOptions {
   readonly nodes: readonly NodeId[];
   /** Names of faults; unknown ones are a mistake of the caller. */
   readonly faults: readonly string[];
+  /** The names that a user's test defines. */
+  readonly customFaults?: readonly string[] | undefined;
   readonly faultIntervalSeconds: number;
   readonly timeLimitSeconds: number;
   /** Whether links may deliver requests twice (only to reference models). */
@@ -49,7 +52,9 @@ export function faultyPhase(timeLimitSeconds: number): FaultyPhase {
 }
 
 export function drawSchedule(prng: Prng, options: ScheduleOptions): ScheduleEntry[] {
-  const mix = options.faults.map(known);
+  const mix = options.faults.map((name) =>
+    options.customFaults?.includes(name) ? customFault(name) : known(name),
+  );
   const phase = faultyPhase(options.timeLimitSeconds);
   const intervalMs = options.faultIntervalSeconds * 1000;
   const aimed = aimedFirst(mix, prng);

@@ -6,6 +6,8 @@ import { nodeId, type NodeId } from '../../nodes/kernel/ids.ts';
 import type { Guarantee, Sessions, Settling } from '../../nodes/kernel/model.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Checker } from '../checkers/checker.ts';
+import { specNamed } from '../specs/index.ts';
+import type { SequentialSpec } from '../specs/spec.ts';
 import type { Generator, Invocation } from './generator.ts';
 import type { Action, ActionKind, Service } from '../contract/action.ts';
 
@@ -72,4 +74,13 @@ export interface Workload {
   readonly entails?: Readonly<Partial<Record<Guarantee | 'own' | 'siblings', readonly Checker[]>>>;
   /** The name of the sequential spec that its operations follow. */
   readonly spec: string;
+  /** Set for the workload of a user's test, whose spec is in no registry, if it has one at all. */
+  readonly custom?: { readonly spec: SequentialSpec | undefined };
+}
+
+export function specOfWorkload({
+  spec,
+  custom,
+}: Pick<Workload, 'spec' | 'custom'>): SequentialSpec | undefined {
+  return custom === undefined ? specNamed(spec) : custom.spec;
 }

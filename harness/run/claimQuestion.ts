@@ -7,20 +7,22 @@ import { forSingleCopy, unlessUnread } from '../checkers/objects/index.ts';
 import { stats } from '../checkers/stats.ts';
 import type { Op } from '../contract/event.ts';
 import { whyFaultless } from '../faults/faultReports.ts';
-import type { Workload } from '../generator/workload.ts';
+import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { nemesisProcess } from '../history/columns/events.ts';
 import type { History } from '../history/columns/history.ts';
-import { specNamed } from '../specs/index.ts';
 import { implies, measuresOf } from '../verdict/levels.ts';
 import type { CheckPlan } from '../verdict/checkPlan.ts';
 import { claimCheckers } from './claimCheckers.ts';
 
-export type JudgingWorkload = Pick<Workload, 'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'spec'>;
+export type JudgingWorkload = Pick<
+  Workload,
+  'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'spec' | 'custom'
+>;
 
 /** `asked`: the level to judge instead of the claim. */
 export function claimQuestion(workload: JudgingWorkload, claim: Claim, asked: Guarantee | null): CheckPlan {
   const { levels, entailed } = claimCheckers(workload, claim, asked);
-  const spec = specNamed(workload.spec);
+  const spec = specOfWorkload(workload);
   // Where one copy answers for all, no history shows that replicas agree: that is judged only if it is named.
   const isBlind = (level: Guarantee): boolean =>
     level === 'convergence' &&
@@ -45,6 +47,7 @@ export function claimQuestion(workload: JudgingWorkload, claim: Claim, asked: Gu
     observers: spec?.observers ?? [],
     ...(claim.guarantees.length === 0 &&
       asked === null &&
+      workload.custom === undefined &&
       !workload.always.includes(expectations) && { nothing: 'no guarantee is claimed, so none was checked' }),
   };
 }

@@ -70,7 +70,13 @@ export function failureWarnings(
         : groups.map(
             ([error, ops]) => `${[...new Set(ops.map(({ node }) => node))].join(', ')}: ${describe(error)}`,
           );
-    return [`no ${route === f ? f : `${f} (${route})`} ever succeeded; ${details.join('; ')}`];
+    const hint =
+      profile.name === 'operations' && first[0] === 'timeout'
+        ? '. If it needs more time, raise timeoutMs'
+        : '';
+    return [
+      `no ${route === f || route === 'call' ? f : `${f} (${route})`} ever succeeded; ${details.join('; ')}${hint}`,
+    ];
   });
   return [...warnings, ...printed];
 }
@@ -98,7 +104,7 @@ function mostAlike(failed: readonly Op[]): readonly Op[] {
 }
 
 /** What clients see of an error that the program did not catch. */
-const isBreakdown = /^(?:connection broken|500)\b/;
+const isBreakdown = /^(?:connection broken|client error|500)\b/;
 const errorLine = /^\s*(?:[\w.$]*(?:Error|Exception)\b|Exception in thread |panic: |thread '.*' panicked)/;
 /** Faults cause these. */
 const ofConnections = /connect|pipe|socket|reset|refused|timed? ?out|urlopen/i;

@@ -13,7 +13,7 @@ import type { Validity, Verdict } from '../contract/verdict.ts';
 import { faultWarnings } from '../faults/faultReports.ts';
 import { survivedBy } from '../faults/index.ts';
 import { History } from '../history/columns/history.ts';
-import { specNamed } from '../specs/index.ts';
+import { specOfWorkload } from '../generator/workload.ts';
 import { judgeHistory } from '../verdict/judgeHistory.ts';
 import { claimCheckers } from './claimCheckers.ts';
 import { claimQuestion, requiringFaults, type JudgingWorkload } from './claimQuestion.ts';
@@ -78,7 +78,7 @@ export function judge(input: JudgeInput): Results {
     },
     checkers: Object.fromEntries(checkers),
     operations: outcomesOf(history),
-    figures: figuresOf({ history, spec: specNamed(workload.spec), held, checkers }),
+    figures: figuresOf({ history, spec: specOfWorkload(workload), held, checkers }),
     faults: input.faults,
     probes: input.probes ?? {},
     warnings: [

@@ -18,7 +18,15 @@ export const runDefaults = {
 /** What the defaults of a run depend on. */
 export type ModelDefaults = Pick<
   System,
-  'nodesDefault' | 'workloads' | 'options' | 'sized' | 'survives' | 'defaultsFor' | 'leaderless'
+  | 'nodesDefault'
+  | 'workloads'
+  | 'options'
+  | 'sized'
+  | 'survives'
+  | 'defaultsFor'
+  | 'leaderless'
+  | 'customFaults'
+  | 'faultsDefault'
 >;
 
 /** `npm run jepsen -- --model raft --seed 42`. Without the model's defaults, all that they concern is spelled out. */
@@ -58,7 +66,7 @@ function faultFlags(
 ): string[] {
   if (scheduleFile !== undefined) return [flag('schedule', scheduleFile)];
   const survived = model === undefined ? faultsDefault : survivedBy(model, options);
-  const usual = faultsDefault.filter((fault) => survived.includes(fault));
+  const usual = model?.faultsDefault ?? faultsDefault.filter((fault) => survived.includes(fault));
   return [
     flag('faults', faults.join(',') || 'none', usual.join(',')),
     flag('fault-interval', faultIntervalSeconds, runDefaults.faultIntervalSeconds),

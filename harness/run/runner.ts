@@ -66,7 +66,7 @@ export class Runner implements Run {
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
     this.clients = new ClientPool({
       config,
-      nodes: entrances,
+      nodes: options.entrances ?? entrances,
       workload,
       profile,
       deduplicates:

@@ -22,6 +22,8 @@ export interface RunnerOptions {
   };
   /** Who leads as long as no node tells. */
   readonly leader?: NodeId;
+  /** The nodes that clients talk to, if not those that the model implies. */
+  readonly entrances?: readonly NodeId[];
   /** How clients reach the service; the built-in key–value profile when absent. */
   readonly profile?: ApiProfile;
   readonly timings?: Partial<RunTimings>;

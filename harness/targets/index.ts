@@ -1,6 +1,7 @@
 /** The registry of targets. Each is loaded only when it is selected, because some bring database drivers or parsers. */
+import { existsSync } from 'node:fs';
 import { models } from '../../nodes/index.ts';
-import { namesOf } from '../contract/choice.ts';
+import { choose, namesOf } from '../contract/choice.ts';
 import type { NetworkKind } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
@@ -28,7 +29,7 @@ const kinds: readonly TargetKind[] = [
   {
     flag: 'system',
     network: databaseNetwork,
-    open: async (name, settings) => (await import('./database/target.ts')).databaseTarget(name, settings),
+    open: openSystem,
   },
   {
     flag: 'submission',
@@ -61,6 +62,15 @@ export function networkFor(settings: RunSettings): NetworkKind {
   return kind.network({ ...settings, [kind.flag]: value });
 }
 
+/**
+ * Whether the target is a running cluster, which namespaces cannot reach. Only loading the user's file can tell, so call this
+ * after it was rejected inside them.
+ */
+export async function needsHostNetwork({ system, network }: RunSettings): Promise<boolean> {
+  if (system === undefined || network !== undefined || !existsSync(system)) return false;
+  return (await import('./custom/load.ts')).namesRunningCluster(system);
+}
+
 /** With nothing selected, the target is the submission in or above the current folder. */
 function select(settings: RunSettings): { readonly kind: TargetKind; readonly value: string } {
   for (const kind of kinds) {
@@ -75,6 +85,15 @@ function select(settings: RunSettings): { readonly kind: TargetKind; readonly va
   throw new UsageError(
     `--model is missing. Choose one of ${namesOf(models)}, or test your own program with --submission DIR, or a database with --system NAME`,
   );
+}
+
+async function openSystem(given: string, settings: RunSettings): Promise<SystemUnderTest> {
+  const { databaseOf, databases } = await import('./database/index.ts');
+  const database = databaseOf(given);
+  if (database === undefined && (existsSync(given) || /[./]/.test(given)))
+    return (await import('./custom/target.ts')).customTarget(given, settings);
+  const builtIn = database ?? choose('system', databases, given);
+  return (await import('./database/target.ts')).databaseTarget(builtIn, builtIn.name, settings);
 }
 
 /** A submission.json declares whether its program speaks Maelstrom's protocol. */

@@ -3,6 +3,7 @@
  * Code outside a target uses these capabilities and never tests which kind it has.
  */
 import type { Claim, Guarantee, OptionValues, System } from '../../nodes/kernel/model.ts';
+import type { Checker } from '../checkers/checker.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { NetworkKind, RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
@@ -16,6 +17,7 @@ import type { RunnerOptions } from '../run/runnerOptions.ts';
 import type { RunJob } from '../runtime/process/job.ts';
 import type { NodeClient } from '../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../runtime/process/processCluster.ts';
+import type { DrivenCluster } from '../runtime/process/processDriver.ts';
 
 /** Methods that validate throw UsageError. */
 export interface SystemUnderTest<Model extends System = System> {
@@ -32,6 +34,10 @@ export interface SystemUnderTest<Model extends System = System> {
   readonly toleratesDuplicates?: true;
   /** How long a node may take to start, where that extends the deadline of a run. */
   readonly startupMs?: number;
+  /** The only workload that it runs, if it defines its own. */
+  readonly customWorkload?: Workload;
+  /** Checkers that decide the verdict together with the workload's. */
+  readonly checkers?: readonly Checker[];
 
   /** How clients talk to it. */
   profile(options: OptionValues): ApiProfile;
@@ -46,14 +52,14 @@ export interface SystemUnderTest<Model extends System = System> {
   /** The guarantee to check by default, where that is not the claim. */
   defaultGuarantee?(options: OptionValues, workload: string): Guarantee | null;
   /** The schedule as its network will carry it out. */
-  adaptSchedule?(schedule: readonly ScheduleEntry[]): readonly ScheduleEntry[];
+  adaptSchedule?(schedule: readonly ScheduleEntry[], nodes: number): readonly ScheduleEntry[];
   /** The fields of config.json that identify it. `describeTarget` reads them back. */
   describe(options: OptionValues, workload: string): TargetFields;
 
   /** Resolves once all nodes are ready. Throws ProgramError if they do not start, and then leaves nothing running. */
   start(config: RunConfig, context: StartContext): Promise<RunningSystem>;
-  /** Timeouts that differ from the defaults, and the leader if it is fixed. */
-  runnerOptions?(config: RunConfig): Pick<RunnerOptions, 'timings' | 'leader'>;
+  /** Timeouts that differ from the defaults, the leader if it is fixed, and the nodes that clients use if not all. */
+  runnerOptions?(config: RunConfig): Pick<RunnerOptions, 'timings' | 'leader' | 'entrances'>;
   /** For programs that may not speak the protocol that they were declared to. */
   preflight?(run: Run, plan: RunPlan, paths: RunPaths): Preflight;
   /** Caveats that apply to any run with this configuration. */
@@ -87,8 +93,11 @@ export interface StartContext {
   readonly runOnHost?: RunJob | undefined;
 }
 
+/** A `ProcessCluster`, unless the target adds to its actions or did not start the nodes. */
+export type RunningCluster = DrivenCluster & Pick<ProcessCluster, 'nodes' | 'url' | 'traffic'>;
+
 export interface RunningSystem {
-  readonly cluster: ProcessCluster;
+  readonly cluster: RunningCluster;
   /** A client, which the caller closes. Maelstrom programs and databases have a single one, and return it each time. */
   connect(): Promise<NodeClient>;
   /** Problems noticed during the run. Call it before `close`. */
@@ -100,5 +109,5 @@ export interface Preflight {
   /** The original run, which now ends early if its history could not be checked. */
   readonly run: Run;
   /** Why the history cannot be checked, or null if it can. Call it when the run has ended. */
-  diagnose(history: readonly Op[], cluster: ProcessCluster): Problem | null;
+  diagnose(history: readonly Op[], cluster: RunningCluster): Problem | null;
 }

@@ -213,6 +213,10 @@ export interface System {
   readonly unsuited?: Readonly<Record<string, string>>;
   /** The faults that it claims to survive with these options. */
   survives(options: OptionValues): readonly FaultKind[];
+  /** The names of the faults that a user's test defines. It must survive them too. */
+  readonly customFaults?: readonly string[];
+  /** The faults to inject when none are named, if it chooses them itself. */
+  readonly faultsDefault?: readonly string[];
   /** Whether a request with a `Request-Id` may be sent again without taking effect twice. */
   readonly deduplicates: boolean | ((options: OptionValues) => boolean);
   readonly options: readonly OptionSpec[];

@@ -155,7 +155,7 @@ function ofSum(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): Cause | 
 }
 
 /** What a client sees when a request handler throws. */
-const handlerFailure = /^(?:connection broken|500)\b/;
+const handlerFailure = /^(?:connection broken|client error|500)\b/;
 
 function ofOutcome({ expected, request }: WrongOutcome, { bands }: RunContext): Cause | undefined {
   const { operation, startNs, endNs } = request.operation;

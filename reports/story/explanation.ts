@@ -40,7 +40,7 @@ export function explainFirst(
     typeof text === 'string' ? text : (text[diagnosis.architecture] ?? text.any);
   const rows: Row[] = advice ? [{ label: labels.cause, text: fitted(advice.cause) }] : [];
   // The user of a database cannot fix it, but needs to know whether it ever promised this.
-  if (system !== undefined) {
+  if (system !== undefined && system.promise !== '') {
     const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
     rows.push({ label: labels.promised, text: sentences.promised(isPromised, system.promise) });
   } else if (advice) rows.push({ label: labels.fix, text: fitted(advice.fix) });

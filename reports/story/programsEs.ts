@@ -134,6 +134,8 @@ const responses: Catalog = [
     '{a} returned an error for every request (<b>)',
     '{a} respondió con un error a todas las solicitudes (<b>)',
   ],
+  ['client error: <a>', 'error del cliente: <a>'],
+  ['cannot connect: <a>', 'no se puede conectar: <a>'],
   ['connection broken: <a>', 'conexión interrumpida: <a>'],
   ['connection refused', 'conexión rechazada'],
   [

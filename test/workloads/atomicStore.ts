@@ -102,6 +102,8 @@ export function applied(action: Action, data: Data): Applied {
       return done;
     case 'committed':
       return { result: data.get(`${action.key}/committed`) ?? null };
+    case 'call':
+      throw new Error('no built-in workload calls a user’s operation');
     case 'leader':
       return { result: { leader: 'n1', term: 1 } };
   }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { HttpClient } from '../../runtime/process/httpClient.ts';
-import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
+import type { RunningCluster } from '../../targets/systemUnderTest.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError } from '../../contract/exit.ts';
@@ -123,7 +123,7 @@ async function runRounds(settings: RoundsSettings): Promise<readonly HarnessRoun
 }
 
 /** Completed fdatasyncs of a node since it started. */
-async function syncsOf(cluster: ProcessCluster, client: HttpClient, node: NodeId): Promise<number> {
+async function syncsOf(cluster: RunningCluster, client: HttpClient, node: NodeId): Promise<number> {
   const outcome = await client.send(cluster.endpoint(node), { method: 'GET', path: '/status' }, 5000);
   if (outcome.kind !== 'answer') throw new HarnessError(`${node} did not return its status: ${outcome.kind}`);
   return (outcome.body as unknown as { host: { journal: { syncs: number } } }).host.journal.syncs;
@@ -131,7 +131,7 @@ async function syncsOf(cluster: ProcessCluster, client: HttpClient, node: NodeId
 
 /** One round of the harness: a run without faults, as fast as its clients go, recorded as always. */
 async function drive(
-  settings: RoundsSettings & { readonly cluster: ProcessCluster; readonly historyFile: string },
+  settings: RoundsSettings & { readonly cluster: RunningCluster; readonly historyFile: string },
 ): Promise<{ readonly perSecond: number; readonly writes: number }> {
   const { cluster, config, historyFile } = settings;
   const writer = new HistoryWriter(historyFile);

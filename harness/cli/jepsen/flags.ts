@@ -25,7 +25,7 @@ export function addRunFlags(command: Command): Command {
     .option('--submission <dir>', 'your program (default: the nearest submission.json)')
     .option('--manifest <file>', 'use this file instead of its submission.json')
     .option('--rules <json>', 'override fields of submission.json')
-    .option('--system <name>', 'a database, or the folder of a system definition')
+    .option('--system <name>', 'a database, or a file with your own test')
     .option('--maelstrom <program>', 'a Maelstrom program; its arguments follow --')
     .option('--nodes <n>', 'cluster size', wholeNumber(...runLimits.nodes))
     .optionsGroup('Workload:')
@@ -44,6 +44,7 @@ export function addRunFlags(command: Command): Command {
       seconds(runLimits.timeLimit),
     )
     .option('--seed <n>', 'repeat the plan of an earlier run', wholeNumber(...runLimits.seed))
+    .option('--repeat <n>', 'try n seeds, and stop at the first violation', wholeNumber(...runLimits.repeat))
     .optionsGroup('Faults and network:')
     .option('--faults <names>', `a list, all or none (default: ${faultsDefault.join(',')})`)
     .option(

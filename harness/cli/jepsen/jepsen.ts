@@ -3,14 +3,14 @@ import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import { closest } from '../../../nodes/kernel/options.ts';
-import { suiteOfRun } from '../../../reports/ci/cases.ts';
+import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
 import { exitCodes, ProgramError, UsageError } from '../../contract/exit.ts';
 import type { Checked, RunProgress, RunResult } from '../../contract/runOptions.ts';
 import { runTest } from '../../engine/runTest.ts';
 import { runPaths } from '../../run/runFolder.ts';
 import { reporterOption, reportTo, type Reporter } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
-import { summary } from '../summary.ts';
+import { marked, summary } from '../summary.ts';
 import { doctorCommand } from './doctor.ts';
 import { addRunFlags, settingsIn } from './flags.ts';
 import { listCommand } from './list.ts';
@@ -46,42 +46,64 @@ export function jepsenCommand(): Command {
 async function jepsen(flags: OutputFlags, command: Command): Promise<void> {
   const settings = settingsIn(command);
   if (settings.maelstrom === undefined && settings.submission === undefined) rejectArguments(command);
-  const startedMs = performance.now();
+  const { repeat = 1 } = settings;
+  let startedMs = performance.now();
   let live: LiveView | undefined;
   let interrupted = false;
+  const suites: Suite[] = [];
+  let result: RunResult | undefined;
   const onProgress = (progress: RunProgress): void => {
-    if (progress.kind === 'planned') (live = new LiveView(progress.config)).start();
+    if (progress.kind === 'planned') {
+      if (repeat > 1) process.stderr.write(`run ${suites.length + 1} of ${repeat}\n`);
+      (live = new LiveView(progress.config)).start();
+    }
     if (progress.kind === 'status') live?.onView(progress.view);
     if (progress.kind === 'fault') live?.onRecord(progress.op);
     if (progress.kind === 'checking') live?.note('checking the history');
     if (progress.kind !== 'checked') return;
     live?.stop();
-    interrupted = progress.interrupted;
-    print(progress, flags, (performance.now() - startedMs) / 1000);
+    ({ interrupted, result } = progress);
+    if (flags.json !== true) printSummary(progress);
+    suites.push(suiteOfRun(result, (performance.now() - startedMs) / 1000, progress.explanation));
+    startedMs = performance.now();
   };
   const stop = stopOnSignals(() =>
     live?.note('stopping: healing faults and checking the history so far (Ctrl-C again to quit)'),
   );
   try {
-    const result = await runTest({ ...settings, signal: stop.signal, onProgress });
+    result = await runTest({ ...settings, signal: stop.signal, onProgress });
     const { problem } = result;
     if (problem !== undefined)
       throw new ProgramError({
         ...problem,
         explanation: [problem.explanation, ...reportLine(result)].join('\n'),
       });
+    if (repeat > 1 && flags.json !== true && !interrupted)
+      process.stdout.write(`${tally(result, suites.length)}\n`);
     process.exitCode = interrupted ? exitCodes.interrupted : exitCodeOf(result);
   } finally {
     live?.stop();
     stop.release();
+    // Also after an error, such as a full disk: a verdict that was reached is always reported.
+    if (result !== undefined && flags.json === true) process.stdout.write(`${JSON.stringify(result)}\n`);
+    if (result !== undefined) reportTo(flags.reporter, 'ordeal', suites);
   }
 }
 
-function print({ result, explanation }: Checked, { json, reporter }: OutputFlags, seconds: number): void {
-  if (json === true) process.stdout.write(`${JSON.stringify(result)}\n`);
-  else if (result.problem === undefined)
+function printSummary({ result, explanation }: Checked): void {
+  if (result.problem === undefined)
     process.stdout.write(`${[summary(result, explanation), ...reportLine(result)].join('\n')}\n`);
-  reportTo(reporter, 'ordeal', [suiteOfRun(result, seconds, explanation)]);
+}
+
+/** The last line of `--repeat`. */
+function tally(result: RunResult, runs: number): string {
+  if (result.valid === 'unknown')
+    return marked('unknown', `No violation in ${runs} runs, but seed ${result.seed} has no verdict`);
+  const isValid = exitCodeOf(result) === exitCodes.valid;
+  return marked(
+    isValid,
+    isValid ? `All ${runs} runs are valid` : `Run ${runs} failed, with seed ${result.seed}`,
+  );
 }
 
 /** There is no report if the disk was full. */

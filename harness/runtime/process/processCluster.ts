@@ -137,12 +137,12 @@ export class ProcessCluster implements DrivenCluster {
   }
 
   /** `waves` lists the nodes in groups that start one after another. It replaces the `first` option. */
-  async startAll(waves?: readonly (readonly NodeId[])[]): Promise<void> {
+  async startAll(waves?: Iterable<readonly NodeId[]> | AsyncIterable<readonly NodeId[]>): Promise<void> {
     const { nodes: count, firstNumber = 1, first = count, signal } = this.options;
     const nodes = Array.from({ length: count }, (_, index) => nodeId(firstNumber + index));
     await this.addSlots(nodes);
     try {
-      for (const wave of waves ?? [nodes.slice(0, first), nodes.slice(first)])
+      for await (const wave of waves ?? [nodes.slice(0, first), nodes.slice(first)])
         await Promise.all(wave.map((node) => this.slot(node).start(signal)));
     } catch (error) {
       throw signal?.aborted === true ? new Interrupted('interrupted while nodes were starting') : error;
@@ -160,10 +160,7 @@ export class ProcessCluster implements DrivenCluster {
     return outcomes.filter((problem) => problem !== null);
   }
 
-  /**
-   * Starts a node that is not yet a cluster member, links it to all others and announces it to them.
-   * Reference nodes only.
-   */
+  /** Starts a reference node that is not yet a cluster member, links it to all others and announces it to them. */
   async addNode(): Promise<{ readonly node: NodeId; readonly problems: readonly string[] }> {
     const node = nodeId(Math.max(0, ...this.nodes.map(nodeNumber)) + 1);
     return { node, problems: await this.create(node) };
@@ -264,6 +261,7 @@ export class ProcessCluster implements DrivenCluster {
       case 'clock':
         return this.slot(action.node).setClock(action.offsetMs);
       case 'link':
+      case 'custom':
         return Promise.resolve();
       default:
         return assertNever(action);

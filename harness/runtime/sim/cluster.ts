@@ -208,6 +208,8 @@ export class SimCluster {
 
   private act(action: Exclude<ClusterAction, { kind: 'start' | 'create' }>): void {
     switch (action.kind) {
+      case 'custom':
+        throw new Error('the faults of a user’s test cannot be simulated');
       case 'link':
         this.network.setRule(action.from, action.to, action.rule);
         return;

@@ -29,12 +29,24 @@ export interface Database<Connection = unknown> {
   readonly immune?: Readonly<Partial<Record<FaultKind, string>>>;
   /** How long nodes may take until they accept connections (default: 20 s). */
   readonly readySeconds?: number;
+  /** The time limit of one operation, including `connect` (default: 1000). */
+  readonly timeoutMs?: number;
   /** How many nodes start before the rest. Default: all start together. */
   readonly first?: number;
   /** Runs before every start of a node, for example to write configuration files. */
   prepare?(node: DatabaseNode): Promise<void> | void;
   /** The command that runs the server, and any companion processes, until it is killed. */
   command(node: DatabaseNode): readonly string[];
+  /** The server's environment, besides PATH and HOME. */
+  env?(node: DatabaseNode): Readonly<Record<string, string>>;
+  /** Where `command` runs. Default: the node's folder. */
+  readonly workingDirectory?: string;
+  /** Runs after every start of a node, once it listens. */
+  started?(node: DatabaseNode): unknown;
+  /** Runs once, when all nodes listen, and is retried until it succeeds. */
+  setup?(connection: Connection, node: DatabaseNode): unknown;
+  /** The connection URL for `address:port`, which other roles of a test get. Default: an HTTP URL. */
+  url?(host: string): string;
   /** Starts background administration, such as failover. Returns a function that stops it. */
   operate?(nodes: readonly DatabaseNode[]): () => void;
   connect(node: DatabaseNode): Promise<Connection>;

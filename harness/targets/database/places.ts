@@ -1,7 +1,8 @@
-/** Builds the `DatabaseNode` objects that are passed to a definition. */
+/** The roles of a cluster, and the node objects that are passed to their definitions. */
 import { join } from 'node:path';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
-import type { RunConfig } from '../../contract/config.ts';
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import { choose } from '../../contract/choice.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Job, JobEnd } from '../../runtime/process/job.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
@@ -11,9 +12,26 @@ import { systemPath } from '../../runtime/netns/systemPath.ts';
 import type { Database, DatabaseNode } from './database.ts';
 import { whereIs } from './installed.ts';
 
-interface Places {
+/** Nodes that run the same server. A database has one role; a user's test may have several. */
+export interface Role {
+  readonly name: string;
   readonly database: Database;
-  readonly config: Pick<RunConfig, 'nodes' | 'options' | 'concurrency'>;
+  readonly count: number;
+  readonly options: OptionValues;
+}
+
+/** `number` and `addresses` are relative to its role, so that a definition need not know about other roles. */
+export interface RoleNode extends DatabaseNode {
+  readonly name: NodeId;
+  readonly role: string;
+  readonly url: string;
+  urlOf(role: string): string;
+  nodesOf(role: string): readonly RoleNode[];
+}
+
+interface Places {
+  readonly roles: readonly Role[];
+  readonly clients: number;
   /** The run folder, as an absolute path. */
   readonly folder: string;
   readonly wiring: Wiring;
@@ -23,32 +41,42 @@ interface Places {
 
 const jobMs = 60_000;
 
-export function nodesOf(places: Places): readonly DatabaseNode[] {
-  const { database, config, folder, wiring } = places;
-  const numbers = Array.from({ length: config.nodes }, (_, at) => at + 1);
-  const addresses = numbers.map((number) => wiring.hostOf(nodeId(number)));
-  return numbers.map((number) => ({
-    number,
-    address: wiring.hostOf(nodeId(number)),
-    port: database.port,
-    folder: join(folder, 'nodes', nodeId(number), 'data'),
-    addresses,
-    options: config.options,
-    clients: config.concurrency,
-    program: (name) => pathOf(database, name),
-    run: (command) => runAt(number, command, places),
-  }));
+/** The nodes of all roles, in order. */
+export function nodesOf(places: Places): readonly RoleNode[] {
+  const { roles, clients, folder, wiring } = places;
+  const ofRole = (name: string): readonly RoleNode[] => {
+    choose('role', roles, name);
+    return nodes.filter(({ role }) => role === name);
+  };
+  let placed = 0;
+  const nodes = roles.flatMap(({ name: role, database, count, options }) => {
+    const names = Array.from({ length: count }, () => nodeId(++placed));
+    const addresses = names.map((name) => wiring.hostOf(name));
+    return names.map((name, at): RoleNode => {
+      const [address, { port }] = [wiring.hostOf(name), database];
+      return {
+        ...{ name, role, number: at + 1, address, port, addresses, options, clients },
+        url: database.url?.(`${address}:${port}`) ?? `http://${address}:${port}`,
+        folder: join(folder, 'nodes', name, 'data'),
+        urlOf: (other) => ofRole(other)[0]?.url ?? '',
+        nodesOf: ofRole,
+        program: (wanted) => pathOf(database, wanted),
+        run: (command) => runAt(name, port, command, places),
+      };
+    });
+  });
+  return nodes;
 }
 
 async function runAt(
-  number: number,
+  node: NodeId,
+  port: number,
   command: readonly string[],
-  { database, folder, wiring, runJob, signal }: Places,
+  { folder, wiring, runJob, signal }: Places,
 ): Promise<void> {
-  const node = nodeId(number);
   const place = join(folder, 'nodes', node);
   const output = join(place, 'prepare.log');
-  const entering = (await wiring.network?.enter(node, database.port)) ?? [];
+  const entering = (await wiring.network?.enter(node, port)) ?? [];
   const end = await runJob({
     name: `${node} prepares`,
     command: [...entering, ...command],

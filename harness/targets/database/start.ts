@@ -1,101 +1,142 @@
-/** Starts a database cluster and waits until it has formed. */
+/** Starts the servers of a database or of a user's test, role by role, and waits until the cluster has formed. */
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { Interrupted, ProgramError } from '../../contract/exit.ts';
+import { messageOf, ProgramError } from '../../contract/exit.ts';
+import type { ClusterAction } from '../../contract/world.ts';
 import { prepareFaketime } from '../../runtime/process/faketime.ts';
-import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import { ProcessCluster } from '../../runtime/process/processCluster.ts';
-import type { NodePlace } from '../../runtime/process/program.ts';
+import type { NodeProgram } from '../../runtime/process/program.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import { DirectNetwork } from '../../runtime/netns/directNetwork.ts';
-import type { RunningSystem } from '../systemUnderTest.ts';
-import type { Database, DatabaseNode } from './database.ts';
-import { UserClient } from '../../client/userClient.ts';
+import { movesClocks } from '../clocks.ts';
+import type { RunningCluster, RunningSystem, StartContext } from '../systemUnderTest.ts';
+import { ClusterClient, readyMsOf, type RoleClient } from './clusterClient.ts';
+import type { Database } from './database.ts';
 import { LoopbackNetwork } from './loopbackNetwork.ts';
-import { nodesOf } from './places.ts';
+import { nodesOf, type Role, type RoleNode } from './places.ts';
 
-export interface DatabaseOptions {
-  readonly database: Database;
-  readonly config: Pick<RunConfig, 'nodes' | 'options' | 'concurrency' | 'network' | 'seed'>;
-  /** The run folder. */
-  readonly folder: string;
-  /** Preload libfaketime, for clock faults. */
-  readonly movesClocks: boolean;
-  readonly signal: AbortSignal;
+export interface Deployment {
+  /** In the order in which they start. */
+  readonly roles: readonly Role[];
+  /** Performs the workload on the last role. Default: that role's own definition. */
+  readonly client?: RoleClient;
 }
 
-const readySecondsDefault = 20;
-const pollMs = 50;
-const askMs = 1_000;
+export interface RunningRoles extends RunningSystem {
+  readonly nodes: readonly RoleNode[];
+}
 
 /** Throws ProgramError, after cleaning up, if a node does not start or the cluster does not form. */
-export async function startDatabase(options: DatabaseOptions): Promise<RunningSystem> {
-  const { database, config, movesClocks, signal } = options;
-  const folder = resolve(options.folder);
-  const readyMs = (database.readySeconds ?? readySecondsDefault) * 1000;
+export async function startRoles(
+  { roles, client: main }: Deployment,
+  config: Pick<RunConfig, 'concurrency' | 'network' | 'seed' | 'faults'>,
+  { folder: given, signal }: StartContext,
+): Promise<RunningRoles> {
+  const folder = resolve(given);
   const wiring = config.network === 'netns' ? new DirectNetwork() : new LoopbackNetwork();
-  const preload = movesClocks ? await prepareFaketime(join(folder, 'nodes')) : null;
-  const nodes = nodesOf({ database, config, folder, wiring, signal, runJob: (job) => cluster.runJob(job) });
-  const placed = ({ number }: NodePlace): DatabaseNode => nodes[number - 1] as DatabaseNode;
+  const preload = movesClocks(config.faults) ? await prepareFaketime(join(folder, 'nodes')) : null;
+  const clients = config.concurrency;
+  const nodes = nodesOf({ roles, clients, folder, wiring, signal, runJob: (job) => cluster.runJob(job) });
+  const servers = roles.flatMap(({ database, count }) => Array<Database>(count).fill(database));
+  const at = (name: NodeId): readonly [Database, RoleNode] => [
+    servers[nodeNumber(name) - 1] as Database,
+    nodes[nodeNumber(name) - 1] as RoleNode,
+  ];
   const cluster = await ProcessCluster.open({
     nodes: nodes.length,
-    ...(database.first !== undefined && { first: database.first }),
     folder,
     seed: config.seed,
     wiring: () => wiring,
     ports: nodes.map(({ port }) => port),
-    readyMs,
+    readyMs: Math.max(...servers.map(readyMsOf)),
     signal,
-    prepare: async (place) => database.prepare?.(placed(place)),
+    prepare: async (place) => {
+      const [server, node] = at(place.node);
+      await server.prepare?.(node);
+    },
     program: (place) => ({
-      command: database.command(placed(place)),
+      ...programOf(...at(place.node)),
       ...(preload !== null && { clock: { preload } }),
     }),
   });
-  const client = new UserClient(database, nodes);
+  const onStarted = async (name: NodeId): Promise<void> => {
+    const [server, node] = at(name);
+    await server.started?.(node);
+  };
+  const client = new ClusterClient();
   // The servers' data is removed: it is large, and only this version of the server could read it.
   const close = async (): Promise<void> => {
     client.close();
     await cluster.close();
     await Promise.all(nodes.map((node) => rm(node.folder, { recursive: true, force: true })));
   };
+  /** Resumes when the nodes that it yielded are listening. */
+  async function* waves(): AsyncGenerator<readonly NodeId[]> {
+    let members: readonly RoleNode[] = [];
+    for (const { name, database, count } of roles) {
+      members = nodes.filter(({ role }) => role === name);
+      const [names, { first = count }] = [members.map((node) => node.name), database];
+      for (const wave of [names.slice(0, first), names.slice(first)]) {
+        yield wave;
+        await Promise.all(wave.map(onStarted));
+      }
+      await client.add(database, members, signal);
+    }
+    if (main !== undefined) await client.add(main, members, signal);
+  }
   try {
-    await cluster.startAll();
-    await awaitFormed(database, client, nodes, readyMs, signal);
+    await cluster.startAll(waves());
   } catch (error) {
     await close();
-    if (error instanceof NotStarted) throw new ProgramError({ kind: 'start', explanation: error.message });
-    throw error;
+    throw asProgramError(error);
   }
-  client.onClose = database.operate?.(nodes);
-  return { cluster, connect: () => Promise.resolve(client), close };
+  return { nodes, cluster: afterRestarts(cluster, onStarted), connect: () => Promise.resolve(client), close };
 }
 
-async function awaitFormed(
-  { name }: Database,
-  client: NodeClient,
-  nodes: readonly DatabaseNode[],
-  readyMs: number,
-  signal: AbortSignal,
-): Promise<void> {
-  const end = performance.now() + readyMs;
-  for (; ; await sleep(pollMs)) {
-    const answers = await Promise.all(
-      nodes.map(({ address: host, port }) =>
-        client.send({ host, port }, { method: 'GET', path: '/ready' }, askMs),
-      ),
+export function asProgramError(error: unknown): unknown {
+  return error instanceof NotStarted
+    ? new ProgramError({ kind: 'start', explanation: error.message })
+    : error;
+}
+
+function programOf(server: Database, node: RoleNode): NodeProgram {
+  const { workingDirectory } = server;
+  return {
+    command: server.command(node),
+    env: server.env?.(node) ?? {},
+    ...(workingDirectory !== undefined && { workingDirectory }),
+  };
+}
+
+function afterRestarts(cluster: ProcessCluster, onStarted: (node: NodeId) => Promise<void>): RunningCluster {
+  return withPerform(cluster, async (actions) => {
+    const starting = actions.flatMap((action) =>
+      action.kind === 'start' && cluster.isDown(action.node) ? [action.node] : [],
     );
-    const left = answers.flatMap((answer, at) =>
-      answer.kind === 'answer' && answer.status === 200 ? [] : [nodeId(nodes[at]?.number ?? 0)],
+    const problems = [...(await cluster.perform(actions))];
+    const started = starting.filter((node) => !cluster.isDown(node));
+    await Promise.all(
+      started.map((node) => onStarted(node).catch((error) => problems.push(messageOf(error)))),
     );
-    if (left.length === 0) return;
-    if (signal.aborted) throw new Interrupted('interrupted while nodes were starting');
-    if (performance.now() > end)
-      throw new NotStarted(
-        `the ${name} cluster did not form within ${readyMs / 1000} s: ${left.join(', ')} never became ready. See the logs under nodes/ in the run folder`,
-      );
-  }
+    return problems;
+  });
+}
+
+/** The same cluster, with another way to perform actions. */
+export function withPerform(
+  cluster: RunningCluster,
+  perform: (actions: readonly ClusterAction[]) => Promise<readonly string[]>,
+): RunningCluster {
+  return {
+    perform,
+    nodes: cluster.nodes,
+    endpoint: (node) => cluster.endpoint(node),
+    url: (node) => cluster.url(node),
+    isDown: (node) => cluster.isDown(node),
+    watch: (watcher) => cluster.watch(watcher),
+    traffic: () => cluster.traffic(),
+    close: () => cluster.close(),
+  };
 }

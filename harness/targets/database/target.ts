@@ -1,24 +1,19 @@
-/** `--system redis`: a real database, built in or from the user's definition. */
-import { resolve } from 'node:path';
+/** `--system redis`: a real database. Users' definitions and tests build on this, in ../custom. */
 import type { FaultKind } from '../../../nodes/kernel/model.ts';
-import { clientProfileOf } from '../../client/profiles/index.ts';
-import { choose } from '../../contract/choice.ts';
+import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { faultNamed } from '../../faults/index.ts';
+import { timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
-import { movesClocks, requireFaketime, survivedHere } from '../clocks.ts';
+import { requireFaketime, survivedHere } from '../clocks.ts';
 import { databaseNetwork } from '../networks.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
 import { systemOf, whyImmune } from './asSystem.ts';
 import type { Database } from './database.ts';
-import { databaseOf, databases } from './index.ts';
 import { installLine, versionOf } from './installed.ts';
-import { startDatabase } from './start.ts';
-
-/** Servers take longer than the reference nodes to start and to rejoin. */
-const timings = { performTimeoutMs: 15_000, recoveryTimeoutMs: 15_000 };
+import { startRoles } from './start.ts';
 
 const excluded = {
   model: 'test one system at a time',
@@ -29,12 +24,19 @@ const excluded = {
   latency: 'delays are added by link proxies, which databases do not use',
 } as const;
 
-export function databaseTarget(given: string, settings: RunSettings): SystemUnderTest {
+export function rejectConflicts(settings: RunSettings): void {
   const conflicts = Object.entries(excluded)
     .filter(([flag]) => (settings[flag as keyof typeof excluded] ?? false) !== false)
     .map(([flag, why]) => `--${flag}: ${why}`);
   if (conflicts.length > 0) throw new UsageError(`--system cannot be used with ${conflicts.join('; ')}`);
-  const database = installedDatabase(given);
+}
+
+/** `given` is what `--system` takes to select it again. */
+export function databaseTarget(database: Database, given: string, settings: RunSettings): SystemUnderTest {
+  rejectConflicts(settings);
+  const install = installLine(database);
+  if (install !== null) throw new UsageError(`${database.name} is not installed: ${install}`);
+  const timings = timingsOf(database);
   const network = databaseNetwork(settings);
   const model = systemOf(database, network);
   return {
@@ -42,7 +44,8 @@ export function databaseTarget(given: string, settings: RunSettings): SystemUnde
     baseModel: model,
     settings,
     network,
-    profile: (options) => clientProfileOf(model, options),
+    startupMs: Math.max(timings.performTimeoutMs, timings.finalReadsTimeoutMs),
+    profile: (options) => apiProfileOf(model, options),
     survivedFaults: (options) => survivedHere(model, options),
     validateFaults: (faults) => validateFaults(database, faults, network),
     requiredNodes: (options) => database.nodesWith?.(options),
@@ -55,23 +58,31 @@ export function databaseTarget(given: string, settings: RunSettings): SystemUnde
       ),
     describe: (options, workload) => ({
       system: {
-        given: databases.includes(database) ? database.name : resolve(given),
+        given,
         version: versionOf(database),
         claim: database.claim(options, workload),
       },
     }),
-    start: (config, { folder, signal }) =>
-      startDatabase({ database, config, folder, signal, movesClocks: movesClocks(config.faults) }),
+    start: (config, context) => {
+      const role = { name: database.name, database, count: config.nodes, options: config.options };
+      return startRoles({ roles: [role] }, config, context);
+    },
     runnerOptions: () => ({ timings }),
     warnings: () => (network === 'loopback' ? [loopbackWarning()] : []),
   };
 }
 
-function installedDatabase(given: string): Database {
-  const database = databaseOf(given) ?? choose('system', databases, given);
-  const install = installLine(database);
-  if (install !== null) throw new UsageError(`${database.name} is not installed: ${install}`);
-  return database;
+/** Servers take longer than the reference nodes to start and to rejoin. */
+function timingsOf({ timeoutMs = timingsDefault.attemptTimeoutMs }: Database): RunTimings {
+  const slowness = Math.max(1, timeoutMs / timingsDefault.attemptTimeoutMs);
+  return {
+    ...timingsDefault,
+    attemptTimeoutMs: timeoutMs,
+    operationTimeoutMs: slowness * timingsDefault.operationTimeoutMs,
+    finalReadsTimeoutMs: slowness * timingsDefault.finalReadsTimeoutMs,
+    performTimeoutMs: slowness * 15_000,
+    recoveryTimeoutMs: slowness * 15_000,
+  };
 }
 
 function loopbackWarning(): string {

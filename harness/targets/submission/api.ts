@@ -107,7 +107,7 @@ export function apiProblems(model: NodeModel, manifest: Spoken): readonly string
   return Object.entries(overrides.operations ?? {}).flatMap(([kind, change]) => {
     const where = `api.operations.${kind}`;
     if (!isKind(kind))
-      return [`${where} is not a known operation; ${nearestOf(kind, Object.keys(membersOf))}`];
+      return [`${where} is not a known operation; ${nearestOf(kind, Object.keys(membersOf).filter(isKind))}`];
     const usual = profile.operations[kind];
     const owner = proto ?? overrides.profile ?? model.name;
     const operation = merged(baseOperation(profile, kind), change);
@@ -163,7 +163,7 @@ function prefixed(prefix: string, fields: Readonly<Record<string, unknown>>): Re
 }
 
 function isKind(kind: string): kind is ActionKind {
-  return Object.hasOwn(membersOf, kind);
+  return Object.hasOwn(membersOf, kind) && kind !== 'call';
 }
 
 /** Merges field by field and drops nulls. A `txn.…` result path is inherited only if the route is unchanged. */

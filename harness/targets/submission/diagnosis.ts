@@ -18,7 +18,7 @@ import { unreadBody } from '../../run/preflight/unreadBody.ts';
 import { keyNotSent, neverFound, valuesIn, valuesInText } from '../../run/preflight/unreadValues.ts';
 import type { RunPaths } from '../../run/runFolder.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
-import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
+import type { RunningCluster } from '../systemUnderTest.ts';
 import type { Preflight, RunPlan } from '../systemUnderTest.ts';
 import { printedBy, sourcesIn } from './sources.ts';
 import { readyMsOf } from './start.ts';
@@ -64,7 +64,7 @@ export function submissionPreflight(
     readyMs: readyMsOf(manifest),
   });
 
-  function diagnose(history: readonly Op[], cluster: ProcessCluster): Problem | null {
+  function diagnose(history: readonly Op[], cluster: RunningCluster): Problem | null {
     const { mismatches, unresponsive: silence } = check;
     // A directed test may have contacted only the node that exited.
     if (silence !== null) return noSuccess(exitIn(history) === undefined ? silence : 'ended', history);

@@ -60,6 +60,7 @@ export const mariadb: Database<Connection> = {
   readySeconds: 60,
   prepare,
   command,
+  url: (host) => `mysql://ordeal@${host}/ordeal`,
   connect: (node) => Connection.to(node),
   close: (connection) => connection.close(),
   isOpen: ({ isOpen }) => isOpen,

@@ -68,6 +68,7 @@ export const postgresql: Database<Connection> = {
   first: 1,
   prepare,
   command,
+  url: (host) => `postgresql://postgres@${host}/postgres`,
   operate,
   connect: (node) => Connection.to(node),
   close: (connection) => connection.close(),

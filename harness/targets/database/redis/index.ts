@@ -52,6 +52,7 @@ export const redis: Database<Connection> = {
   judged: (workload) => (workload === 'lock' ? 'mutual-exclusion' : 'no-lost-writes'),
   prepare,
   command,
+  url: (host) => `redis://${host}`,
   connect,
   close,
   isOpen,

@@ -1,0 +1,49 @@
+/**
+ * Tells errors in a user's code from defects of the harness. Users' clients run in the harness's process, and their drivers
+ * throw from sockets and timers long after the call that created them has returned.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { projectFile } from '../build/projectFile.ts';
+import { messageOf } from '../contract/exit.ts';
+
+const context = new AsyncLocalStorage<string>();
+/** By message, so that a repeated error is reported once. */
+const errors = new Map<string, string>();
+const errorsMax = 5;
+
+/** Runs a user's code. `origin` names it in warnings, such as `connect on n2`. */
+export function runAsUser<T>(origin: string, code: () => T): T {
+  return context.run(origin, code);
+}
+
+/** For an `uncaughtException` listener. Returns whether a user's code caused the error; the run can then continue. */
+export function noteUncaught(error: unknown): boolean {
+  const origin = context.getStore();
+  if (origin === undefined) return false;
+  noteUserError(`your ${origin} later caused an uncaught error (is an 'error' listener missing?)`, error);
+  return true;
+}
+
+export function noteUserError(what: string, error: unknown): void {
+  const message = messageOf(error);
+  if (errors.size < errorsMax && !errors.has(message))
+    errors.set(message, `${what}: ${describeUserError(error)}`);
+}
+
+/** The errors that were noted since the last call, as warnings. */
+export function takeUserErrors(): readonly string[] {
+  const warnings = [...errors.values()];
+  errors.clear();
+  return warnings;
+}
+
+/** The message, and the innermost place in the user's own files that the stack trace names. */
+export function describeUserError(error: unknown): string {
+  const stack = String((error as Partial<Error> | null | undefined)?.stack);
+  const frames = stack.matchAll(/^ +at (?:.*? \(|async )?(?:file:\/\/)?(\/.*:\d+):\d+\)?$/gm);
+  const ours = ['harness', 'nodes', 'workloads', 'dist'].map((name) => projectFile(`${name}/`));
+  const isUsers = (place: string): boolean =>
+    !['/node_modules/', ...ours].some((part) => place.includes(part));
+  const place = [...frames].map(([, found = '']) => found).find(isUsers);
+  return place === undefined ? messageOf(error) : `${messageOf(error)} (at ${place})`;
+}

@@ -1,0 +1,83 @@
+/** Connects to a cluster that is already running. Ordeal starts and stops nothing there. */
+import { randomBytes } from 'node:crypto';
+import { nodeId, nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { RunConfig } from '../../contract/config.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { ClusterClient, type RoleClient } from '../database/clusterClient.ts';
+import type { RoleNode } from '../database/places.ts';
+import { asProgramError, type RunningRoles } from '../database/start.ts';
+import type { RunningCluster } from '../systemUnderTest.ts';
+import { withFreshKeys } from './freshKeys.ts';
+
+const defaultPorts: Readonly<Record<string, number>> = { 'http:': 80, 'https:': 443, 'ws:': 80, 'wss:': 443 };
+
+/** Throws ProgramError if a node does not become ready. */
+export async function attach(
+  urls: readonly string[],
+  definition: RoleClient,
+  config: Pick<RunConfig, 'options' | 'concurrency'>,
+  signal: AbortSignal,
+): Promise<RunningRoles> {
+  const nodes = nodesAt(urls, config);
+  // Not from the seed, because a repeated run needs other keys too.
+  const prefix = `ordeal_${randomBytes(4).toString('hex')}_`;
+  const client = new ClusterClient();
+  const close = (): Promise<void> => Promise.resolve(client.close());
+  try {
+    await client.add(
+      { ...definition, operations: withFreshKeys(definition.operations, prefix) },
+      nodes,
+      signal,
+    );
+  } catch (error) {
+    await close();
+    throw asProgramError(error);
+  }
+  const at = (name: NodeId): RoleNode => nodes[nodeNumber(name) - 1] as RoleNode;
+  const cluster: RunningCluster = {
+    nodes: nodes.map(({ name }) => name),
+    endpoint: (name) => ({ host: at(name).address, port: at(name).port }),
+    url: (name) => at(name).url,
+    // After a fault has failed, the nemesis restarts and reconnects every node, which does not apply here.
+    perform: () => Promise.resolve([]),
+    isDown: () => false,
+    watch: () => undefined,
+    traffic: () => Promise.resolve([]),
+    close,
+  };
+  const warnings = [`the keys of this run start with ${prefix} and remain in the cluster`];
+  return {
+    nodes,
+    cluster,
+    close,
+    connect: () => Promise.resolve(client),
+    warnings: () => Promise.resolve(warnings),
+  };
+}
+
+function nodesAt(
+  urls: readonly string[],
+  config: Pick<RunConfig, 'options' | 'concurrency'>,
+): readonly RoleNode[] {
+  const places = urls.map((url) => {
+    const { hostname, port, protocol } = new URL(url);
+    return { url: String(url), address: hostname, port: Number(port) || (defaultPorts[protocol] ?? 0) };
+  });
+  if (new Set(places.map(({ address, port }) => `${address}:${port}`)).size < places.length)
+    throw new UsageError('the URLs in nodes must differ in their host or port');
+  const unavailable = (): never => {
+    throw new Error('Ordeal did not start this node, so it cannot run its programs');
+  };
+  const nodes = places.map((place, at): RoleNode => ({
+    ...place,
+    ...{ name: nodeId(at + 1), role: '', number: at + 1, folder: '', program: unavailable, run: unavailable },
+    ...{
+      addresses: places.map(({ address }) => address),
+      options: config.options,
+      clients: config.concurrency,
+    },
+    urlOf: () => places[0]?.url ?? '',
+    nodesOf: () => nodes,
+  }));
+  return nodes;
+}

@@ -1,0 +1,226 @@
+/** `defineTest`, and the types of a user's own test. The library exports this file, so it imports only types. */
+import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Checker } from '../../checkers/checker.ts';
+import type { Connector, NodeAddress, Operations } from '../../contract/clientDefinition.ts';
+import type { SequentialSpec } from '../../specs/spec.ts';
+import type { ServerProgram } from '../database/database.ts';
+
+/** One node, as a test sees it. Nodes of a running cluster have no `folder`, `run` or `program`. */
+export interface TestNode<Role extends string = string, Option extends string = string> extends NodeAddress {
+  /** Its name in the history and the report. Nodes are named n1, n2 … across all roles, in order. */
+  readonly name: string;
+  readonly role: Role;
+  /** Its position within its role, from 1. */
+  readonly number: number;
+  /** `http://address:port`, or the connection URL of a built-in database. */
+  readonly url: string;
+  /** The addresses of all nodes of its role, including its own. */
+  readonly addresses: readonly string[];
+  /** An empty folder for its data, kept across restarts and deleted after the run. */
+  readonly folder: string;
+  /** The values of the test's `options` in this run. */
+  readonly options: Readonly<Record<Option, string>>;
+  /** The URL of the first node of a role. */
+  urlOf(role: Role): string;
+  nodesOf(role: Role): readonly TestNode<Role, Option>[];
+  /** The path of one of its role's `programs`. */
+  program(name: string): string;
+  /** Runs a command in the node's network and data folder. Rejects with its output if it fails. */
+  run(command: readonly string[]): Promise<void>;
+}
+
+/** Nodes that run your command. Each has its own address, so they share a port. */
+export interface ServerRole<Node = TestNode> {
+  /** Default: 1. */
+  readonly count?: number;
+  /** The node is up once it listens on `node.address` and this port. */
+  readonly port: number;
+  /** Runs in the folder of the test file, until it is killed. */
+  command(node: Node): readonly string[];
+  /** Its environment, besides PATH and HOME. */
+  env?(node: Node): Readonly<Record<string, string>>;
+  /** Executables that must be installed, so that a missing one is reported with its package. */
+  readonly programs?: readonly ServerProgram[];
+  /** Runs before each start of a node, for example to write its configuration. */
+  prepare?(node: Node): unknown;
+  /** Runs after each start of a node, once it listens. */
+  started?(node: Node): unknown;
+}
+
+export type DatabaseName = 'postgresql' | 'mariadb' | 'redis' | 'etcd';
+
+/** A built-in database with other than its default size or options. */
+export interface DatabaseRole {
+  readonly system: DatabaseName;
+  readonly count?: number;
+  readonly set?: Readonly<Record<string, string | number>>;
+}
+
+export type FaultName = 'partition' | 'kill' | 'pause' | 'stop' | 'restart-all' | 'clock';
+
+/** A fault of your own. Each time, it hits one random node. */
+export interface CustomFault<Role extends string = string, Node = TestNode> {
+  readonly name: string;
+  /** Default: any node. */
+  readonly role?: Role;
+  start(node: Node): unknown;
+  /** Undoes `start`, a second or so later. */
+  stop?(node: Node): unknown;
+}
+
+/** Seeded, so that a seed repeats the same choices. */
+export interface Random {
+  /** From `min` to `max`, both included. */
+  int(min: number, max: number): number;
+  chance(probability: number): boolean;
+  pick<T>(items: readonly T[]): T;
+}
+
+/** A method, because the parameters of methods may be narrowed: each operation declares the type of its own value. */
+interface CustomOperation<Connection, Node> {
+  call(connection: Connection, value: unknown, key: string, node: Node): unknown;
+}
+
+/** Each call makes one attempt. Values and results must be JSON. */
+export type CustomOperations<Connection, Node = TestNode> = Readonly<
+  Record<string, CustomOperation<Connection, Node>['call']>
+>;
+
+type NullIfVoid<T> = T extends void ? null : T;
+type ValueOf<F> = F extends (connection: never, value: infer V, ...rest: never[]) => unknown ? V : never;
+type ResultOf<F> = F extends (...args: never[]) => infer R ? NullIfVoid<Awaited<R>> : never;
+type RecordedValue<F> = unknown extends ValueOf<F> ? Json : NullIfVoid<ValueOf<F>>;
+
+/** An operation to invoke. `value` may be omitted if the operation takes none. */
+export type Call<Ops> = {
+  [F in keyof Ops]: null extends RecordedValue<Ops[F]>
+    ? { readonly f: F; readonly value?: RecordedValue<Ops[F]> }
+    : { readonly f: F; readonly value: RecordedValue<Ops[F]> };
+}[keyof Ops];
+
+/** What `defineSpec` takes, with the types of the test's operations. Each key has its own state. */
+export interface TestSpec<State, Ops> {
+  readonly name?: string;
+  readonly meaning?: string;
+  /** JSON, like every state. */
+  readonly init: State | (() => State);
+  /**
+   * The state after the operation, or `inconsistent` if it cannot return this output in this state. The output is `unknown`
+   * if there was no response: return the state that follows if the operation took effect.
+   */
+  step(
+    state: State,
+    input: { [F in keyof Ops]: { readonly f: F; readonly value: RecordedValue<Ops[F]> } }[keyof Ops],
+    output: { readonly value: ResultOf<Ops[keyof Ops]> } | 'unknown',
+  ): NoInfer<State> | 'inconsistent';
+  /** The read-only operations. Listing them makes the check much faster. */
+  readonly observers?: readonly (keyof Ops)[];
+  /** False if the system is one object: then all operations get the same key. */
+  readonly byKey?: boolean;
+  nameOf?(state: State): string;
+}
+
+type Outcome<Result> =
+  | { readonly type: 'ok'; readonly result: Result }
+  /** `fail` did not take effect; `info` may have. */
+  | { readonly type: 'fail' | 'info'; readonly result?: undefined };
+
+interface Recorded<F, Value> {
+  readonly f: F;
+  readonly value: Value;
+  readonly key: string | undefined;
+  readonly process: number;
+  readonly node: string | undefined;
+  /** Positions in the history: `a.end < b.start` means that a completed before b was invoked. `end` is Infinity for `info`. */
+  readonly start: number;
+  readonly end: number;
+}
+
+/** An operation of the history, with its outcome. */
+export type RecordedOperation<Ops = undefined> = Ops extends undefined
+  ? Recorded<string, Json> & Outcome<Json>
+  : { [F in keyof Ops]: Recorded<F, RecordedValue<Ops[F]>> & Outcome<ResultOf<Ops[F]>> }[keyof Ops];
+
+export interface Violation {
+  readonly message: string;
+  /** The operations that prove it, for the report. */
+  readonly operations?: readonly Pick<RecordedOperation, 'start'>[];
+}
+
+/** Gets all operations in the order of their invocation, and returns the violations among them. */
+export type HistoryCheck<Ops = undefined> = (
+  history: readonly RecordedOperation<Ops>[],
+) => readonly Violation[];
+
+interface CommonFields<Connection, Role extends string, Option extends string, Node> extends Connector<
+  Connection,
+  Node & NodeAddress
+> {
+  /** Default: the name of the file. */
+  readonly name?: string;
+  /** Roles, which start in this order; clients connect to the last one. Or the URLs of a cluster that is already running. */
+  readonly nodes: Readonly<Record<Role, ServerRole<Node> | DatabaseName | DatabaseRole>> | readonly string[];
+  /** Settings for `--set`, each with its possible values, the default first. */
+  readonly options?: Readonly<Record<Option, readonly string[]>>;
+  /** Default: partition, kill and pause; none for a running cluster. */
+  readonly faults?: readonly (FaultName | CustomFault<NoInfer<Role>, Node>)[];
+  /** For one operation, including `connect`. Default: 1000. */
+  readonly timeoutMs?: number;
+  /** For a node to start, and again for `setup` and `status`. Default: 20. */
+  readonly readySeconds?: number;
+}
+
+type NodeOf<Role extends string, Option extends string> = TestNode<NoInfer<Role>, NoInfer<Option>>;
+
+/** A test with its own operations. It needs a `spec`, `checkers`, or both. */
+export interface CustomTest<
+  Connection = unknown,
+  Ops = CustomOperations<Connection>,
+  State = unknown,
+  Role extends string = string,
+  Option extends string = string,
+> extends CommonFields<Connection, Role, Option, NodeOf<Role, Option>> {
+  readonly workload?: undefined;
+  /** An operation that throws may have taken effect, unless the error is a `NotApplied` or a `Rejected`. */
+  readonly operations: Ops & CustomOperations<Connection, NodeOf<Role, Option>>;
+  /** The next operation on a key; `index` counts them from 0. Several clients share each key, for about 100 operations. */
+  generate(random: Random, index: number): NoInfer<Call<Ops>>;
+  /** Invoked on each key after all faults are healed, until it succeeds. */
+  readonly final?: NoInfer<Call<Ops>>;
+  /** Inline, from `defineSpec`, or the name of a built-in spec. */
+  readonly spec?: TestSpec<State, NoInfer<Ops>> | Pick<SequentialSpec, 'name' | 'describe'> | string;
+  /** What `spec` is checked for. Default: linearizable. */
+  readonly guarantee?: Guarantee;
+  readonly checkers?: Readonly<Record<string, HistoryCheck<NoInfer<Ops>>>> | readonly Checker[];
+}
+
+/** A test that implements the operations of a built-in workload, which brings its generator, spec and final reads. */
+export interface WorkloadTest<
+  Connection = unknown,
+  Role extends string = string,
+  Option extends string = string,
+> extends CommonFields<Connection, Role, Option, NodeOf<Role, Option>> {
+  /** Such as `register`, `set` or `list-append`. */
+  readonly workload: string;
+  readonly guarantee: Guarantee;
+  readonly operations: Operations<Connection, NodeOf<Role, Option>>;
+  readonly checkers?: Readonly<Record<string, HistoryCheck>> | readonly Checker[];
+}
+
+export type TestDefinition = CustomTest | WorkloadTest;
+
+/** Types a test. Make it the default export of a file, and run that with `verify` or `ordeal jepsen --system FILE`. */
+export function defineTest<Connection, Role extends string = string, Option extends string = never>(
+  test: WorkloadTest<Connection, Role, Option>,
+): WorkloadTest<Connection, Role, Option>;
+export function defineTest<
+  Connection,
+  Ops extends CustomOperations<Connection, NodeOf<Role, Option>>,
+  State,
+  Role extends string = string,
+  Option extends string = never,
+>(test: CustomTest<Connection, Ops, State, Role, Option>): CustomTest<Connection, Ops, State, Role, Option>;
+export function defineTest(test: object): object {
+  return test;
+}

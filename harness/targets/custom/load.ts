@@ -1,0 +1,66 @@
+/** Loads the file that `--system` names: a test from `defineTest`, or a system definition. */
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { UsageError } from '../../contract/exit.ts';
+import { importUserModule } from '../../runtime/userModule.ts';
+import type { Database } from '../database/database.ts';
+import type { TestDefinition } from './defineTest.ts';
+import { validateSystem, validateTest } from './validate.ts';
+
+export interface LoadedTest {
+  readonly test: TestDefinition;
+  readonly name: string;
+  /** The folder of its file. */
+  readonly folder: string;
+}
+
+export type Loaded = (LoadedTest | { readonly system: Database }) & { readonly warnings: readonly string[] };
+
+const entries = ['index.js', 'index.mjs', 'index.cjs', 'index.ts'];
+
+/** Runs the file. Throws UsageError. */
+export async function loadDefinition(path: string): Promise<Loaded> {
+  const file = fileAt(path);
+  return definitionOf(await importUserModule(file), file);
+}
+
+/** Validates what `file` exports. Throws UsageError. */
+export function definitionOf(exported: unknown, file: string): Loaded {
+  const fields = (typeof exported === 'object' ? (exported ?? {}) : {}) as Readonly<Record<string, unknown>>;
+  const isSystem = fields['nodes'] === undefined || fields['command'] !== undefined;
+  const { problems, warnings } = isSystem ? validateSystem(fields) : validateTest(fields);
+  if (problems.length > 0) {
+    const what = isSystem
+      ? 'must export a test (with `nodes`) or a system definition as its default export; as a system definition, it has'
+      : 'is not a valid test:';
+    throw new UsageError(`${file} ${what} ${[...problems, ...warnings].join('; ')}`);
+  }
+  if (isSystem) {
+    const system = {
+      summary: fields['name'],
+      nodesDefault: 1,
+      programs: [],
+      ...fields,
+    } as unknown as Database;
+    return { system, warnings };
+  }
+  const test = fields as unknown as TestDefinition;
+  const folder = dirname(resolve(file));
+  const [stem] = basename(file).split('.');
+  return { test, name: test.name ?? (stem && stem !== 'index' ? stem : basename(folder)), folder, warnings };
+}
+
+function fileAt(path: string): string {
+  if (!existsSync(path) || !statSync(path).isDirectory()) return path;
+  const file = entries.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
+  if (file !== undefined) return file;
+  throw new UsageError(`${path} contains no database definition; expected one of ${entries.join(', ')}`);
+}
+
+/** Whether the file is a test of a running cluster. False if it cannot be loaded. */
+export function namesRunningCluster(path: string): Promise<boolean> {
+  return loadDefinition(path).then(
+    (loaded) => 'test' in loaded && Array.isArray(loaded.test.nodes),
+    () => false,
+  );
+}

@@ -1,0 +1,44 @@
+/** `--system FILE`: a user's test or system definition. Both run as a database does, with the user's code guarded. */
+import { resolve } from 'node:path';
+import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
+import type { RunSettings } from '../../contract/runOptions.ts';
+import { takeUserErrors } from '../../runtime/userCode.ts';
+import type { Database } from '../database/database.ts';
+import { databaseTarget, rejectConflicts } from '../database/target.ts';
+import type { SystemUnderTest } from '../systemUnderTest.ts';
+import { asStartFailure, asUsageError, guarded, guardedClient } from './guard.ts';
+import { loadDefinition } from './load.ts';
+import { testTarget } from './testTarget.ts';
+
+export async function customTarget(path: string, settings: RunSettings): Promise<SystemUnderTest> {
+  rejectConflicts(settings);
+  const loaded = await loadDefinition(path);
+  const target =
+    'test' in loaded
+      ? testTarget(loaded, resolve(path), settings)
+      : databaseTarget(guardedSystem(loaded.system), resolve(path), settings);
+  return {
+    ...target,
+    warnings: (config) => [...loaded.warnings, ...(target.warnings?.(config) ?? [])],
+    start: async (config, context) => {
+      const running = await target.start(config, context);
+      return {
+        ...running,
+        warnings: async () => [...takeUserErrors(), ...((await running.warnings?.()) ?? [])],
+      };
+    },
+  };
+}
+
+function guardedSystem(system: Database): Database {
+  const planning = guarded(system, ['claim', 'judged', 'refuses', 'nodesWith'], asUsageError);
+  return {
+    ...guardedClient(system),
+    ...guarded(system, ['command', 'env', 'prepare', 'started', 'operate'], asStartFailure),
+    ...planning,
+    claim: (options, workload) => {
+      const claim = planning.claim(options, workload);
+      return { ...claim, guarantees: claim.guarantees.map((level) => guaranteeNamed<never>(level)) };
+    },
+  };
+}

@@ -1,0 +1,165 @@
+/** A test from `defineTest` as a system under test. */
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { Claim, OptionSpec } from '../../../nodes/kernel/model.ts';
+import { workloads } from '../../../workloads/index.ts';
+import { choose } from '../../contract/choice.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
+import { runLimits, type RunSettings } from '../../contract/runOptions.ts';
+import { faultNamed, faults as builtInFaults } from '../../faults/index.ts';
+import type { Workload } from '../../generator/workload.ts';
+import type { RoleClient } from '../database/clusterClient.ts';
+import type { Database } from '../database/database.ts';
+import { startRoles } from '../database/start.ts';
+import { databaseTarget } from '../database/target.ts';
+import type { SystemUnderTest } from '../systemUnderTest.ts';
+import { attach } from './attach.ts';
+import type { CustomOperations, TestDefinition, TestNode } from './defineTest.ts';
+import { withCustomFaults } from './faults.ts';
+import { guardedClient } from './guard.ts';
+import type { LoadedTest } from './load.ts';
+import { countOf, declaredRoles, sizedRoles, type DeclaredRole } from './roles.ts';
+import { checkersOf, customWorkload, customWorkloadName } from './workload.ts';
+
+/** The least time that the `start` or `stop` of a user's fault gets. */
+const faultMs = 5000;
+
+/** Throws UsageError. */
+export function testTarget(loaded: LoadedTest, given: string, settings: RunSettings): SystemUnderTest {
+  const { test, name } = loaded;
+  const urls = Array.isArray(test.nodes) ? (test.nodes as readonly string[]) : undefined;
+  const roles = urls === undefined ? declaredRoles(loaded) : [];
+  const client = clientOf(loaded);
+  const workload = test.workload === undefined ? customWorkload(test, name) : undefined;
+  const checkers = checkersOf(test);
+  const custom = (test.faults ?? []).filter((fault) => typeof fault !== 'string');
+  const base = databaseTarget(summaryOf(loaded, client, roles, workload), given, settings);
+  if (urls !== undefined && base.network === 'netns')
+    throw new UsageError(`${name} tests a running cluster, which is unreachable with --network netns`);
+  const customFaults = custom.map((fault) => fault.name);
+  const declaredFaults = test.faults?.map((fault) =>
+    typeof fault === 'string' ? choose('fault', builtInFaults, fault).name : fault.name,
+  );
+  const model = {
+    ...base.model,
+    customFaults,
+    ...(declaredFaults && { faultsDefault: [...new Set(declaredFaults)] }),
+  };
+  const membersOf = (role: string | undefined, nodes: number): readonly NodeId[] => {
+    const owners = sizedRoles(roles, nodes, {}).flatMap((one) => Array<string>(one.count).fill(one.name));
+    const all = Array.from({ length: nodes }, (_, at) => nodeId(at + 1));
+    return all.filter((_, at) => role === undefined || owners[at] === role);
+  };
+  return {
+    ...base,
+    model,
+    baseModel: model,
+    ...(workload && { customWorkload: workload }),
+    checkers,
+    survivedFaults: (options) => [...base.survivedFaults(options), ...customFaults],
+    validateFaults: (faults, context) =>
+      base.validateFaults(
+        faults.filter((fault) => faultNamed(fault)),
+        context,
+      ),
+    validateSize: (nodes) => validateSize(roles, nodes),
+    adaptSchedule: (schedule, nodes) =>
+      (base.adaptSchedule?.(schedule, nodes) ?? schedule).map((entry) => {
+        const fault = custom.find((one) => one.name === entry.fault);
+        return fault ? { ...entry, params: { ...entry.params, among: membersOf(fault.role, nodes) } } : entry;
+      }),
+    describe: (options, workloadName) => {
+      const { system } = base.describe(options, workloadName);
+      const hasOwnChecks = workload !== undefined || checkers.length > 0;
+      // The version would be that of a program that the test merely uses.
+      const version = roles.length === 1 ? (system?.version ?? null) : null;
+      return system ? { system: { ...system, version, ...(hasOwnChecks && { hasOwnChecks }) } } : {};
+    },
+    start: async (config, context) => {
+      const running = await (urls === undefined
+        ? startRoles({ roles: sizedRoles(roles, config.nodes, config.options), client }, config, context)
+        : attach(urls, client, config, context.signal));
+      return {
+        ...running,
+        cluster: withCustomFaults(running, custom, Math.max(faultMs, test.timeoutMs ?? 0)),
+      };
+    },
+    runnerOptions: (config) => ({
+      ...base.runnerOptions?.(config),
+      entrances: membersOf(roles.at(-1)?.name, config.nodes),
+    }),
+    warnings: (config) => (urls === undefined ? (base.warnings?.(config) ?? []) : []),
+  };
+}
+
+/** A test's own operations travel as the one action `call`. */
+function clientOf({ test, name }: LoadedTest): RoleClient {
+  const client = guardedClient(test);
+  const own = client.operations as CustomOperations<unknown>;
+  const call = (
+    connection: unknown,
+    action: { f: string; key: string; value: unknown },
+    node: TestNode,
+  ): unknown => own[action.f]?.(connection, structuredClone(action.value), action.key, node);
+  const operations = test.workload === undefined ? { call } : client.operations;
+  // Its functions get a `RoleNode`, which has all that `TestNode` promises.
+  return { ...client, name, operations, operate: undefined } as unknown as RoleClient;
+}
+
+/** What planning needs to know about the whole cluster. */
+function summaryOf(
+  { test, name }: LoadedTest,
+  client: RoleClient,
+  roles: readonly DeclaredRole[],
+  workload: Workload | undefined,
+): Database {
+  const last = roles.at(-1);
+  const nodes = last === undefined ? Object.keys(test.nodes).length : countOf(roles);
+  const claim = claimOf(test, workload);
+  const status = client.status?.bind(client) ?? last?.database.status;
+  const notStarted = 'Ordeal did not start this cluster, so only the faults that the test defines apply';
+  const summary: Partial<Database> = {
+    name,
+    summary: name,
+    nodesDefault: nodes,
+    ...((last === undefined || last.options !== undefined) && { nodesWith: () => nodes }),
+    programs: roles.flatMap(({ database }) => database.programs),
+    options: optionsOf(test),
+    workloads: [
+      test.workload === undefined ? customWorkloadName : choose('workload', workloads, test.workload).name,
+    ],
+    claim: () => claim,
+    immune: Object.assign(
+      last === undefined ? Object.fromEntries(builtInFaults.map(({ kind }) => [kind, notStarted])) : {},
+      ...roles.map(({ database }) => database.immune),
+    ) as NonNullable<Database['immune']>,
+  };
+  return { ...client, ...summary, status } as unknown as Database;
+}
+
+/** `because` is empty, since no vendor's promise is at stake. */
+export function claimOf(test: TestDefinition, workload: Workload | undefined): Claim {
+  const hasSpec = workload === undefined || workload.custom?.spec !== undefined;
+  const level = test.guarantee ?? (hasSpec ? 'linearizable' : undefined);
+  if (level === undefined) return { guarantees: [], because: '' };
+  const guarantee = guaranteeNamed<never>(level);
+  if (workload?.checker(guarantee) === null)
+    throw new UsageError(
+      hasSpec
+        ? `this spec cannot be checked for ${guarantee}; a spec of your own supports linearizable and sequential`
+        : `checking ${guarantee} needs a spec`,
+    );
+  return { guarantees: [guarantee], because: '' };
+}
+
+function optionsOf({ options = {} }: TestDefinition): readonly OptionSpec[] {
+  return Object.entries(options).map(([name, choices]) => ({
+    ...{ name, type: 'choice', choices, default: choices[0] ?? '', meaning: 'defined by the test' },
+  }));
+}
+
+function validateSize(roles: readonly DeclaredRole[], nodes: number): void {
+  const [least, most] = [countOf(roles.slice(0, -1)) + 1, runLimits.nodes[1]];
+  if (nodes < least || nodes > most)
+    throw new UsageError(`this test needs from ${least} to ${most} nodes across all its roles, not ${nodes}`);
+}

@@ -1,0 +1,174 @@
+/** Checks the shape of a user's test or system definition, which may come from untyped JavaScript. */
+import { closest } from '../../../nodes/kernel/options.ts';
+import { membersOf } from '../../contract/action.ts';
+import { faultNamed } from '../../faults/index.ts';
+
+/** Problems stop the run. Warnings are about fields that would be ignored. */
+export interface Findings {
+  readonly problems: string[];
+  readonly warnings: string[];
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+/** The kind of each field. `!` marks those that are required. */
+type Shape = Readonly<Record<string, Kind | `${Kind}!`>>;
+type Kind = keyof typeof kinds;
+
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+const isPositive = (value: unknown): boolean => typeof value === 'number' && value > 0;
+const kinds = {
+  function: ['a function', (value) => typeof value === 'function'],
+  string: ['a string', (value) => typeof value === 'string' && value !== ''],
+  number: ['a positive number', isPositive],
+  integer: ['a positive whole number', (value) => isPositive(value) && Number.isInteger(value)],
+  array: ['an array', Array.isArray],
+  object: ['an object', isObject],
+  spec: ['an object or a name', (value) => isObject(value) || typeof value === 'string'],
+  any: ['', () => true],
+} as const satisfies Readonly<Record<string, readonly [string, (value: unknown) => boolean]>>;
+
+const client: Shape = {
+  ...{ connect: 'function!', close: 'function', isOpen: 'function', setup: 'function', status: 'function' },
+  ...{ operations: 'object!', timeoutMs: 'number', readySeconds: 'number' },
+};
+const server: Shape = {
+  ...{ port: 'integer!', command: 'function!', env: 'function', programs: 'array' },
+  ...{ prepare: 'function', started: 'function' },
+};
+const system: Shape = {
+  ...{
+    name: 'string!',
+    port: 'integer!',
+    workloads: 'array!',
+    claim: 'function!',
+    ...server,
+    ...client,
+    close: 'function!',
+  },
+  ...{
+    summary: 'any',
+    nodesDefault: 'integer',
+    nodesWith: 'function',
+    options: 'array',
+    refuses: 'function',
+  },
+  ...{ judged: 'function', immune: 'object', first: 'any', operate: 'function', workingDirectory: 'string' },
+};
+const test: Shape = {
+  ...{ name: 'string', nodes: 'object!', ...client, options: 'object', faults: 'array', checkers: 'object' },
+};
+const withOperations: Shape = {
+  ...test,
+  generate: 'function!',
+  final: 'object',
+  spec: 'spec',
+  guarantee: 'string',
+};
+const withWorkload: Shape = { ...test, workload: 'string!', guarantee: 'string!' };
+const serverRole: Shape = { ...server, count: 'integer' };
+const databaseRole: Shape = { system: 'string!', count: 'integer', set: 'object' };
+const fault: Shape = { name: 'string!', role: 'string', start: 'function!', stop: 'function' };
+
+export function validateSystem(definition: Fields): Findings {
+  const findings: Findings = { problems: [], warnings: [] };
+  checkShape(definition, system, '', findings);
+  checkBuiltInOperations(definition, findings);
+  return findings;
+}
+
+export function validateTest(definition: Fields): Findings {
+  const findings: Findings = { problems: [], warnings: [] };
+  const { problems } = findings;
+  const { workload, spec, checkers = {}, options = {}, operations = {}, nodes, faults = [] } = definition;
+  checkShape(definition, workload === undefined ? withOperations : withWorkload, '', findings);
+  if (problems.length > 0) return findings;
+  if (workload !== undefined) checkBuiltInOperations(definition, findings);
+  else if (spec === undefined && Object.keys(checkers as Fields).length === 0)
+    problems.push('it checks nothing: add a spec or checkers');
+  checkFunctions(operations as Fields, 'operations.', findings);
+  if (!Array.isArray(checkers)) checkFunctions(checkers as Fields, 'checkers.', findings);
+  else if (!checkers.every((one) => isObject(one) && one['name'] && typeof one['check'] === 'function'))
+    problems.push('checkers must be an object of functions, or an array of objects with a name and a check');
+  for (const [name, values] of Object.entries(options as Fields))
+    if (!Array.isArray(values) || values.length === 0 || values.some((value) => typeof value !== 'string'))
+      problems.push(`options.${name} must be an array of strings, the default first`);
+  checkNodes(nodes as Fields, findings);
+  checkFaults(
+    faults as readonly unknown[],
+    Array.isArray(nodes) ? [] : Object.keys(nodes as Fields),
+    findings,
+  );
+  return findings;
+}
+
+function checkNodes(nodes: Fields, findings: Findings): void {
+  const { problems } = findings;
+  if (Object.keys(nodes).length === 0) problems.push('nodes is empty');
+  for (const [name, role] of Object.entries(nodes)) {
+    if (Array.isArray(nodes)) {
+      // Not quoted, because it may contain a password.
+      if (!URL.canParse(String(role)) || new URL(String(role)).hostname === '')
+        problems.push(`nodes[${name}] must be the URL of one node, such as http://localhost:8080`);
+    } else if (isObject(role))
+      checkShape(role, 'system' in role ? databaseRole : serverRole, `nodes.${name}.`, findings);
+    else if (typeof role !== 'string')
+      problems.push(`nodes.${name} must be an object or the name of a database`);
+  }
+}
+
+function checkFaults(faults: readonly unknown[], roles: readonly string[], findings: Findings): void {
+  const { problems } = findings;
+  const seen = new Set<unknown>();
+  for (const [at, one] of faults.entries()) {
+    if (typeof one === 'string') continue;
+    const fields = isObject(one) ? one : {};
+    checkShape(fields, fault, `faults[${at}].`, findings);
+    const { name, role } = fields;
+    if (typeof name !== 'string') continue;
+    // Names appear in comma-separated lists, and in the history after `start-`.
+    if (!/^[\w-]+$/.test(name))
+      problems.push(`the fault name '${name}' may contain only letters, digits, - and _`);
+    if (faultNamed(name) !== undefined || ['all', 'none'].includes(name) || seen.has(name))
+      problems.push(`the fault name '${name}' is already in use`);
+    if (typeof role === 'string' && !roles.includes(role))
+      problems.push(`the fault ${name} names the unknown role '${role}'${suggestion(role, roles)}`);
+    seen.add(name);
+  }
+}
+
+function checkBuiltInOperations({ operations }: Fields, { warnings }: Findings): void {
+  const known = Object.keys(membersOf).filter((kind) => kind !== 'call');
+  for (const name of Object.keys(operations ?? {}).filter((one) => !known.includes(one)))
+    warnings.push(
+      `the operation '${name}' is never called: no built-in workload has it${suggestion(name, known)}`,
+    );
+}
+
+function checkFunctions(fields: Fields, path: string, findings: Findings): void {
+  checkShape(
+    fields,
+    Object.fromEntries(Object.keys(fields).map((name) => [name, 'function!'])),
+    path,
+    findings,
+  );
+}
+
+function checkShape(fields: Fields, shape: Shape, path: string, { problems, warnings }: Findings): void {
+  const names = Object.keys(shape);
+  const missing = names.filter((name) => shape[name]?.endsWith('!') && fields[name] === undefined);
+  if (missing.length > 0) problems.push(`missing fields: ${missing.map((name) => path + name).join(', ')}`);
+  for (const [name, value] of Object.entries(fields)) {
+    if (value === undefined) continue;
+    if (!names.includes(name)) {
+      warnings.push(`the unknown field '${path}${name}' was ignored${suggestion(name, names)}`);
+      continue;
+    }
+    const [expected, isValid] = kinds[shape[name]?.replace('!', '') as Kind];
+    if (!isValid(value)) problems.push(`${path}${name} must be ${expected}`);
+  }
+}
+
+function suggestion(name: string, names: readonly string[]): string {
+  const nearest = closest(name, names);
+  return nearest === null ? '' : `; did you mean '${nearest}'?`;
+}

@@ -1,0 +1,127 @@
+/** The client of a whole cluster: it routes each request to the definition that serves the node. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import { UserClient } from '../../client/userClient.ts';
+import type { ClientDefinition } from '../../contract/clientDefinition.ts';
+import { Interrupted } from '../../contract/exit.ts';
+import type { WireOutcome } from '../../contract/world.ts';
+import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
+import { NotStarted } from '../../runtime/process/readiness.ts';
+import type { Database } from './database.ts';
+import type { RoleNode } from './places.ts';
+
+export type RoleClient = ClientDefinition<unknown, RoleNode> &
+  Pick<Database, 'name' | 'readySeconds' | 'timeoutMs' | 'operate'>;
+
+interface Served {
+  readonly definition: RoleClient;
+  readonly nodes: readonly RoleNode[];
+  readonly client: UserClient<unknown, RoleNode>;
+}
+
+const readySecondsDefault = 20;
+const pollMs = 50;
+const statusMs = 1_000;
+
+export function readyMsOf({ readySeconds = readySecondsDefault }: Pick<Database, 'readySeconds'>): number {
+  return readySeconds * 1000;
+}
+
+export class ClusterClient implements NodeClient {
+  /** The definition that was added last comes first. It is the one that performs the workload. */
+  private readonly served: Served[] = [];
+
+  /** Runs the definition's `setup`, and waits until all its nodes are ready. Throws NotStarted or Interrupted. */
+  async add(definition: RoleClient, nodes: readonly RoleNode[], signal: AbortSignal): Promise<void> {
+    const served = { definition, nodes, client: new UserClient(definition, nodes) };
+    this.served.unshift(served);
+    await setUp(served, signal);
+    await awaitFormed(served, signal);
+    served.client.onClose = definition.operate?.(nodes);
+  }
+
+  async send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
+    const [main] = this.served;
+    if (main !== undefined && request.method !== 'GET') return main.client.send(endpoint, request, timeoutMs);
+    const serves = ({ nodes }: Served): boolean =>
+      nodes.some(({ address, port }) => address === endpoint.host && port === endpoint.port);
+    const query = ({ client, definition }: Served): Promise<WireOutcome> =>
+      client.send(endpoint, request, Math.max(timeoutMs, definition.timeoutMs ?? 0));
+    const candidates = this.served.filter(serves);
+    if (request.path === '/ready') {
+      const outcomes = await Promise.all(candidates.map(query));
+      return outcomes.find((outcome) => !isOk(outcome)) ?? leaderless;
+    }
+    // Faults target the leader of the role that clients talk to, not that of a database behind it.
+    const source = candidates.find(({ definition, nodes }) => definition.status && nodes === main?.nodes);
+    return source === undefined ? leaderless : query(source);
+  }
+
+  close(): void {
+    for (const { client } of this.served) client.close();
+  }
+}
+
+const leaderless: WireOutcome = { kind: 'answer', status: 200, body: { leader: null } };
+
+function isOk(outcome: WireOutcome): boolean {
+  return outcome.kind === 'answer' && outcome.status === 200;
+}
+
+async function setUp({ definition, nodes: [node], client }: Served, signal: AbortSignal): Promise<void> {
+  if (node === undefined) return;
+  const readyMs = readyMsOf(definition);
+  // A retry often fails only because the first attempt got halfway, so the first error matters too.
+  const errors: string[] = [];
+  const isDone = await poll(readyMs, signal, async () => {
+    const isSetUp = await client.setUp(node, readyMs);
+    errors[Math.min(errors.length, 1)] = `\n  ${node.name}: ${client.lastError(node)}`;
+    return isSetUp;
+  });
+  if (isDone) return;
+  throw new NotStarted(
+    `the setup of ${definition.name} did not succeed within ${readyMs / 1000} s:${[...new Set(errors)].join('')}`,
+  );
+}
+
+async function awaitFormed({ definition, nodes, client }: Served, signal: AbortSignal): Promise<void> {
+  const { name, timeoutMs = 0 } = definition;
+  const readyMs = readyMsOf(definition);
+  const query = ({ address: host, port }: RoleNode): Promise<WireOutcome> =>
+    client.send({ host, port }, { method: 'GET', path: '/ready' }, Math.max(statusMs, timeoutMs));
+  let left = nodes;
+  const isFormed = await poll(readyMs, signal, async () => {
+    const outcomes = await Promise.all(nodes.map(query));
+    left = nodes.filter((_, at) => !isOk(outcomes[at] as WireOutcome));
+    return left.length === 0;
+  });
+  if (isFormed) return;
+  const errors = left.map((node) => `  ${node.name}: ${client.lastError(node)}`);
+  const hint = errors.some((error) => error.includes(' took more than '))
+    ? 'If that is normal, raise timeoutMs'
+    : 'See the logs under nodes/ in the run folder';
+  const names = left.map((node) => node.name).join(', ');
+  throw new NotStarted(
+    [
+      `the ${name} cluster did not form within ${readyMs / 1000} s: ${names} never became ready`,
+      ...errors,
+      hint,
+    ].join('\n'),
+  );
+}
+
+/** Whether `attempt` succeeded in time. An abort does not wait for the attempt, since `setup` may take long. */
+async function poll(limitMs: number, signal: AbortSignal, attempt: () => Promise<boolean>): Promise<boolean> {
+  let onAbort = (): void => undefined;
+  const aborted = new Promise<false>((resolve) => (onAbort = () => resolve(false)));
+  signal.addEventListener('abort', onAbort);
+  try {
+    for (const end = performance.now() + limitMs; !signal.aborted; await sleep(pollMs)) {
+      if (await Promise.race([attempt(), aborted])) return true;
+      if (performance.now() > end) return false;
+    }
+    throw new Interrupted('interrupted while nodes were starting');
+  } finally {
+    signal.removeEventListener('abort', onAbort);
+  }
+}
