@@ -5,6 +5,7 @@
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireAnswer, WireRequest } from '../../nodes/kernel/wire.ts';
+import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
 
 /** What a link does with the messages from one node to another. The default passes everything at once. */
@@ -110,10 +111,17 @@ export type Command =
     }
   /** Carry out the actions; a report `performed` with this id follows when they have taken effect. */
   | { readonly kind: 'perform'; readonly id: number; readonly actions: readonly ClusterAction[] }
+  /** Replaces the breakpoint and releases what it held; null only does that. A new one is confirmed by `breakpoint-set`. */
+  | { readonly kind: 'breakpoint'; readonly breakpoint: Breakpoint | null }
   /** Report `wake` at this time; replaces the earlier wake. */
   | { readonly kind: 'wake'; readonly atNs: number }
   /** The run is over: all is recorded, all is healed. */
   | { readonly kind: 'finish' };
+
+/** A network that cannot observe messages confirms a breakpoint and reports none. */
+export type BreakpointReport =
+  | { readonly kind: 'breakpoint-set' }
+  | { readonly kind: 'message'; readonly message: ObservedMessage };
 
 /** What the world tells a run. Every report is stamped with the time at which it is taken. */
 export type Report =
@@ -131,6 +139,7 @@ export type Report =
   | { readonly kind: 'damaged'; readonly node: NodeId; readonly what: string }
   /** A node ended that nobody had killed or stopped. */
   | { readonly kind: 'exited'; readonly node: NodeId; readonly why: string }
+  | BreakpointReport
   /** Stop early: heal, and end without the rest of the plan. */
   | { readonly kind: 'interrupt' };
 

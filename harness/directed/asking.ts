@@ -47,6 +47,11 @@ export class Asking {
     return this.options.step.ask === 'write';
   }
 
+  /** Whether the last attempt has ended. */
+  get hasCompleted(): boolean {
+    return this.completion !== undefined;
+  }
+
   /** The value that the test gave. */
   get meant(): Json {
     return this.options.step.value ?? null;

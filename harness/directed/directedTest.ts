@@ -6,6 +6,7 @@
  */
 import type { Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Boundary } from '../contract/breakpoint.ts';
 
 export interface DirectedTest {
   readonly name: string;
@@ -31,7 +32,7 @@ export interface DirectedTest {
 
 export const nodesUsual = 3;
 
-export type Step = Ask | Repeat | Start | Stop | Wait;
+export type Step = Ask | Repeat | Start | Stop | Sweep | Wait;
 
 /** An operation of the workload. */
 export interface Ask {
@@ -50,6 +51,18 @@ export interface Ask {
   readonly until?: Json;
   /** The next step does not wait for its end. */
   readonly isLeftOpen?: true;
+  /** Starts faults in the middle of the operation, after a message of node 1. `each` is the boundary of the sweep's round. */
+  readonly interrupt?: { readonly after: Boundary | 'each'; readonly by: readonly Start[] };
+}
+
+/**
+ * Steps that are repeated on fresh keys, once for each message boundary of the operation that is interrupted after `each`.
+ * The first step must succeed at `any` node: leaders change between rounds, and this finds the next one.
+ */
+export interface Sweep {
+  readonly sweep: readonly Exclude<Step, Sweep>[];
+  /** No round starts after this time. */
+  readonly seconds: number;
 }
 
 /** They are asked in turn until one has done it: all nodes, or all but number 1. */
@@ -100,12 +113,19 @@ export interface Wait {
   readonly wait: number | 'exchange' | 'answers';
 }
 
+/** Its steps, with those inside sweeps and interruptions. */
+export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[] {
+  return steps
+    .flatMap((step) => ('sweep' in step ? step.sweep : [step]))
+    .flatMap((step) => [step, ...(('ask' in step ? step.interrupt?.by : undefined) ?? [])]);
+}
+
 /** Whether it sends requests twice. */
-export function repeats({ steps }: Pick<DirectedTest, 'steps'>): boolean {
-  return steps.some((step) => 'repeat' in step);
+export function repeats(test: Pick<DirectedTest, 'steps'>): boolean {
+  return stepsIn(test).some((step) => 'repeat' in step);
 }
 
 /** The faults of a test, by their names. */
-export function faultsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly string[] {
-  return [...new Set(steps.flatMap((step) => ('start' in step ? [step.start] : [])))];
+export function faultsIn(test: Pick<DirectedTest, 'steps'>): readonly string[] {
+  return [...new Set(stepsIn(test).flatMap((step) => ('start' in step ? [step.start] : [])))];
 }

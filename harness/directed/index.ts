@@ -8,6 +8,7 @@ import { oneCopyTests } from './tests/oneCopy.ts';
 import { quorumTests } from './tests/quorums.ts';
 import { replicaTests } from './tests/replicas.ts';
 import { serviceTests } from './tests/services.ts';
+import { sweepTests } from './tests/sweeps.ts';
 import { transactionTests } from './tests/transactions.ts';
 
 export { faultsIn, type DirectedTest } from './directedTest.ts';
@@ -37,6 +38,7 @@ export const directedTests: readonly DirectedTest[] = [
   ...dataTypeTests,
   ...transactionTests,
   ...serviceTests,
+  ...sweepTests,
 ].map((test) => ({ ...test, steps: [first[test.workload] ?? [], test.steps].flat() }));
 
 export function directedTestNamed(name: string): DirectedTest | undefined {

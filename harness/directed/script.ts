@@ -4,13 +4,16 @@
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
-import { expectedEvent } from '../checkers/expectations.ts';
+import { expectedEvent, type Expected } from '../checkers/expectations.ts';
 import type { Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import type { BreakpointReport } from '../contract/world.ts';
 import { fromFunction, limit } from '../generator/index.ts';
 import type { LedRun, Lead, Next } from '../run/lead.ts';
 import { Asking } from './asking.ts';
+import { Interruption } from './interruption.ts';
 import { Repeating } from './repeating.ts';
+import { Sweeping } from './sweeping.ts';
 import type { AnyOf, Ask, DirectedTest, Group, Repeat, Start, Step } from './directedTest.ts';
 
 /** Where somebody leads, others may have to notice first that he is gone, and to elect the next one. */
@@ -28,10 +31,20 @@ export class Script implements Lead {
   private readonly steps: Step[];
   private readonly leadership: Leadership;
   readonly readsAll: true | undefined;
+  readonly warnings: string[] = [];
   /** Who plays which number; null while somebody leads, and nobody knows who. */
   private cast: readonly NodeId[] | null = null;
   private asking: Asking | null = null;
   private repeating: Repeating | null = null;
+  private interruption: Interruption | null = null;
+  private sweeping: Sweeping | null = null;
+  /** The steps that are left of the sweep's current round. */
+  private round: Step[] = [];
+  private sweptKeys = 0;
+  /** The node that served the last successful operation. */
+  private served: NodeId | null = null;
+  /** The next operation that succeeds shows who leads. */
+  private isRecasting = false;
   private untilNs = 0;
   private isWaitingForAnswers = false;
   /** The values that were written instead of those of the test. */
@@ -58,20 +71,51 @@ export class Script implements Lead {
     const { clients, faults, port } = this.run;
     if (this.cast === null && !this.findLeader(nowNs)) return { untilNs: port.atMs(this.patienceMs) };
     for (;;) {
-      const next = (this.asking ?? this.repeating)?.goOn(nowNs) ?? 'done';
+      const next = (this.interruption ?? this.asking ?? this.repeating)?.goOn(nowNs) ?? 'done';
       if (next !== 'done') return next;
+      this.endInterruption();
       this.endAsking();
       if (nowNs < this.untilNs) return { untilNs: this.untilNs };
       if (faults.isBusy || (this.isWaitingForAnswers && clients.busy > 0)) return { untilNs: null };
       this.isWaitingForAnswers = false;
-      const step = this.steps.shift();
+      const step = this.nextStep();
       if (step === undefined) return 'done';
       this.begin(step);
     }
   }
 
   hear(op: Op): void {
-    if (op.process !== 'nemesis') this.asking?.hear(op);
+    if (op.process !== 'nemesis') (this.interruption?.asking ?? this.asking)?.hear(op);
+  }
+
+  onBreakpoint(report: BreakpointReport): void {
+    this.interruption?.onReport(report);
+  }
+
+  private nextStep(): Step | undefined {
+    if (this.sweeping !== null && this.round.length === 0) this.startRound(this.sweeping);
+    return this.round.shift() ?? this.steps.shift();
+  }
+
+  private startRound(sweeping: Sweeping): void {
+    const steps = sweeping.nextRound(`x${this.sweptKeys + 1}`, this.run.port.nowNs);
+    if (steps === null) {
+      const { swept, total } = sweeping.coverage;
+      if (swept < total) this.warnings.push(`a sweep covered only ${swept} of ${total} message boundaries`);
+      this.sweeping = null;
+      return;
+    }
+    this.sweptKeys += 1;
+    this.round = [{ wait: 'answers' }, ...steps];
+    if (this.leadership === 'none' || sweeping.isRecording) return;
+    // Number 1 may have been deposed without knowing it yet.
+    const { leader } = this.run.faults;
+    this.recast(leader === null || leader === this.cast?.[0] ? this.served : leader);
+    this.isRecasting = true;
+  }
+
+  private recast(leader: NodeId | null): void {
+    if (leader !== null && this.run.members.includes(leader)) this.cast = this.castBy(leader);
   }
 
   private begin(step: Step): void {
@@ -79,6 +123,7 @@ export class Script implements Lead {
     if ('ask' in step) this.ask(step);
     else if ('repeat' in step) this.repeat(step);
     else if ('start' in step) this.start(step);
+    else if ('sweep' in step) this.sweeping = new Sweeping(step, port.nowNs);
     else if ('stop' in step) faults.stop(step.stop, step.isFirst);
     else if (step.wait === 'answers') this.isWaitingForAnswers = true;
     else this.untilNs = port.inMs(step.wait === 'exchange' ? this.exchangeMs : step.wait);
@@ -97,15 +142,17 @@ export class Script implements Lead {
 
   private ask(step: Ask): void {
     const { port, clients, entrances } = this.run;
-    const { ask: f, key = 'x', value = null, at, by, until } = step;
+    const { ask: f, key = 'x', value = null, at, by, until, interrupt } = step;
     if (at === 'each') {
-      this.steps.unshift(...entrances.map((_, index): Ask => ({ ...step, at: index + 1 })));
+      (this.sweeping === null ? this.steps : this.round).unshift(
+        ...entrances.map((_, index): Ask => ({ ...step, at: index + 1 })),
+      );
       return;
     }
     const nodes = this.nodesAt(at);
     // Behind a proxy the node that answers may be another one.
     const isOpen = step.expect === 'refusal' && nodes.some((node) => !this.run.members.includes(node));
-    this.asking = new Asking({
+    const asking = new Asking({
       step: isOpen ? { ...step, expect: 'anything' } : step,
       nodes,
       value: this.asWritten(value),
@@ -123,8 +170,31 @@ export class Script implements Lead {
         clients.play(limit(1, op));
         clients.dispatch(port.nowNs);
       },
-      expected: (expected) => clients.recordNemesis(expectedEvent(expected), port.nowNs),
+      expected: (expected) => this.expect(expected),
     });
+    const [node] = this.cast ?? [];
+    if (interrupt === undefined || node === undefined) {
+      this.asking = asking;
+      return;
+    }
+    const after = interrupt.after === 'each' ? (this.sweeping?.boundary ?? null) : interrupt.after;
+    const faults = interrupt.by.map((fault) => () => this.start(fault));
+    const operation = { f, key: key ?? '' };
+    this.interruption = new Interruption({ run: this.run, asking, operation, node, after, faults });
+  }
+
+  /** A program that recovers slowly from a sweep's many faults ends the sweep, and the earlier rounds still count. */
+  private expect(expected: Expected): void {
+    const { sweeping, run } = this;
+    if (sweeping === null || sweeping.isRecording || expected.outcome !== 'done')
+      return run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
+    sweeping.abandon();
+    this.round = this.round.filter((step) => 'stop' in step);
+  }
+
+  private endInterruption(): void {
+    if (this.interruption?.isRecording === true) this.sweeping?.record(this.interruption.messages);
+    this.interruption = null;
   }
 
   /** Without a Request-Id nobody could tell that it comes again. */
@@ -145,7 +215,10 @@ export class Script implements Lead {
     if (identified !== undefined) this.sent.set(asking.meant, identified);
     if (asking.isWrite) this.written.set(asking.meant, asking.value);
     // Where nobody says who leads, whoever takes the first operation does.
-    this.cast ??= this.castBy(asking.success.completion.node ?? null);
+    this.served = asking.success.completion.node ?? null;
+    this.cast ??= this.castBy(this.served);
+    if (this.isRecasting) this.recast(this.served);
+    this.isRecasting = false;
   }
 
   /** Whether the parts are given out, or nobody will say any more who leads. */

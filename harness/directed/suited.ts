@@ -6,7 +6,7 @@ import type { ActionKind, Service } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import { survivedBy } from '../faults/index.ts';
 import { implies } from '../verdict/levels.ts';
-import { faultsIn, nodesUsual, repeats, type DirectedTest } from './directedTest.ts';
+import { faultsIn, nodesUsual, repeats, stepsIn, type DirectedTest } from './directedTest.ts';
 import { directedTests } from './index.ts';
 
 /** A program, as the model that it is or follows, with its own options. */
@@ -77,7 +77,7 @@ export function neededOptions({ options = {} }: DirectedTest, model: Pick<System
 
 /** What its clients do. */
 function kindsIn({ workload, steps }: DirectedTest, service: Service): readonly ActionKind[] {
-  return steps.flatMap((step) => {
+  return stepsIn({ steps }).flatMap((step) => {
     if (!('ask' in step)) return [];
     const { ask: f, key = 'x', value = null } = step;
     return workloadNamed(workload)?.action({ f, ...(key !== null && { key }), value }, service).kind ?? [];

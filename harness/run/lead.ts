@@ -4,6 +4,7 @@ import type { Settling } from '../../nodes/kernel/model.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import type { BreakpointReport } from '../contract/world.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { WorldPort } from './worldPort.ts';
 
@@ -15,6 +16,9 @@ export interface Lead {
   dispatch(nowNs: number): Next;
   /** An event of the history, as it is recorded. */
   hear(op: Op): void;
+  onBreakpoint(report: BreakpointReport): void;
+  /** What it could not cover. */
+  readonly warnings: readonly string[];
   /** Whether it has read all that matters by itself: then nobody reads in the end, unless replicas have to agree. */
   readonly readsAll?: boolean | undefined;
 }

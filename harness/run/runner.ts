@@ -134,7 +134,7 @@ export class Runner implements Run {
       leader,
       term,
       probes: { ...this.clients.probes, 'leader-changes': changes, elections },
-      warnings: [...this.faults.warnings, ...this.warnings],
+      warnings: [...this.faults.warnings, ...(this.lead?.warnings ?? []), ...this.warnings],
     };
   }
 
@@ -154,6 +154,9 @@ export class Runner implements Run {
         return this.faults.onDamaged(report.node, report.what);
       case 'exited':
         return this.faults.onExited(report.node, report.why);
+      case 'breakpoint-set':
+      case 'message':
+        return this.lead?.onBreakpoint(report);
       case 'interrupt':
         this.interrupted = true;
         if (this.isMainPhase) return this.heal();
@@ -232,6 +235,7 @@ export class Runner implements Run {
     this.phase = 'heal';
     this.port.timers.set('phase', null);
     this.port.timers.set('generator', null);
+    this.port.clearBreakpoint();
     this.faults.heal(this.interrupted ? 0 : this.timings.membersTimeoutMs);
   }
 

@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireRequest } from '../../nodes/kernel/wire.ts';
+import type { Breakpoint } from '../contract/breakpoint.ts';
 import type { Op } from '../contract/event.ts';
 import type { ClusterAction, Command } from '../contract/world.ts';
 import { Timers } from './timers.ts';
@@ -21,6 +22,7 @@ export class WorldPort<Name = TimerName> {
   /** The wake that the world knows of. */
   private armedNs: number | null = null;
   private isOver = false;
+  private hasBreakpoint = false;
 
   /** When the report was taken that is being dealt with. */
   get nowNs(): number {
@@ -72,6 +74,16 @@ export class WorldPort<Name = TimerName> {
     const id = this.nextId++;
     this.commands.push({ kind: 'perform', id, actions });
     return id;
+  }
+
+  setBreakpoint(breakpoint: Breakpoint): void {
+    this.hasBreakpoint = true;
+    this.commands.push({ kind: 'breakpoint', breakpoint });
+  }
+
+  clearBreakpoint(): void {
+    if (this.hasBreakpoint) this.commands.push({ kind: 'breakpoint', breakpoint: null });
+    this.hasBreakpoint = false;
   }
 
   /** The run is over: nothing is waited for any more. */

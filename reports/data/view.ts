@@ -2,6 +2,8 @@
  * The data that all panels share: the run, and what is derived from its history. A malformed history still gets a page,
  * with the verdict and the error.
  */
+import { fieldsOf } from '../../nodes/kernel/wire.ts';
+import { breakpointEvent, type BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import { MalformedHistory, operationsOf, type Op, type Operation } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
@@ -46,6 +48,8 @@ export interface TimedOperation {
 export interface Happenings {
   readonly operations: readonly TimedOperation[];
   readonly bands: readonly Band[];
+  /** The messages after which a sweep injected its faults. */
+  readonly breakpoints?: readonly BreakpointHit[];
   readonly endNs: number;
   /** Why the operations could not be paired. */
   readonly malformed: string | null;
@@ -64,9 +68,14 @@ export function happeningsOf(history: readonly Op[]): Happenings {
   return {
     operations: operations.map((operation) => timed(operation, endNs)),
     bands: bandsOf(history, endNs),
+    breakpoints: history.filter(isBreakpoint).map(({ value }) => value as unknown as BreakpointHit),
     endNs,
     malformed,
   };
+}
+
+function isBreakpoint({ process, f, value }: Op): boolean {
+  return process === 'nemesis' && f === breakpointEvent && typeof fieldsOf(value)['name'] === 'string';
 }
 
 function paired(history: readonly Op[]): { operations: Operation[]; malformed: string | null } {

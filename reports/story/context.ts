@@ -15,7 +15,7 @@ export interface Checked extends Pick<Results, 'checkers' | 'system'>, Partial<P
   readonly guarantee: Pick<Results['guarantee'], 'claimed' | 'judged'>;
 }
 
-export interface RunContext {
+export interface RunContext extends Pick<Happenings, 'breakpoints'> {
   readonly architecture: Architecture;
   /** Whether the nodes must behave like a single copy of the data, rather than like replicas that converge later. */
   readonly isSingleCopy: boolean;
@@ -30,7 +30,7 @@ export interface RunContext {
 }
 
 export function contextOf(
-  { operations, bands }: Pick<Happenings, 'operations' | 'bands'>,
+  { operations, bands, breakpoints = [] }: Pick<Happenings, 'operations' | 'bands' | 'breakpoints'>,
   results: Checked,
 ): RunContext {
   const { model, system, guarantee } = results;
@@ -50,6 +50,7 @@ export function contextOf(
     isSingleCopy:
       architecture === 'database' || [...guarantee.judged, ...guarantee.claimed].some(isSingleCopy),
     bands,
+    breakpoints,
     empty: emptyNodes(operations, bands),
     needsMajority: needsMajority(operations, bands),
     isUnreplicated: bands.every(({ fault }) => fault === 'clock') && wasReplicated(operations) === false,

@@ -1,13 +1,16 @@
 /** The diagnosis of one violation: its witness, the fault that bears on it, and the likely cause. */
+import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
 import { findWitness, type Proof } from './findWitness.ts';
 import { relevantFaultOf, type RelevantFault } from './relevantFault.ts';
-import type { Witness } from './witness.ts';
+import { observationsOf, type Witness } from './witness.ts';
 
 export interface Diagnosis {
   readonly witness: Witness;
   readonly fault: RelevantFault | undefined;
+  /** If a sweep interrupted an operation on the witness's key: the last message before the fault. */
+  readonly breakpoint?: BreakpointHit | undefined;
   readonly cause: Cause | undefined;
   readonly architecture: Architecture;
 }
@@ -17,7 +20,9 @@ export function diagnose(proof: Proof, context: RunContext): Diagnosis {
   try {
     const witness = findWitness(proof, bands);
     const fault = relevantFaultOf(witness, bands);
-    return { witness, fault, cause: causeOf(witness, proof, context), architecture };
+    const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
+    const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
+    return { witness, fault, breakpoint, cause: causeOf(witness, proof, context), architecture };
   } catch (error) {
     // Comparing deeply nested values overflows the stack. The checker's explanation still stands.
     if (!(error instanceof RangeError)) throw error;

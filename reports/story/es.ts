@@ -128,6 +128,8 @@ export const es: Sentences = {
   },
   witness,
   fault,
+  breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
+    `La ${f === 'read' ? 'lectura' : 'escritura'} se interrumpió después de que ${node} ${direction === 'sent' ? 'enviara' : 'recibiera'} su mensaje ${count} (${isResponse ? 'la respuesta a ' : ''}${name}, ${direction === 'sent' ? 'a' : 'de'} ${peer})`,
   faults: {
     isolated: ['estaba aislado de la mayoría', 'quedó aislado de la mayoría'],
     partition: ['tenía enlaces cortados', 'perdió enlaces con otros nodos'],

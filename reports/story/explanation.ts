@@ -79,17 +79,18 @@ export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation,
   }
 }
 
-/** One sentence for the witness, and one for the fault if a fault bears on it. */
+/** One sentence for the witness, one for the fault if a fault bears on it, and one for the message boundary of a sweep. */
 export function describeViolation(
   sentences: Sentences,
   { anomaly, diagnosis }: Omit<Violation, 'checkers'>,
 ): string {
-  const { witness } = diagnosis;
+  const { witness, breakpoint } = diagnosis;
   const what =
     witness.kind === 'other'
       ? capitalised(sentences.other(witness, anomaly.explanation.replace(/\.$/, '')))
       : sentences.witness(witness);
-  return [what, ...describeFault(sentences, diagnosis)].map((text) => `${text}.`).join(' ');
+  const boundary = breakpoint === undefined ? [] : [sentences.breakpoint(breakpoint)];
+  return [what, ...describeFault(sentences, diagnosis), ...boundary].map((text) => `${text}.`).join(' ');
 }
 
 function describeFault(

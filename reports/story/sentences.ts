@@ -3,6 +3,7 @@
  * Sentences have no final full stop. Names of guarantees, nodes and keys are not translated. Values come from the system
  * under test, so callers must sanitise the result (data/text.ts).
  */
+import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { Cause } from './causes.ts';
 import type { Architecture } from './context.ts';
@@ -62,6 +63,7 @@ export interface Sentences {
   readonly other: (witness: OtherWitness, explanation: string) => string;
   readonly faults: Readonly<Record<DescribedFault, FaultPhrases>>;
   readonly fault: (fault: FaultSentence) => string;
+  readonly breakpoint: (hit: BreakpointHit) => string;
   readonly causes: Readonly<Record<Cause, { readonly cause: ByArchitecture; readonly fix: ByArchitecture }>>;
   /** Whether a database promises the violated guarantee, with the reason that its definition gives. */
   readonly promised: (isPromised: boolean, because: string) => string;

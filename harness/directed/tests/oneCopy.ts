@@ -5,7 +5,7 @@ const isMajority = 'a majority of nodes was up and connected';
 const isMinority = 'it was partitioned from the majority';
 
 /** Reads and writes ask a majority, as each of these models says it. */
-const majority = { r: 0, w: 0, level: 'QUORUM', ack: 'majority' } as const;
+export const majority = { r: 0, w: 0, level: 'QUORUM', ack: 'majority' } as const;
 /** Without failover nobody takes the place of a leader. */
 export const failover = { ...majority, failover: 'highest-log' } as const;
 

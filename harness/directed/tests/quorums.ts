@@ -1,5 +1,6 @@
 /** What only quorums have: levels, hints, reads that write back. */
 import type { DirectedTest } from '../directedTest.ts';
+import { readsAfterPartialWrite } from './sweeps.ts';
 
 export const quorumTests: readonly DirectedTest[] = [
   {
@@ -19,6 +20,9 @@ export const quorumTests: readonly DirectedTest[] = [
       { stop: 'partition' },
       { start: 'partition', nodes: [1], mode: 'reset' },
       { ask: 'read', at: 3, expect: 'anything' },
+      { stop: 'partition' },
+      // If writes query a majority first, not even node 1 has stored that one.
+      readsAfterPartialWrite,
     ],
   },
   {

@@ -217,7 +217,7 @@ export class ProcessCluster implements DrivenCluster {
     return this.whole.supervisor;
   }
 
-  private get wiring(): Wiring {
+  get wiring(): Wiring {
     return this.whole.wiring;
   }
 

@@ -11,6 +11,7 @@ import type { ClusterAction, Command, Report, Run } from '../../contract/world.t
 import { AlarmClock } from './alarmClock.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
+import type { Wiring } from './wiring.ts';
 
 /** What the driver needs from a cluster. ProcessCluster implements it. */
 export interface DrivenCluster {
@@ -18,6 +19,7 @@ export interface DrivenCluster {
   /** Resolves when the actions have taken effect, with a message for each that failed. */
   perform(actions: readonly ClusterAction[]): Promise<readonly string[]>;
   isDown(node: NodeId): boolean;
+  readonly wiring?: Pick<Wiring, 'setBreakpoint'>;
   /** Subscribes to unexpected events. */
   watch(watcher: ClusterWatcher): void;
   close(): Promise<void>;
@@ -169,6 +171,14 @@ class ProcessDriver {
           const down = started.filter((node) => this.options.cluster.isDown(node));
           return { kind: 'performed', id, problems, ...(down.length > 0 && { down }) };
         });
+      }
+      case 'breakpoint': {
+        const { breakpoint } = command;
+        const set = this.options.cluster.wiring?.setBreakpoint?.(breakpoint, (message) =>
+          this.report({ kind: 'message', message }),
+        );
+        if (breakpoint === null) return void set?.catch((error: unknown) => this.fail(error));
+        return this.await(set ?? Promise.resolve(), () => ({ kind: 'breakpoint-set' }));
       }
       case 'wake':
         return this.setWake(command.atNs);

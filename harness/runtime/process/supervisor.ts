@@ -13,6 +13,7 @@ import type { NetworkLatency } from '../../contract/latency.ts';
 import type { Stores } from './links/datagrams.ts';
 import { Mesh } from './links/mesh.ts';
 import { RealTime } from './links/realTime.ts';
+import { MessageGate } from '../messageGate.ts';
 import { Journal } from '../switchboard/journal.ts';
 import { seatProcess } from '../switchboard/pipes.ts';
 import { Switchboard } from '../switchboard/switchboard.ts';
@@ -63,6 +64,12 @@ class Supervisor {
       case 'set-links':
         if (this.switchboard === undefined) await this.mesh.set(order.settings);
         else for (const { from, to, rule } of order.settings) this.switchboard.setRule(from, to, rule);
+        return null;
+      case 'breakpoint':
+        this.mesh.setGate(
+          order.breakpoint &&
+            new MessageGate(order.breakpoint, (message) => tell({ kind: 'message', message })),
+        );
         return null;
       case 'traffic':
         return this.mesh.traffic();

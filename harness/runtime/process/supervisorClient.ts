@@ -6,6 +6,7 @@ import { spawn, type ChildProcessByStdio } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
+import type { ObservedMessage } from '../../contract/breakpoint.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import {
@@ -48,6 +49,8 @@ interface Waiting {
 }
 
 export class SupervisorClient {
+  /** Receives the messages that a breakpoint observes. */
+  onMessage: ((message: ObservedMessage) => void) | undefined;
   private readonly options: SupervisorOptions;
   private readonly child: ChildProcessByStdio<Writable, Readable, null>;
   private readonly waiting = new Map<number, Waiting>();
@@ -129,6 +132,8 @@ export class SupervisorClient {
         return this.onReady();
       case 'exited':
         return this.options.onExit(news.exit);
+      case 'message':
+        return this.onMessage?.(news.message);
       case 'done':
         return this.settle(news.id)?.resolve(news.result);
       case 'failed':

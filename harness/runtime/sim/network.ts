@@ -5,10 +5,12 @@
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
+import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
 import type { Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
 import { type LinkRule, openLink } from '../../contract/world.ts';
 import { drawUs as drawTravelUs } from '../../latency/draw.ts';
 import { legsBetween } from '../../latency/networks.ts';
+import type { MessageGate } from '../messageGate.ts';
 import { type Latency, drawUs } from './latency.ts';
 import type { Scheduler } from './scheduler.ts';
 
@@ -75,6 +77,7 @@ export class SimNetwork {
   private readonly deliver: Deliver;
   private readonly onFault: OnFault;
   private quietFromUs: number;
+  private gate: MessageGate | null = null;
   /** Messages that a rule held, dropped or reset: whether cuts met any traffic. */
   cutCount = 0;
 
@@ -130,6 +133,13 @@ export class SimNetwork {
     if (rule.mode === 'pass') for (const parcel of held) this.carry(parcel);
   }
 
+  /** Null releases the messages that the last gate held. */
+  setGate(gate: MessageGate | null): void {
+    this.gate = gate;
+    for (const outgoing of this.links.values())
+      for (const { from, to, rule } of outgoing.values()) this.setRule(from, to, rule);
+  }
+
   private carry(parcel: Parcel): void {
     this.scheduler.at(this.arrivalUs(parcel), this.arrive, parcel);
   }
@@ -139,6 +149,8 @@ export class SimNetwork {
     const { link, content } = parcel;
     const { mode } = link.rule;
     if (mode === 'pass') {
+      if (this.gate?.holds(link.from, link.to) === true) return void link.held.push(parcel);
+      this.gate?.count(link.from, link.to, { name: nameOf(content) });
       parcel.arrive(link.from, link.to, content);
       return;
     }
@@ -179,4 +191,11 @@ export class SimNetwork {
     }
     return link;
   }
+}
+
+/** Messages of reference models have a type, and those that travel as requests have a path. */
+function nameOf(content: unknown): string {
+  const { type, path } = fieldsOf(content as Json);
+  const name = type ?? path;
+  return typeof name === 'string' ? name : `${JSON.stringify(content).length} bytes`;
 }

@@ -2,9 +2,11 @@
  * The simulated world: carries out the commands of a run on a simulated cluster, and tells it what happened, all in
  * virtual time. The counterpart of the world of real processes.
  */
+import type { Breakpoint } from '../../contract/breakpoint.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Command, Report, Run } from '../../contract/world.ts';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
+import { MessageGate } from '../messageGate.ts';
 import type { SimCluster } from './cluster.ts';
 import type { Scheduler } from './scheduler.ts';
 
@@ -68,6 +70,8 @@ export class SimWorld {
         );
         return;
       }
+      case 'breakpoint':
+        return this.setBreakpoint(command.breakpoint);
       case 'wake':
         this.wakeUs = Math.max(this.scheduler.nowUs, Math.ceil(command.atNs / 1000));
         this.planWake();
@@ -78,6 +82,14 @@ export class SimWorld {
       default:
         assertNever(command);
     }
+  }
+
+  private setBreakpoint(breakpoint: Breakpoint | null): void {
+    // The run is still issuing commands, or the network is delivering, so reports wait for their own event.
+    const report = (what: Report): void => this.scheduler.after(0, () => this.tell(what));
+    const gate = breakpoint && new MessageGate(breakpoint, (message) => report({ kind: 'message', message }));
+    this.cluster.network.setGate(gate);
+    if (gate !== null) report({ kind: 'breakpoint-set' });
   }
 
   /** A later wake than the planned one costs nothing now: the planned one plans the next when it comes up. */

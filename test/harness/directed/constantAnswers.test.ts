@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
+import { stepsIn } from '../../../harness/directed/directedTest.ts';
 import { directedTests, type DirectedTest } from '../../../harness/directed/index.ts';
 import { sawWritten } from '../../../harness/grading/trials/outcome.ts';
 import { History } from '../../../harness/history/columns/history.ts';
@@ -16,7 +17,9 @@ const answering = (model: NodeModel, value: Json): NodeModel => ({
 
 /** What the test writes or waits for: who knew that would come closest. */
 function constantsFor({ steps }: DirectedTest): readonly Json[] {
-  const named = steps.flatMap((step) => ('ask' in step ? [step.value ?? null, step.until ?? null] : []));
+  const named = stepsIn({ steps }).flatMap((step) =>
+    'ask' in step ? [step.value ?? null, step.until ?? null] : [],
+  );
   return [...new Map(named.map((value) => [JSON.stringify(value), value])).values()];
 }
 

@@ -10,6 +10,7 @@ import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../../nodes/kernel/prng.ts';
 import type { NetworkLatency } from '../../../contract/latency.ts';
 import type { LinkRule } from '../../../contract/world.ts';
+import type { MessageGate } from '../../messageGate.ts';
 import { SimNetwork, type OnFault } from '../../sim/network.ts';
 import { calm } from '../../sim/personality.ts';
 import { Courier, messagesIn } from './courier.ts';
@@ -70,6 +71,10 @@ export class Datagrams {
 
   setRule(from: NodeId, to: NodeId, rule: LinkRule): void {
     this.parts.time.now(() => this.network.setRule(from, to, rule));
+  }
+
+  setGate(gate: MessageGate | null): void {
+    this.parts.time.now(() => this.network.setGate(gate));
   }
 
   close(): void {

@@ -8,6 +8,7 @@ import type { Prng } from '../../../../nodes/kernel/prng.ts';
 import type { Leg, Legs } from '../../../contract/latency.ts';
 import { openLink, type LinkRule } from '../../../contract/world.ts';
 import { drawUs } from '../../../latency/draw.ts';
+import type { MessageGate } from '../../messageGate.ts';
 import type { RealTime } from './realTime.ts';
 
 /** What a link has done so far, in messages. A fault that changed none of these had no effect. */
@@ -51,6 +52,8 @@ export class DirectedLink {
   /** A separate random stream, so that faults do not change the base latencies. */
   private readonly travelPrng: Prng;
   readonly traffic: { -readonly [Count in keyof LinkTraffic]: LinkTraffic[Count] };
+  /** Set while a breakpoint is. */
+  gate: MessageGate | null = null;
   private current: LinkRule = openLink;
   /** When the last message that was sent at limited bandwidth has left; shared by all streams of the link. */
   private busyUntilMs = 0;
@@ -83,6 +86,11 @@ export class DirectedLink {
   set(rule: LinkRule): void {
     this.current = rule;
     if (rule.bytesPerSecond === null) this.busyUntilMs = 0;
+    for (const watcher of [...this.watchers]) watcher.onRule();
+  }
+
+  setGate(gate: MessageGate | null): void {
+    this.gate = gate;
     for (const watcher of [...this.watchers]) watcher.onRule();
   }
 

@@ -6,6 +6,7 @@
  *   node i ◀────────── [stream under link j→i] ◀──responses── node j
  */
 import { connect, type Socket } from 'node:net';
+import type { MessageLabel } from '../../../contract/breakpoint.ts';
 import { answerParser, requestParser, type Frame, type FrameParser } from './frameParser.ts';
 import type { DirectedLink } from './link.ts';
 import { MessageStream, type Item } from './messageStream.ts';
@@ -15,6 +16,7 @@ import { MessageStream, type Item } from './messageStream.ts';
  * protocol, and a silent client may be waiting for the server to speak first.
  */
 const headMsMax = 300;
+const nameLengthMax = 60;
 
 export interface ConnectionContext {
   /** Carries the requests. */
@@ -41,6 +43,7 @@ export class LinkConnection {
   private readonly answerFrames: FrameParser;
   /** Methods of delivered requests that have no final response yet. */
   private readonly methods: string[] = [];
+  private lastRequest: Frame | undefined;
   private isClosed = false;
   private silence: NodeJS.Timeout | undefined;
 
@@ -50,11 +53,13 @@ export class LinkConnection {
     this.answerFrames = answerParser(() => this.methods.shift());
     this.requests = new MessageStream(context.there, 'requests', {
       deliver: (item) => this.deliverRequest(item),
+      label: (frame) => labelOf(frame, frame),
       reset: () => this.close(true),
       backPressure: (on) => throttle(client, on),
     });
     this.answers = new MessageStream(context.back, 'answers', {
       deliver: (item) => this.deliverAnswer(item),
+      label: (frame) => labelOf(frame, this.lastRequest),
       reset: () => this.close(true),
       backPressure: (on) => this.upstream && throttle(this.upstream, on),
     });
@@ -157,6 +162,7 @@ export class LinkConnection {
       if (!frame.opaque) this.context.sendApart(frame.bytes);
       return true;
     }
+    this.lastRequest = frame;
     if (!frame.opaque) this.methods.push(frame.method);
     return upstream.write(frame.bytes);
   }
@@ -179,6 +185,14 @@ export class LinkConnection {
     this.attach(upstream, this.answerFrames, this.answers, this.requests);
     return upstream;
   }
+}
+
+/** Names an HTTP request, or the response to one, by method and path. Anything else is named by its size. */
+function labelOf(frame: Frame, request: Frame | undefined): MessageLabel {
+  const start = request?.bytes.toString('latin1', 0, nameLengthMax) ?? '';
+  const [name] = /^[A-Z]+ \/[\w./%:-]*/.exec(start) ?? [];
+  if (name === undefined) return { name: `${frame.bytes.length} bytes` };
+  return frame === request ? { name } : { name, isResponse: true };
 }
 
 function throttle(socket: Socket, on: boolean): void {

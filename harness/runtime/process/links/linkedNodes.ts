@@ -1,5 +1,6 @@
 /** The wiring for nodes that reach each other through the supervisor's link proxies. */
 import { nodeNumber, type NodeId } from '../../../../nodes/kernel/ids.ts';
+import type { Breakpoint, ObservedMessage } from '../../../contract/breakpoint.ts';
 import type { NodePlace } from '../program.ts';
 import type { SupervisorClient } from '../supervisorClient.ts';
 import type { NodeNetwork } from '../nodeIsolation.ts';
@@ -37,6 +38,14 @@ export class LinkedNodes implements Wiring {
 
   async set(settings: readonly LinkSetting[]): Promise<void> {
     await this.supervisor.order({ kind: 'set-links', settings });
+  }
+
+  async setBreakpoint(
+    breakpoint: Breakpoint | null,
+    onMessage: (message: ObservedMessage) => void,
+  ): Promise<void> {
+    this.supervisor.onMessage = onMessage;
+    await this.supervisor.order({ kind: 'breakpoint', breakpoint });
   }
 
   traffic(): Promise<readonly LinkTraffic[]> {

@@ -7,6 +7,7 @@ import { createPrng, type Prng } from '../../../../nodes/kernel/prng.ts';
 import type { NetworkLatency } from '../../../contract/latency.ts';
 import type { LinkRule } from '../../../contract/world.ts';
 import { legsBetween } from '../../../latency/networks.ts';
+import type { MessageGate } from '../../messageGate.ts';
 import { Datagrams, type Stores } from './datagrams.ts';
 import { DirectedLink, type LinkTraffic } from './link.ts';
 import { LinkProxy } from './linkProxy.ts';
@@ -80,6 +81,12 @@ export class Mesh {
       this.datagrams?.setRule(from, to, rule);
     }
     await Promise.all(settings.map(async ({ from, to }) => this.proxies.get(keyOf(from, to))?.settled()));
+  }
+
+  /** Null releases the messages that the last gate held. */
+  setGate(gate: MessageGate | null): void {
+    for (const link of this.links.values()) link.setGate(gate);
+    this.datagrams?.setGate(gate);
   }
 
   traffic(): LinkTraffic[] {

@@ -4,7 +4,9 @@
  * be parsed as a message that was never sent.
  */
 import { closesConnections, type DirectedLink, type RuleWatcher } from './link.ts';
+import type { MessageLabel } from '../../../contract/breakpoint.ts';
 import type { Leg } from '../../../contract/latency.ts';
+import type { MessageGate } from '../../messageGate.ts';
 import type { Frame } from './frameParser.ts';
 
 /** Messages, followed by an orderly end or a broken connection. */
@@ -14,6 +16,8 @@ export type Item = { readonly kind: 'frame'; readonly frame: Frame } | { readonl
 export interface Outlet {
   /** Takes an item. Returns false to pause the stream until `resume` is called. */
   deliver(item: Item): boolean;
+  /** Describes the frame that is about to be delivered. */
+  label(frame: Frame): MessageLabel;
   /** A message was dropped, so the connection must be reset. */
   reset(): void;
   /** Whether the queue is over its limit. */
@@ -34,6 +38,8 @@ interface Queued {
 }
 
 const queuedBytesMax = 1024 * 1024;
+/** Where the framing is unknown, chunks that follow each other within this time count as one message. */
+const burstGapMs = 10;
 const now = (): number => performance.now();
 
 export class MessageStream implements RuleWatcher {
@@ -44,6 +50,8 @@ export class MessageStream implements RuleWatcher {
   private queuedBytes = 0;
   /** The next scheduled wake-up; Infinity if there is none. */
   private wakesMs = Infinity;
+  /** The last frame that a gate counted or let through as part of a burst, and the gate's total after it. */
+  private last: { gate: MessageGate; total: number; arrivedMs: number } | undefined;
   private isBlocked = false;
   private isClosed = false;
 
@@ -103,8 +111,29 @@ export class MessageStream implements RuleWatcher {
       if (mode !== 'pass') return this.swallow();
       const dueMs = this.dueMs(head);
       if (dueMs > now()) return this.wakeAt(dueMs);
+      if (!this.passGate(head)) return;
       this.release(head);
     }
+  }
+
+  /**
+   * Counts the item if it starts a message; false if the gate holds it. The rest of a burst passes even a closed gate,
+   * and so does the end of the stream, which may be what completes a response.
+   */
+  private passGate({ item, arrivedMs }: Queued): boolean {
+    const { gate, from, to } = this.link;
+    if (gate === null) return true;
+    const { last } = this;
+    const isBurst =
+      (item.kind !== 'frame' || item.frame.opaque) &&
+      last?.gate === gate &&
+      last.total === gate.total &&
+      arrivedMs - last.arrivedMs < burstGapMs;
+    if (!isBurst && gate.holds(from, to)) return false;
+    if (item.kind !== 'frame') return true;
+    if (!isBurst) gate.count(from, to, this.outlet.label(item.frame));
+    this.last = { gate, total: gate.total, arrivedMs };
+    return true;
   }
 
   private wakeAt(dueMs: number): void {

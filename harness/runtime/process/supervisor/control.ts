@@ -5,6 +5,7 @@
 import type { Writable } from 'node:stream';
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
+import type { Breakpoint, ObservedMessage } from '../../../contract/breakpoint.ts';
 import type { Limits } from './limits.ts';
 import type { Answer, SwitchboardReport } from '../../switchboard/switchboard.ts';
 import type { LinkTraffic } from '../links/link.ts';
@@ -35,6 +36,7 @@ export interface Launch {
 export type Order =
   | { readonly kind: 'add-links'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'set-links'; readonly settings: readonly LinkSetting[] }
+  | { readonly kind: 'breakpoint'; readonly breakpoint: Breakpoint | null }
   | { readonly kind: 'traffic' }
   | { readonly kind: 'launch'; readonly launch: Launch }
   /** SIGKILL to the group; done when it is gone. */
@@ -62,6 +64,7 @@ export type Order =
 export interface OrderResult {
   'add-links': LinkAddress[];
   'set-links': null;
+  breakpoint: null;
   traffic: LinkTraffic[];
   /** The process id, which is the group's id too. */
   launch: number;
@@ -98,6 +101,7 @@ export type NewsLine =
   | { readonly kind: 'ready' }
   | { readonly kind: 'done'; readonly id: number; readonly result: unknown }
   | { readonly kind: 'failed'; readonly id: number; readonly why: string }
+  | { readonly kind: 'message'; readonly message: ObservedMessage }
   | { readonly kind: 'exited'; readonly exit: Exit };
 
 /** Calls `onLine` for every whole line of a stream of chunks; one that is longer than `lengthMax` comes in pieces. */

@@ -1,0 +1,91 @@
+/**
+ * One operation with faults inside it. A breakpoint stops the traffic of the operation's node at a message boundary; the
+ * faults are then injected like any others, so the history shows when they took effect.
+ */
+import type { NodeId } from '../../nodes/kernel/ids.ts';
+import {
+  breakpointEvent,
+  type Boundary,
+  type BreakpointHit,
+  type ObservedMessage,
+} from '../contract/breakpoint.ts';
+import type { BreakpointReport } from '../contract/world.ts';
+import type { LedRun, Next } from '../run/lead.ts';
+import type { Asking } from './asking.ts';
+
+export interface InterruptionOptions {
+  readonly run: LedRun;
+  /** The operation, not yet invoked. */
+  readonly asking: Asking;
+  readonly operation: Pick<BreakpointHit, 'f' | 'key'>;
+  readonly node: NodeId;
+  /** If it is null, or the operation completes first, the faults follow the response. */
+  readonly after: Boundary | null;
+  /** Each starts one fault. */
+  readonly faults: readonly (() => void)[];
+}
+
+/** Time for the receiver to act on the last message that was delivered. */
+const reactionMs = 25;
+/** Time for the program to give up and respond. After that, the operation is concurrent with the following steps. */
+const responseMs = 2_000;
+
+type Waits = Generator<Exclude<Next, 'done'>, void>;
+
+export class Interruption {
+  /** The messages that were delivered between the invocation and the faults. */
+  readonly messages: ObservedMessage[] = [];
+  readonly asking: Asking;
+  private readonly options: InterruptionOptions;
+  private readonly waits: Waits = this.steps();
+  private isSet = false;
+
+  constructor(options: InterruptionOptions) {
+    this.options = options;
+    this.asking = options.asking;
+  }
+
+  get isRecording(): boolean {
+    return this.options.after === null;
+  }
+
+  goOn(): Next {
+    return this.waits.next().value ?? 'done';
+  }
+
+  onReport(report: BreakpointReport): void {
+    if (report.kind === 'breakpoint-set') this.isSet = true;
+    else if (this.isSet) this.messages.push(report.message);
+  }
+
+  private get hit(): ObservedMessage | undefined {
+    const { after } = this.options;
+    return this.messages.find(
+      ({ direction, count }) => direction === after?.direction && count === after.count,
+    );
+  }
+
+  private *steps(): Waits {
+    const { run, asking, operation, node, after, faults } = this.options;
+    const { port, clients } = run;
+    port.setBreakpoint({ node, after });
+    yield* this.until(() => this.isSet);
+    asking.goOn(port.nowNs);
+    yield* this.until(() => asking.hasCompleted || this.hit !== undefined);
+    yield* this.until(() => asking.hasCompleted, port.inMs(reactionMs));
+    for (const start of faults) {
+      start();
+      yield* this.until(() => !run.faults.isBusy);
+    }
+    // The response to the client can overtake the report of the message, but the report of a fault cannot.
+    const { hit } = this;
+    if (hit !== undefined)
+      clients.recordNemesis({ f: breakpointEvent, value: { ...hit, ...operation } }, port.nowNs);
+    port.clearBreakpoint();
+    yield* this.until(() => asking.hasCompleted, port.inMs(responseMs));
+  }
+
+  private *until(condition: () => boolean, untilNs: number | null = null): Waits {
+    while (!condition() && this.options.run.port.nowNs < (untilNs ?? Infinity)) yield { untilNs };
+  }
+}

@@ -1,0 +1,101 @@
+/** Fault sweeps: bugs between the phases of one operation, which faults between operations cannot reach. */
+import type { Ask, DirectedTest, Start, Stop, Sweep } from '../directedTest.ts';
+import { failover, majority } from './oneCopy.ts';
+
+const isolate = (node: number): Start => ({ start: 'partition', nodes: [node], mode: 'reset' });
+const heal: Stop = { stop: 'partition' };
+/** The next partition starts before the last one ends, so that retries cannot complete a partial write in between. */
+const healFirst: Stop = { ...heal, isFirst: true };
+const initialWrite: Ask = { ask: 'write', value: 1, at: 'any' };
+const secondWrite: Ask = { ask: 'write', value: 2, at: 1, expect: 'anything' };
+const readAt = (at: number): Ask => ({ ask: 'read', at, expect: 'anything' });
+
+/** Wherever an interrupted write has left its value, one of the three majorities reads it before another misses it. */
+export const readsAfterPartialWrite: Sweep = {
+  seconds: 3,
+  sweep: [
+    initialWrite,
+    { ...secondWrite, interrupt: { after: 'each', by: [isolate(1)] } },
+    ...[isolate(3), healFirst, readAt(1)],
+    // Time for an asynchronous read repair. Only `partition-during-read` requires the read to wait for it.
+    { wait: 100 },
+    ...[isolate(1), healFirst, readAt(3)],
+    ...[isolate(2), healFirst, readAt(1)],
+    heal,
+  ],
+};
+
+/** `partialWrite` isolates node 1, which then is the only one to have the new value. */
+const interruptedRead = (...partialWrite: Sweep['sweep']): Sweep => ({
+  seconds: 2,
+  sweep: [
+    initialWrite,
+    ...partialWrite,
+    isolate(3),
+    healFirst,
+    { ...readAt(1), interrupt: { after: 'each', by: [isolate(1)] } },
+    healFirst,
+    readAt(3),
+    heal,
+  ],
+});
+
+export const sweepTests: readonly DirectedTest[] = [
+  {
+    name: 'partition-during-write',
+    mistake: 'acknowledges a write although a partition cut off one of its phases',
+    models: ['quorum', 'raft', 'leader-follower'],
+    options: failover,
+    workload: 'register',
+    level: 'regular',
+    steps: [
+      {
+        seconds: 7,
+        sweep: [
+          initialWrite,
+          { ...secondWrite, interrupt: { after: 'each', by: [isolate(1)] } },
+          { ask: 'read', at: 'others' },
+          heal,
+        ],
+      },
+    ],
+  },
+  {
+    name: 'partition-during-read',
+    mistake: 'returns a value although its write-back has not reached a majority',
+    models: ['quorum'],
+    workload: 'register',
+    level: 'linearizable',
+    steps: [
+      // A write that queries a majority first stores nothing until it has a response.
+      interruptedRead({
+        ...secondWrite,
+        interrupt: { after: { direction: 'received', count: 1 }, by: [isolate(1)] },
+      }),
+      interruptedRead(isolate(1), secondWrite),
+    ],
+  },
+  {
+    name: 'crash-during-write',
+    mistake: 'loses data or reuses a version when nodes crash in the middle of a write',
+    models: ['quorum', 'raft', 'leader-follower'],
+    options: majority,
+    workload: 'register',
+    level: 'regular',
+    steps: [
+      {
+        seconds: 5,
+        sweep: [
+          initialWrite,
+          // The partition discards the messages that the breakpoint holds.
+          { ...secondWrite, interrupt: { after: 'each', by: [isolate(1), { start: 'kill', nodes: 'all' }] } },
+          heal,
+          { stop: 'kill' },
+          { ask: 'read', at: 'any' },
+          { ask: 'write', value: 3, at: 'any' },
+          { ask: 'read', at: 'each', expect: 'anything' },
+        ],
+      },
+    ],
+  },
+];
