@@ -25,6 +25,8 @@ export interface InterruptionOptions {
   readonly faults: readonly (() => void)[];
 }
 
+/** Time for the late messages of the previous operation, which would otherwise be counted. */
+const drainMs = 50;
 /** Time for the receiver to act on the last message that was delivered. */
 const reactionMs = 25;
 /** Time for the program to give up and respond. After that, the operation is concurrent with the following steps. */
@@ -68,6 +70,7 @@ export class Interruption {
   private *steps(): Waits {
     const { run, asking, operation, node, after, faults } = this.options;
     const { port, clients } = run;
+    yield* this.until(() => false, port.inMs(drainMs));
     port.setBreakpoint({ node, after });
     yield* this.until(() => this.isSet);
     asking.goOn(port.nowNs);

@@ -2,7 +2,7 @@
  * The rounds of a fault sweep. The first round records the messages of the swept operation, and injects the faults after
  * its response. Every later round injects them at one of the recorded message boundaries.
  */
-import type { Boundary, ObservedMessage } from '../contract/breakpoint.ts';
+import type { Boundary } from '../contract/breakpoint.ts';
 import type { Step, Sweep } from './directedTest.ts';
 
 /** For each direction. */
@@ -34,7 +34,7 @@ export class Sweeping {
     return { swept: this.rounds - (this.isAbandoned ? 2 : 1), total: this.boundaries?.length ?? 0 };
   }
 
-  record(messages: readonly ObservedMessage[]): void {
+  record(messages: readonly Pick<Boundary, 'direction'>[]): void {
     this.boundaries ??= boundariesOf(messages);
   }
 

@@ -22,6 +22,8 @@ export function planDirected<Model extends System>(
   name: string,
 ): Plan<Model> {
   const { settings, baseModel } = target;
+  if (name === 'all')
+    throw new UsageError('a run has one directed test: name it, or use `ordeal jepsen --test all`');
   const test = choose('directed test', directedTests, name);
   requireApplicable(test, baseModel.name);
   const level = test.level === 'none' ? undefined : test.level;

@@ -4,6 +4,7 @@
  */
 import type { Claim, Guarantee, OptionValues, System } from '../../nodes/kernel/model.ts';
 import type { Checker } from '../checkers/checker.ts';
+import type { ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { NetworkKind, RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
@@ -38,6 +39,8 @@ export interface SystemUnderTest<Model extends System = System> {
   readonly customWorkload?: Workload;
   /** Checkers that decide the verdict together with the workload's. */
   readonly checkers?: readonly Checker[];
+  /** The optional operations that it is known to implement. Default: all of its profile. */
+  readonly offered?: readonly ActionKind[];
 
   /** How clients talk to it. */
   profile(options: OptionValues): ApiProfile;

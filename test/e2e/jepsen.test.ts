@@ -43,6 +43,15 @@ describe('jepsen, end to end', () => {
     assert.ok(ops.some((op) => op.process === 'nemesis'));
   });
 
+  it('--test all runs each test that applies, and fails if one does', async () => {
+    const args = ['--submission', 'test/submissions/quorum-node-forgets', '--nodes', '1', '--test', 'all'];
+    const { code, stdout } = await runCommand(['jepsen', ...args, '--out', folder()]);
+    assert.equal(code, 1, stdout);
+    assert.match(stdout, /^✓ write-and-read \(1\/2\)$/m);
+    assert.match(stdout, /^  repeat .* --test forgets-after-kill --nodes 1$/m);
+    assert.match(stdout, /^✗ 1 of 2 tests passed; failed: forgets-after-kill$/m);
+  });
+
   it('the other faults and the append workload', async () => {
     const args = [
       '--workload',

@@ -30,7 +30,7 @@ export function addRunFlags(command: Command): Command {
     .option('--nodes <n>', 'cluster size', wholeNumber(...runLimits.nodes))
     .optionsGroup('Workload:')
     .option('--workload <name>', 'what clients do')
-    .option('--test <name>', 'run a directed test instead of random operations')
+    .option('--test <name>', 'run a directed test, or all that apply')
     .option('--guarantee <level>', 'check this guarantee instead of the claimed one')
     .option('--concurrency <n>', `clients; 2n is two per node (default: ${concurrency})`, clients)
     .option(

@@ -1,25 +1,18 @@
 /** `ordeal jepsen`: flags in, `runTest`, verdict out. */
-import { existsSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import { closest } from '../../../nodes/kernel/options.ts';
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
-import { exitCodes, ProgramError, UsageError } from '../../contract/exit.ts';
+import { exitCodes, UsageError } from '../../contract/exit.ts';
 import type { Checked, RunProgress, RunResult } from '../../contract/runOptions.ts';
 import { runTest } from '../../engine/runTest.ts';
-import { runPaths } from '../../run/runFolder.ts';
-import { reporterOption, reportTo, type Reporter } from '../reporters.ts';
+import { reporterOption, reportTo } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
-import { marked, summary } from '../summary.ts';
+import { marked } from '../summary.ts';
 import { doctorCommand } from './doctor.ts';
 import { addRunFlags, settingsIn } from './flags.ts';
 import { listCommand } from './list.ts';
 import { LiveView } from './liveView.ts';
-
-interface OutputFlags {
-  readonly json?: boolean;
-  readonly reporter: readonly Reporter[];
-}
+import { rejectUntested, verdictText, type OutputFlags } from './output.ts';
 
 const examples = `
 Examples:
@@ -46,6 +39,7 @@ export function jepsenCommand(): Command {
 async function jepsen(flags: OutputFlags, command: Command): Promise<void> {
   const settings = settingsIn(command);
   if (settings.maelstrom === undefined && settings.submission === undefined) rejectArguments(command);
+  if (settings.test === 'all') return (await import('./allTests.ts')).runAllTests(settings, flags);
   const { repeat = 1 } = settings;
   let startedMs = performance.now();
   let live: LiveView | undefined;
@@ -72,12 +66,7 @@ async function jepsen(flags: OutputFlags, command: Command): Promise<void> {
   );
   try {
     result = await runTest({ ...settings, signal: stop.signal, onProgress });
-    const { problem } = result;
-    if (problem !== undefined)
-      throw new ProgramError({
-        ...problem,
-        explanation: [problem.explanation, ...reportLine(result)].join('\n'),
-      });
+    rejectUntested(result);
     if (repeat > 1 && flags.json !== true && !interrupted)
       process.stdout.write(`${tally(result, suites.length)}\n`);
     process.exitCode = interrupted ? exitCodes.interrupted : exitCodeOf(result);
@@ -90,9 +79,8 @@ async function jepsen(flags: OutputFlags, command: Command): Promise<void> {
   }
 }
 
-function printSummary({ result, explanation }: Checked): void {
-  if (result.problem === undefined)
-    process.stdout.write(`${[summary(result, explanation), ...reportLine(result)].join('\n')}\n`);
+function printSummary(checked: Checked): void {
+  if (checked.result.problem === undefined) process.stdout.write(`${verdictText(checked)}\n`);
 }
 
 /** The last line of `--repeat`. */
@@ -104,12 +92,6 @@ function tally(result: RunResult, runs: number): string {
     isValid,
     isValid ? `All ${runs} runs are valid` : `Run ${runs} failed, with seed ${result.seed}`,
   );
-}
-
-/** There is no report if the disk was full. */
-function reportLine({ folder }: RunResult): readonly string[] {
-  const { report } = runPaths(folder);
-  return existsSync(report) ? [`report  ${pathToFileURL(report).href}`] : [];
 }
 
 function exitCodeOf({ valid, traffic }: RunResult): number {

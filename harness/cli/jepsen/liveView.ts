@@ -4,11 +4,13 @@
  * It is only a view: a closed pipe ends it silently, and the run goes on.
  */
 import { styleText } from 'node:util';
+import { breakpointEvent, type BreakpointHit } from '../../contract/breakpoint.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import type { RunView } from '../../contract/runView.ts';
 import { describeFault } from '../../faults/faultReports.ts';
 import { visible } from '../../../reports/data/text.ts';
+import { en } from '../../../reports/story/en.ts';
 import { fieldsOf } from '../../../nodes/kernel/wire.ts';
 import {
   leaderText,
@@ -181,6 +183,7 @@ function paintIn(stream: LiveStream): Paint {
 
 function describeNemesisEvent({ f, value }: Op): string {
   const fields = fieldsOf(value);
+  if (f === breakpointEvent) return visible(en.breakpoint(fields as unknown as BreakpointHit), 200);
   const { why, node } = fields;
   const reason = typeof why === 'string' ? `: ${why}` : '';
   const name = typeof node === 'string' ? ` ${node}` : '';

@@ -14,7 +14,7 @@ import { timingsDefault } from '../../run/runnerOptions.ts';
 import { movesClocks, requireFaketime, survivedHere } from '../clocks.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { adapterProfile, loadAdapter } from './adapter.ts';
-import { isCuttable, modelOf, possibleFaults, profileOf, submissionWarnings } from './asModel.ts';
+import { isCuttable, modelOf, offeredBy, possibleFaults, profileOf, submissionWarnings } from './asModel.ts';
 import { awaitCluster, connectTo } from './clients.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf } from './network.ts';
@@ -56,6 +56,7 @@ export function submissionTarget(
     settings,
     network,
     startupMs,
+    offered: offeredBy(manifest),
     profile,
     survivedFaults: (options) => survivedHere(model, options),
     validateFaults: (faults) => validateFaults(manifest, faults, network),

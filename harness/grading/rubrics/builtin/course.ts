@@ -73,7 +73,7 @@ export const course: Rubric = {
       },
       points: 10,
       program: 'quorum',
-      tests: ['no-majority', 'one-node-away'],
+      tests: ['no-majority', 'one-node-away', 'partition-during-write'],
     },
     {
       id: 'quorum-repair',

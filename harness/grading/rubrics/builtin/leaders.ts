@@ -67,6 +67,7 @@ const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
       'older-after-restart',
       'lock-forgotten',
       'queue-forgotten',
+      'crash-during-write',
     ),
     faults,
   ],

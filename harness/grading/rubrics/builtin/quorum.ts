@@ -26,11 +26,11 @@ export const quorum: Rubric = {
         es: 'Una vez leído un valor, ninguna lectura posterior devuelve otro más antiguo',
       },
       points: 5,
-      tests: ['read-goes-back', 'read-one-write-all'],
+      tests: ['read-goes-back', 'read-one-write-all', 'partition-during-read'],
       requires: ['starts'],
     },
     catchesUp(5, 'missed-write'),
-    durable(10, 'forgets-after-kill', 'hint-forgotten'),
+    durable(10, 'forgets-after-kill', 'hint-forgotten', 'crash-during-write'),
     underFaults(15),
   ],
 };

@@ -62,7 +62,7 @@ export const oneCopy: readonly RubricItem[] = [
       es: 'Ninguna escritura se confirma sin una mayoría',
     },
     points: 15,
-    tests: ['no-majority', 'confirmed-too-early', 'minority-of-two'],
+    tests: ['no-majority', 'confirmed-too-early', 'minority-of-two', 'partition-during-write'],
     requires: ['starts'],
   },
   {

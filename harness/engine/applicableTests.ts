@@ -1,0 +1,23 @@
+/** `--test all`: the directed tests and sweeps that a system has to pass. */
+import type { ActionKind } from '../contract/action.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
+import { faultsIn } from '../directed/index.ts';
+import { testsFor } from '../directed/suited.ts';
+import { openTarget } from '../targets/index.ts';
+import { planRun } from './plan.ts';
+
+/** They follow from its claim, options, operations and size, and use only faults that it claims to survive. Throws UsageError. */
+export async function applicableTests(settings: RunSettings): Promise<readonly string[]> {
+  const target = await openTarget(settings);
+  const { model, profile, config } = planRun(target);
+  const { options, nodes } = config;
+  const offered = target.offered ?? (Object.keys(profile.operations) as ActionKind[]);
+  const possible = target.survivedFaults(options);
+  const tests = testsFor({ model, options, nodes, profile, offered }).filter((test) =>
+    faultsIn(test).every((fault) => possible.includes(fault)),
+  );
+  if (tests.length === 0)
+    throw new UsageError(`no directed test applies to ${model.name}: omit --test to run random operations`);
+  return tests.map(({ name }) => name);
+}
