@@ -64,7 +64,10 @@ export function mismatches(
   if (nodes < nodesMin) found.push({ kind: 'nodes', count: nodesMin });
   if (level !== 'none' && !model.claim(options).guarantees.some((claimed) => implies(claimed, level)))
     found.push({ kind: 'guarantee', name: level });
-  for (const name of faultsIn(test)) if (!survived.includes(name)) found.push({ kind: 'fault', name });
+  // Sweeps observe the links, which a program that cannot be partitioned does not use.
+  const hasSweep = test.steps.some((step) => 'sweep' in step);
+  for (const name of new Set([...faultsIn(test), ...(hasSweep ? ['partition'] : [])]))
+    if (!survived.includes(name)) found.push({ kind: 'fault', name });
   if (repeats(test) && !isRepeatable) found.push({ kind: 'deduplication' });
   return found;
 }

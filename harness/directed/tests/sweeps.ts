@@ -87,9 +87,7 @@ export const sweepTests: readonly DirectedTest[] = [
         seconds: 5,
         sweep: [
           initialWrite,
-          // The partition discards the messages that the breakpoint holds.
-          { ...secondWrite, interrupt: { after: 'each', by: [isolate(1), { start: 'kill', nodes: 'all' }] } },
-          heal,
+          { ...secondWrite, interrupt: { after: 'each', by: [{ start: 'kill', nodes: 'all' }] } },
           { stop: 'kill' },
           { ask: 'read', at: 'any' },
           { ask: 'write', value: 3, at: 'any' },

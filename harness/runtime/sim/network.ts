@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
-import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../../nodes/kernel/wire.ts';
 import type { Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
 import { type LinkRule, openLink } from '../../contract/world.ts';
 import { drawUs as drawTravelUs } from '../../latency/draw.ts';
@@ -195,7 +195,7 @@ export class SimNetwork {
 
 /** Messages of reference models have a type, and those that travel as requests have a path. */
 function nameOf(content: unknown): string {
-  const { type, path } = fieldsOf(content as Json);
+  const { type, path } = fieldsOf(content);
   const name = type ?? path;
   return typeof name === 'string' ? name : `${JSON.stringify(content).length} bytes`;
 }

@@ -48,6 +48,7 @@ describe('the tests that a program has to pass', () => {
   it('are at least one for every model, and cut nothing where there are no links', () => {
     for (const { name } of models) assert(namesFor({ model: name }).length > 1, name);
     assert(!namesFor({ model: 'quorum', run: ['./alone', '{port}'] }).includes('stale-read'));
+    assert(!namesFor({ model: 'quorum', run: ['./alone', '{port}'] }).includes('crash-during-write'));
   });
 
   it('need as many nodes as there are', () => {

@@ -79,7 +79,7 @@ describe('a fault sweep', () => {
 
   it('declares the faults that it injects inside operations', () => {
     assert.deepEqual(faultsIn(test('partition-during-write')), ['partition']);
-    assert.deepEqual(faultsIn(test('crash-during-write')), ['partition', 'kill']);
+    assert.deepEqual(faultsIn(test('crash-during-write')), ['kill']);
   });
 
   it('spreads at most six boundaries over the messages of each direction', () => {
