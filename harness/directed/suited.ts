@@ -4,6 +4,7 @@ import { workloadNamed } from '../../workloads/index.ts';
 import { serviceOf } from '../client/profile.ts';
 import type { ActionKind, Service } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
+import { orElse } from '../contract/orElse.ts';
 import { survivedBy } from '../faults/index.ts';
 import { implies } from '../verdict/levels.ts';
 import { faultsIn, nodesUsual, repeats, stepsIn, type DirectedTest } from './directedTest.ts';
@@ -55,7 +56,8 @@ export function mismatches(
   const { deduplicates } = model;
   const isRepeatable = typeof deduplicates === 'function' ? deduplicates(options) : deduplicates;
   const needed = neededOptions(test, model);
-  const sized = model.sized?.({ ...options, ...needed }, Math.max(nodes, nodesMin)) ?? {};
+  // It throws if the needed options contradict the program's, such as w=3 with one replica.
+  const sized = orElse(() => model.sized?.({ ...options, ...needed }, Math.max(nodes, nodesMin)), {}) ?? {};
   const found: Mismatch[] = [];
   for (const [name, value] of Object.entries(needed))
     if (options[name] !== (sized[name] ?? value))

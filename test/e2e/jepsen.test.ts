@@ -44,11 +44,13 @@ describe('jepsen, end to end', () => {
   });
 
   it('--test all runs each test that applies, and fails if one does', async () => {
-    const args = ['--submission', 'test/submissions/quorum-node-forgets', '--nodes', '1', '--test', 'all'];
+    const inMemory = join(folder(), 'store');
+    await runCommand(['grade', 'init', '--model', 'quorum', '--template', 'node', '--out', inMemory]);
+    const args = ['--submission', inMemory, '--nodes', '1', '--test', 'all'];
     const { code, stdout } = await runCommand(['jepsen', ...args, '--out', folder()]);
     assert.equal(code, 1, stdout);
     assert.match(stdout, /^✓ write-and-read \(1\/2\)$/m);
-    assert.match(stdout, /^  repeat .* --test forgets-after-kill --nodes 1$/m);
+    assert.match(stdout, /^  repeat .* --test forgets-after-kill --nodes 1/m);
     assert.match(stdout, /^✗ 1 of 2 tests passed; failed: forgets-after-kill$/m);
   });
 

@@ -53,5 +53,6 @@ describe('the tests that a program has to pass', () => {
 
   it('need as many nodes as there are', () => {
     assert.deepEqual(namesFor({ model: 'crdt', nodes: 1 }), ['count-and-read', 'counter-forgotten']);
+    assert.deepEqual(namesFor({ model: 'quorum', nodes: 1 }), ['write-and-read', 'forgets-after-kill']);
   });
 });

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import type { Rubric, RubricItem } from '../../../../harness/contract/grading.ts';
 import { readGradebook } from '../../../../harness/grading/exports/gradeFolder.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
-import { rubricHash } from '../../../../harness/grading/rubrics/identity.ts';
+import { rubricFor } from '../../../../harness/grading/rubrics/select.ts';
+import { rubricHash, upgradeHash } from '../../../../harness/grading/rubrics/identity.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('the hash of a rubric', () => {
@@ -64,8 +65,20 @@ describe('a gradebook whose rubric hash includes the wording', () => {
     return book.submissions.map(({ score }) => score);
   }
 
-  it('is recognised for a built-in rubric, whose titles have changed since', async () => {
-    assert.deepEqual(await recognisedScores('builtin'), [85]);
+  it('opens with its score, but is graded again under a built-in rubric that has gained tests', async () => {
+    assert.equal(readGradebook(join(released, 'builtin'))?.submissions[0]?.score, 85);
+    assert.deepEqual(await recognisedScores('builtin'), []);
+  });
+
+  it('is recognised for a built-in rubric with the same tests, whose titles have changed since', () => {
+    const old = readGradebook(join(released, 'builtin'))?.submissions[0] ?? assert.fail();
+    const current = rubricFor(submissions[0] ?? '', undefined);
+    const items = current.items.map((item) => ({
+      ...item,
+      ...(item.tests && { tests: item.tests.filter((test) => !test.includes('-during-')) }),
+    }));
+    const rubric = { ...current, items };
+    assert.equal(upgradeHash(old, [rubric]).rubric.hash, rubricHash(rubric));
   });
 
   it('is recognised for a rubric file, even a reworded one', async () => {
