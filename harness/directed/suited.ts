@@ -57,7 +57,8 @@ export function mismatches(
   const isRepeatable = typeof deduplicates === 'function' ? deduplicates(options) : deduplicates;
   const needed = neededOptions(test, model);
   // It throws if the needed options contradict the program's, such as w=3 with one replica.
-  const sized = orElse(() => model.sized?.({ ...options, ...needed }, Math.max(nodes, nodesMin)), {}) ?? {};
+  const sized =
+    orElse(() => model.sized?.({ ...options, ...needed }, Math.max(nodes, nodesMin)), undefined) ?? {};
   const found: Mismatch[] = [];
   for (const [name, value] of Object.entries(needed))
     if (options[name] !== (sized[name] ?? value))

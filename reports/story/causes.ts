@@ -92,7 +92,11 @@ function ofStaleRead(witness: StaleRead, { ofKey }: Proof, context: RunContext):
   const isLate = isSafe && read.node !== newer.node;
   if (order !== 'real-time') return isLate ? 'missing-dependency' : undefined;
   const isAcknowledged = writesOf(newer.value, ofKey).some((write) => isBefore(write, read.operation));
-  if (isAcknowledged) return isLate ? 'lagging-read' : undefined;
+  // A write that a sweep interrupted may equally have been acknowledged without its quorum.
+  const isInterrupted = context.breakpoints?.some(
+    ({ key }) => key === read.operation.operation.invocation.key,
+  );
+  if (isAcknowledged) return isLate && isInterrupted !== true ? 'lagging-read' : undefined;
   return context.architecture === 'quorum' ? 'no-write-back' : undefined;
 }
 
