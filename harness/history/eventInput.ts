@@ -8,8 +8,8 @@ import { historyOfOperations, isOperation, type OperationInput } from './operati
 import { UnfitValue } from './columns/canonical.ts';
 import { usualReading, type Reading } from './columns/events.ts';
 import { type History, HistoryBuilder } from './columns/history.ts';
-import { usualNames } from './formats/columnRoles.ts';
-import { isObserver } from './formats/operationNames.ts';
+import { namesOf } from './tables/roles.ts';
+import { isObserver } from './tables/cells.ts';
 import { MalformedHistory, type Op, type OpType, type Process } from '../contract/event.ts';
 
 /** An event of a history; what is left out has the value that says least. */
@@ -150,7 +150,7 @@ function memberMeant(event: object, isReceipt: boolean): readonly [name: string,
   const names = Object.entries(event).flatMap(([name, member]) => (member === undefined ? [] : [name]));
   for (const meant of ['value', 'key'] as const) {
     if (names.includes(meant) || (isReceipt && meant === 'value')) continue;
-    const usual = meant === 'key' ? usualNames.key : [...usualNames.value, ...usualNames.output];
+    const usual = meant === 'key' ? namesOf('key') : [...namesOf('value'), ...namesOf('output')];
     const name = names.find((one) => usual.includes(one.toLowerCase()));
     if (name !== undefined) return [name, meant];
   }

@@ -20,6 +20,8 @@ const partsOf: Readonly<Record<string, Parts>> = {
   leader: { leader: 'leader leaderid leadername', term: 'term epoch view ballot' },
 };
 
+export const hasParts = (f: string): boolean => Object.hasOwn(partsOf, plain(f));
+
 /** What the parts of an object say together, as the specs have it; undefined where one is missing, or there are none. */
 export function joinedParts(f: string, object: JsonObject): Json | undefined {
   const operation = plain(f);

@@ -3,7 +3,7 @@ import type { Reading } from './columns/events.ts';
 import type { History } from './columns/history.ts';
 import { UsageError } from '../contract/exit.ts';
 import { unknownOption } from '../contract/optionNames.ts';
-import type { Columns } from './formats/columnRoles.ts';
+import type { Columns } from './tables/roles.ts';
 import { historyFormats, readHistoryFile, recognisedFormat } from './formats/index.ts';
 
 export interface ReadOptions extends Partial<Reading> {
@@ -33,7 +33,7 @@ export function readHistory(
   if (unknown !== undefined) throw new UsageError(unknown);
   const { format, columns, sort, ...reading } = options;
   const chosen = format === undefined ? recognisedFormat(file) : formatNamed(format);
-  const read = readHistoryFile(file, chosen, reading, { columns, sort });
+  const read = readHistoryFile(file, chosen, reading, { mapping: columns && { columns }, sort });
   const { history, warnings, isTimeless, looser } = read;
   // `check` would mistake the order of its lines for real-time order.
   if (isTimeless)

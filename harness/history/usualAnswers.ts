@@ -7,7 +7,7 @@ import { invokeType, okType } from './columns/events.ts';
 import { History } from './columns/history.ts';
 import { noName, nullId } from './columns/interner.ts';
 import { okOutcome } from './columns/operations.ts';
-import { valueOfCell } from './formats/operationNames.ts';
+import { valueOfCell } from './tables/cells.ts';
 import { joinedParts } from './parts.ts';
 
 /** What an answer means, by what was put into the objects; the same value where it is none of these words. */

@@ -68,6 +68,23 @@ function wordOf(name: string, { operations }: SequentialSpec): string | undefine
   return operations.find(({ f }) => Object.hasOwn(words, f) && words[f]?.split(' ').includes(meant))?.f;
 }
 
+/** The spec's name for an operation. Increments and decrements keep their own, which gives their sign. */
+export function specNameOf(name: string, spec: SequentialSpec): string {
+  return (Object.hasOwn(steps, inEnglish(name)) ? undefined : wordOf(name, spec)) ?? name;
+}
+
+/** The same history with some operations renamed. O(events). */
+export function renamed(history: History, operations: Readonly<Record<string, string>> = {}): History {
+  if (Object.keys(operations).length === 0) return history;
+  const { events, reading } = history;
+  const fNames = new Names();
+  const ids = Array.from({ length: events.fNames.size }, (_, id) => {
+    const name = events.fNames.get(id);
+    return fNames.idOf((Object.hasOwn(operations, name) ? operations[name] : undefined) ?? name);
+  });
+  return new History({ ...events, fNames, f: events.f.map((id) => ids[id] ?? 0) }, reading);
+}
+
 /** The counter that a history is of if something is incremented or decremented in it: whether that answers the sum. */
 export function counterIn({ operations, events }: History): SequentialSpec | undefined {
   const { f, input, output, outcome, length } = operations;
@@ -94,7 +111,7 @@ function changeOf(name: string, word: string): number {
  * has all its operations. O(events).
  */
 export function inUsualWords(history: History, candidates: readonly SequentialSpec[]): History {
-  const { fNames, f } = history.events;
+  const { fNames } = history.events;
   const asked = [...new Set(history.operations.f)].map((id) => fNames.get(id));
   let fewest = Infinity;
   let nearest: SequentialSpec | undefined;
@@ -109,18 +126,8 @@ export function inUsualWords(history: History, candidates: readonly SequentialSp
   }
   if (nearest === undefined || fewest === 0) return history;
   const spec = nearest;
-  const names = new Names();
-  const ids = Int32Array.from({ length: fNames.size }, (_, id) => {
-    const name = fNames.get(id);
-    return names.idOf((asked.includes(name) ? wordOf(name, spec) : undefined) ?? name);
-  });
-  const events = {
-    ...history.events,
-    fNames: names,
-    f: f.map((id) => ids[id] ?? 0),
-    value: amounts(history),
-  };
-  return new History(events, history.reading);
+  const counted = new History({ ...history.events, value: amounts(history) }, history.reading);
+  return renamed(counted, Object.fromEntries(asked.map((name) => [name, wordOf(name, spec) ?? name])));
 }
 
 /** The values of all events; where `inc` and `dec` are invoked, what is to be added. */

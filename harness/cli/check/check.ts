@@ -1,13 +1,15 @@
 /** The `check` command: flags, output and exit code. The work is done by engine/check. */
+import { readFileSync } from 'node:fs';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { legible } from '../../../reports/data/text.ts';
-import { exitCodes, UsageError } from '../../contract/exit.ts';
+import { exitCodes, messageOf, UsageError } from '../../contract/exit.ts';
 import { worst } from '../../contract/verdict.ts';
 import { checkFile } from '../../engine/check/checkFile.ts';
 import type { CheckRow } from '../../engine/check/evaluate.ts';
 import { defaultBudgetSeconds, type CheckFileOptions } from '../../engine/check/options.ts';
-import { roleNamed, roles, type Columns } from '../../history/formats/columnRoles.ts';
+import { validMapping, type Mapping } from '../../history/tables/mapping.ts';
+import { roleNamed, roles, type Columns } from '../../history/tables/roles.ts';
 import { seconds } from '../flagValues.ts';
 import { formatsTable, guaranteesTable, operationsTable, ownHistoriesText } from './catalogues.ts';
 import { finished } from './interruptible.ts';
@@ -40,7 +42,8 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .option('--budget <seconds>', 'search time limit per file', seconds(86_400), defaultBudgetSeconds)
     .optionsGroup('How to read the files:')
     .option('--format <name>', 'file format, such as jsonl, csv or edn', 'auto')
-    .option('--columns <role=name,…>', `map table columns to roles: ${roles.join(', ')}`, parseColumns)
+    .option('--mapping <file>', 'override how a table is read: JSON, or a file with it', parseMapping)
+    .option('--columns <role=name,…>', 'name the columns of a table, such as start=t0,end=t1', parseColumns)
     .addOption(oneOf('--sort', ['file', 'time'], 'order events as in the file (default) or by timestamp'))
     .addOption(
       oneOf(
@@ -139,6 +142,15 @@ function parseColumns(text: string): Columns {
     return [known, name] as const;
   });
   return Object.fromEntries(pairs);
+}
+
+function parseMapping(text: string): Mapping {
+  try {
+    // Editors on Windows start a file with a byte order mark, which `trim` removes.
+    return validMapping(JSON.parse(text.startsWith('{') ? text : readFileSync(text, 'utf8').trim()));
+  } catch (error) {
+    throw new UsageError(`--mapping ${text}: ${messageOf(error)}`);
+  }
 }
 
 /** Parses JSON or EDN's `nil`; anything else is a string. */

@@ -52,7 +52,32 @@ export function describeFile(checked: CheckedFile): string {
   return `${marked(valid, legible(name))}\n${legible(reasons.join('\n'))}\n`;
 }
 
-function reasonsOf({ row, input, judgement, isStrongestRequested }: CheckedFile): readonly string[] {
+/** How a table was read. Operations and statuses are listed only if they were renamed. */
+function describeTable({
+  mapping,
+  ignoredColumns,
+  outcomes,
+}: NonNullable<CheckedFile['row']['table']>): string[] {
+  const { columns = {}, operations = {}, statuses = {}, nulls = [], timeUnit } = mapping;
+  const changes = (names: Readonly<Record<string, string>>): string[] =>
+    Object.entries(names).flatMap(([from, to]) => (from === to ? [] : [`${from} → ${to}`]));
+  const parts = {
+    columns: Object.entries(columns).map(([role, name]) => (role === name ? role : `${role}=${name}`)),
+    operations: changes(operations),
+    statuses: changes(statuses),
+    null: nulls.map((token) => JSON.stringify(token)),
+    'time unit': timeUnit === undefined ? [] : [timeUnit],
+    'ignored columns': ignoredColumns,
+    outcomes: Object.entries(outcomes).map(([outcome, count]) => `${count} ${outcome}`),
+  };
+  const shown = Object.entries(parts).filter(([, items]) => items.length > 0);
+  return shown.map(
+    ([name, items], at) => `  ${at === 0 ? 'read as ' : '        '}${name}: ${items.join(', ')}`,
+  );
+}
+
+function reasonsOf({ row, input, judgement }: CheckedFile): readonly string[] {
+  const isStrongestRequested = input.options.guarantee === 'strongest';
   const { checkers, deciding, levels } = judgement;
   const lines = [...whatHappened(input, judgement)];
   if (row.valid === 'unknown' && input.plan.nothing !== undefined) lines.push(`  ${input.plan.nothing}`);
@@ -70,22 +95,25 @@ function reasonsOf({ row, input, judgement, isStrongestRequested }: CheckedFile)
     lines.push(...describeLevels(levels, isStrongestRequested));
   const staleness = checkers.get('staleness');
   if (staleness?.valid === true)
-    lines.push(`  ${stalenessInWords(input.hasOwnUnit === true ? withoutTimes(staleness) : staleness)}`);
-  return lines;
+    lines.push(
+      `  ${stalenessInWords(input.recording.hasOwnUnit === true ? withoutTimes(staleness) : staleness)}`,
+    );
+  return row.table ? [...lines, ...describeTable(row.table)] : lines;
 }
 
 /** The run's own explanation. Histories from other tools do not record faults. */
 function whatHappened(
-  { isOfRun = false, history, plan, model }: CheckInput,
+  { recording, history, plan }: CheckInput,
   { valid, checkers }: Judgement,
 ): readonly string[] {
-  if (!isOfRun || valid !== false) return [];
+  const model = recording.source.run?.model;
+  if (model === undefined || valid !== false) return [];
   const guarantee = { claimed: plan.levels, judged: plan.levels };
   const results = {
     valid,
     checkers: Object.fromEntries(checkers),
     guarantee,
-    ...(model !== undefined && { model }),
+    model,
   };
   const explanation = explainRun(en, [...history.ops()], results);
   return explanation === undefined ? [] : explanationLines(explanation);

@@ -13,6 +13,7 @@ import checkSchema from './check.schema.json' with { type: 'json' };
 import configSchema from './config.schema.json' with { type: 'json' };
 import gradebookSchema from './gradebook.schema.json' with { type: 'json' };
 import historySchema from './history.schema.json' with { type: 'json' };
+import mappingSchema from './mapping.schema.json' with { type: 'json' };
 import messageSchema from './message.schema.json' with { type: 'json' };
 import resultsSchema from './results.schema.json' with { type: 'json' };
 import rubricSchema from './rubric.schema.json' with { type: 'json' };
@@ -33,6 +34,7 @@ const schemas = {
   config: configSchema,
   gradebook: gradebookSchema,
   history: historySchema,
+  mapping: mappingSchema,
   message: messageSchema,
   results: resultsSchema,
   rubric: rubricSchema,

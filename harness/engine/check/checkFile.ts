@@ -2,24 +2,27 @@
 import { deadlineBudget, shareOf } from '../../checkers/budget.ts';
 import type { Budget } from '../../checkers/checker.ts';
 import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
-import { evaluateAlternatives } from './ambiguity/alternatives.ts';
 import type { CheckedFile } from './evaluate.ts';
 import { exportEdn } from './exportEdn.ts';
-import { readCheckInput } from './input.ts';
+import { overridden, validMapping } from '../../history/tables/mapping.ts';
+import { decide } from './ambiguity/decide.ts';
+import { checkInputOf } from './input.ts';
 import { defaultBudgetSeconds, type CheckFileOptions, type InputOptions } from './options.ts';
+import { readRecording, sourceAt } from './recording.ts';
 
 /**
  * Checks a history file or a run folder, synchronously. Throws UsageError if the options are invalid or the file is
- * missing, malformed or ambiguous, and the signal's reason once it is aborted.
+ * missing or malformed, and the signal's reason once it is aborted.
  */
 export function checkFile(path: string, options: CheckFileOptions = {}): CheckedFile {
-  const { budget = defaultBudgetSeconds, signal, onProgress } = options;
+  const { budget = defaultBudgetSeconds, format = 'auto', signal, onProgress } = options;
   signal?.throwIfAborted();
   const resolved = resolve(options);
-  const input = readCheckInput(path, resolved, (bytes) => {
+  const source = sourceAt(path, format, (bytes) => {
     onProgress?.({ phase: 'reading', bytes });
     signal?.throwIfAborted();
   });
+  const input = checkInputOf(readRecording(source, resolved), resolved);
   if (options.exportEdn !== undefined) exportEdn(input.history, path, options.exportEdn);
   const startBudget = (operations: number): Budget =>
     observed(
@@ -29,16 +32,20 @@ export function checkFile(path: string, options: CheckFileOptions = {}): Checked
         return signal?.aborted !== true;
       },
     );
-  const checked = evaluateAlternatives(input, { ...resolved, startBudget });
+  const checked = decide(input, { ...options, startBudget });
   signal?.throwIfAborted();
   return checked;
 }
 
-function resolve({ guarantee, format = 'auto', ...rest }: CheckFileOptions): InputOptions {
-  const { nilRead, failedCas, ownWrites } = rest;
+function resolve(options: CheckFileOptions): InputOptions {
+  const { guarantee, sort, mapping, columns, spec, initial, nilRead, failedCas, ownWrites } = options;
   return {
-    ...rest,
-    format,
+    ...(sort && { sort }),
+    mapping: overridden(mapping === undefined ? {} : validMapping(mapping), {
+      ...(columns && { columns }),
+      ...(spec !== undefined && { spec }),
+      ...(initial !== undefined && { initial }),
+    }),
     reading: {
       ...(nilRead && { nilRead }),
       ...(failedCas && { failedCas }),

@@ -1,20 +1,19 @@
-/** Runs the checkers on one input, and retries an invalid history under the assumptions that its file leaves open. */
+/** Runs the checkers on one input, and describes the result. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
-import { shareOf } from '../../checkers/budget.ts';
+import { atMost, shareOf } from '../../checkers/budget.ts';
 import type { Budget } from '../../checkers/checker.ts';
-import { judgeHistory, type Effort, type Judgement } from '../../verdict/judgeHistory.ts';
-import { checkPlanOf, inconclusive } from '../../verdict/checkPlan.ts';
-import type { EvaluateOptions } from './options.ts';
-import type { CheckInput } from './input.ts';
-import { isProved, relaxedPlan } from './coarseTimes.ts';
-import { comparesTimes } from './untimed.ts';
-import { nilWarnings } from './ambiguity/nilReads.ts';
-import { withIndeterminateOutcomes } from './ambiguity/outcomes.ts';
-import { unwrittenAdvice, isNullAlias, isNullToken, readAsNull } from './ambiguity/nullTokens.ts';
+import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
 import { History } from '../../history/columns/history.ts';
+import { ignoredColumns, type Mapping } from '../../history/tables/mapping.ts';
+import { specNameOf } from '../../history/usualWords.ts';
+import { judgeHistory, type Judgement } from '../../verdict/judgeHistory.ts';
+import { isProved, relaxedPlan } from './coarseTimes.ts';
+import { checkInputOf, isStartOpen, type CheckInput } from './input.ts';
+import type { Effort } from './options.ts';
+import { comparesTimes } from './untimed.ts';
+import { isKeyValue, valueFlow } from './valueFlow.ts';
 
 /** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */
 export interface CheckRow {
@@ -39,137 +38,61 @@ export interface CheckRow {
     readonly strongestHeld: readonly Guarantee[];
   };
   readonly warnings: readonly string[];
+  /** Set for a table: how it was read. */
+  readonly table?: {
+    readonly mapping: Mapping;
+    readonly ignoredColumns: readonly string[];
+    readonly outcomes: Outcomes;
+  };
 }
 
 export interface CheckedFile {
   readonly row: CheckRow;
   readonly input: CheckInput;
   readonly judgement: Judgement;
-  /** Whether the user asked for a result for every level. */
-  readonly isStrongestRequested: boolean;
 }
 
-/** Runs all checkers. A violation that depends on an order that the timestamps do not prove is unknown. */
-export function evaluate(given: CheckInput, options: EvaluateOptions): CheckedFile {
-  const input = withInitialAsNull(given, options.initial);
-  if (input.problem !== undefined) return notChecked(input, input.problem, options);
-  const checked = evaluateAsOrdered(input, options);
-  const { looser, ...rest } = input;
-  const { valid, anomalies } = checked.row;
-  if (looser === undefined || valid !== false || !input.plan.levels.some(comparesTimes)) return checked;
-  if (anomalies.some(({ ops, minimal = ops }) => isProved(input.history, minimal))) return checked;
-  return evaluateAsOrdered({ ...rest, history: looser(), plan: relaxedPlan(input.plan) }, options);
+interface Evaluation {
+  /** May differ from the input that was given in its initial state, or in the order of simultaneous events. */
+  readonly input: CheckInput;
+  readonly judgement: Judgement;
 }
 
-/** Treats the initial value as null where it also stands for a deleted value. */
-function withInitialAsNull(input: CheckInput, initial: Json = null): CheckInput {
-  const { history, spec, plan } = input;
-  if (initial === null || !isNullAlias(history, spec, initial)) return input;
-  return {
-    ...input,
-    history: readAsNull(history, initial, spec),
-    plan: checkPlanOf({ spec }, plan.levels),
-  };
-}
-
-/** If clients could not talk to the program properly, their history says nothing about it. */
-function notChecked(input: CheckInput, problem: Problem, options: EvaluateOptions): CheckedFile {
-  const checked = evaluateAsOrdered({ ...input, history: History.of([]) }, options);
-  const [reason = ''] = problem.explanation.split('\n');
-  const operations = input.history.operations.length;
-  return { ...checked, row: { ...checked.row, valid: 'unknown', operations, reasons: [reason], problem } };
-}
-
-function evaluateAsOrdered(input: CheckInput, options: EvaluateOptions): CheckedFile {
+export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
-  const budget = options.startBudget(input.history.operations.length);
-  const { judgement, warnings } = checkWithOutcomes(input, options, budget);
+  const { problem } = given.recording.source;
+  // If clients could not talk to the program properly, their history says nothing about it.
+  const { input, judgement } = inProvenOrder(problem ? { ...given, history: History.of([]) } : given, effort);
   const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
-  return {
-    row: rowOf(input, judgement, milliseconds, [...input.warnings, ...warnings]),
-    input,
-    judgement,
-    isStrongestRequested: options.guarantee === 'strongest',
-  };
+  const hints = hintsOn(input, judgement.valid, effort).map(
+    (hint) => `${input.recording.source.path}: ${hint}`,
+  );
+  const result = checked({ ...input, warnings: [...input.warnings, ...hints] }, judgement, milliseconds);
+  if (problem === undefined) return result;
+  const reasons = problem.explanation.split('\n', 1);
+  const operations = given.history.operations.length;
+  return { ...result, row: { ...result.row, valid: 'unknown', operations, reasons, problem } };
+}
+
+/** The verdict alone, without explanations. */
+export function verdictOn(input: CheckInput, { startBudget }: Effort): Validity {
+  return inProvenOrder(input, { startBudget, brief: true }).judgement.valid;
+}
+
+/** A violation that depends on an order that the timestamps do not prove is unknown. */
+function inProvenOrder(input: CheckInput, effort: Effort): Evaluation {
+  const found = fromNilOrZero(input, effort);
+  const { recording, options, history, plan } = input;
+  const { looser } = recording;
+  if (looser === undefined || found.judgement.valid !== false || !plan.levels.some(comparesTimes))
+    return found;
+  if (anomaliesOf(found.judgement).some(({ ops, minimal = ops }) => isProved(history, minimal))) return found;
+  const loose = checkInputOf({ ...recording, history: looser() }, options);
+  return fromNilOrZero({ ...loose, plan: relaxedPlan(plan) }, effort);
 }
 
 /** The share of the budget for the first attempt, which starts from nil. */
 const partFromNil = 0.75;
-
-interface Evaluation {
-  readonly judgement: Judgement;
-  readonly warnings: readonly string[];
-}
-
-/** A violation that depends on a timeout recorded as a failure is unknown. */
-function checkWithOutcomes(input: CheckInput, options: EvaluateOptions, budget: Budget): Evaluation {
-  const found = checkFromInitialStates(input, options, budget);
-  if (found.judgement.valid === true)
-    return { ...found, warnings: [...found.warnings, ...nilWarnings(input, options)] };
-  if (found.judgement.valid !== false || input.isOfRun === true) return found;
-  const open = withIndeterminateOutcomes(input.history, input.spec);
-  if (open === undefined) return found;
-  const plan = inconclusive(input.plan, open.reason);
-  const again = checkFromInitialStates({ ...input, history: open.history, plan }, options, budget);
-  // If the retry runs out of budget, the first verdict stands.
-  const isRight = [...again.judgement.checkers.values()].some(({ reason }) => reason === open.reason);
-  return again.judgement.valid === 'unknown' && isRight ? again : found;
-}
-
-/**
- * Files record neither the initial value nor what clients return for a missing one, so neither alone is a violation.
- */
-function checkFromInitialStates(input: CheckInput, options: EvaluateOptions, budget: Budget): Evaluation {
-  const { file, format, history, plan, spec, isStartKnown, unwritten } = input;
-  const byDefault: Effort['strongest'] = options.brief === true ? 'never' : 'when-open';
-  const strongest = options.guarantee === 'strongest' ? 'asked' : byDefault;
-  const measured = options.measure === true ? 'when-violated' : 'never';
-  const brief = options.brief === true ? { minimisedMax: 0 } : {};
-  const effort = { strongest, measured, isFurtherBrief: true, ...brief } as const;
-  const mayBeZero = format.leavesStartOpen === true && isRegister(input);
-  const mayBeNull = unwritten !== undefined && isNullToken(unwritten);
-  const isOpen = !isStartKnown && (mayBeZero || mayBeNull);
-  // Leave budget for the retry.
-  const first = isOpen ? shareOf(budget, partFromNil) : budget;
-  const judgement = judgeHistory(history, plan, { ...effort, budget: first });
-  const advice = unwritten === undefined ? [] : [`${file}: ${unwrittenAdvice(unwritten, spec)}`];
-  if (!isOpen || judgement.valid !== false) return { judgement, warnings: advice };
-  return (
-    (mayBeNull && !(mayBeZero && unwritten === 0)
-      ? assumingNull(input, unwritten, { ...effort, budget })
-      : assumingZero(input, judgement, { ...effort, budget })) ?? { judgement, warnings: advice }
-  );
-}
-
-/** An unknown verdict, if the history is valid when reads of this value are treated as null. */
-function assumingNull(
-  { history, plan, spec }: CheckInput,
-  unwritten: Json,
-  effort: Effort,
-): Evaluation | undefined {
-  const orElse = spec.accesses === undefined ? '' : '; if not, pass --initial null';
-  const requested = inconclusive(plan, `${unwrittenAdvice(unwritten, spec)}${orElse}`);
-  const judgement = judgeHistory(readAsNull(history, unwritten, spec), requested, effort);
-  return judgement.valid === false ? undefined : { judgement, warnings: [] };
-}
-
-/**
- * Jepsen and Knossos tests start from nil or 0, so such a history is invalid only if it is invalid from both. It is
- * then explained from the start with fewer anomalies.
- */
-function assumingZero(
-  { file, history, plan, spec }: CheckInput,
-  fromNil: Judgement,
-  effort: Effort,
-): Evaluation | undefined {
-  const judgement = judgeHistory(history, checkPlanOf({ spec, initial: 0 }, plan.levels), effort);
-  if (!explainsMore(judgement, fromNil)) return undefined;
-  const how = startAtZero.get(judgement.valid);
-  return {
-    judgement,
-    warnings: [`${file}: ${how} registers start at 0 instead of nil; pass --initial to choose`],
-  };
-}
 
 const startAtZero = new Map<Validity, string>([
   [true, 'the history is valid only if'],
@@ -177,49 +100,119 @@ const startAtZero = new Map<Validity, string>([
   [false, 'these results assume that'],
 ]);
 
-/** If both starts are invalid, prefer the one with fewer violations. */
-function explainsMore(one: Judgement, other: Judgement): boolean {
-  if (one.valid !== false) return true;
-  const violated = one.levels.violated.length - other.levels.violated.length;
-  return violated !== 0 ? violated < 0 : anomalyCount(one) < anomalyCount(other);
-}
-
-function anomalyCount({ checkers, deciding }: Judgement): number {
-  return deciding.reduce((sum, name) => sum + (checkers.get(name)?.anomalies.length ?? 0), 0);
-}
-
-function isRegister({ spec }: CheckInput): boolean {
-  return spec.name === 'register' || spec.name === 'cas-register';
-}
-
-function rowOf(
-  { file, format, history, spec, plan }: CheckInput,
-  { valid, checkers, deciding, levels: found }: Judgement,
-  milliseconds: number,
-  warnings: readonly string[],
-): CheckRow {
-  const verdicts = deciding.flatMap((name) => {
-    const verdict = checkers.get(name);
-    return verdict === undefined ? [] : [{ name, verdict }];
+/**
+ * Jepsen and Knossos tests start registers from nil or 0 without recording which, so their histories are invalid only if
+ * they are invalid from both. They are then explained from the start with fewer violations.
+ */
+function fromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
+  const { recording, options, spec, history } = input;
+  const budget = effort.startBudget(history.operations.length);
+  const { format, path } = recording.source;
+  const isOpen = format.leavesStartOpen && isStartOpen(input) && /^(?:cas-)?register$/.test(spec.name);
+  const judgement = judge(input, effort, isOpen ? shareOf(budget, partFromNil) : budget);
+  if (!isOpen || judgement.valid !== false) return { input, judgement };
+  const { plan } = checkInputOf(recording, {
+    ...options,
+    mapping: { ...options.mapping, spec: spec.name, initial: 0 },
   });
-  const { held, violated, undecided, strongestHeld } = found;
-  return {
-    file,
+  const fromZero = judge({ ...input, plan }, effort, budget);
+  const [violated, anomalies] = [
+    fromZero.levels.violated.length - judgement.levels.violated.length,
+    anomaliesOf(fromZero).length - anomaliesOf(judgement).length,
+  ];
+  if (fromZero.valid === false && (violated || anomalies) >= 0) return { input, judgement };
+  const warning = `${path}: ${startAtZero.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to choose`;
+  return { input: { ...input, plan, warnings: [...input.warnings, warning] }, judgement: fromZero };
+}
+
+function judge(
+  { history, plan, options }: CheckInput,
+  { brief, measure }: Effort,
+  budget: Budget,
+): Judgement {
+  return judgeHistory(history, plan, {
+    budget,
+    strongest: options.guarantee === 'strongest' ? 'asked' : brief ? 'never' : 'when-open',
+    measured: measure ? 'when-violated' : 'never',
+    isFurtherBrief: true,
+    ...(brief && { minimisedMax: 0 }),
+  });
+}
+
+/** A hint must not take long. */
+const hintNodesMax = 1_000_000;
+
+/** Flags that would change the verdict, but are too unlikely to withhold it. */
+function hintsOn(input: CheckInput, valid: Validity, { startBudget }: Effort): string[] {
+  const { history, spec, options, recording } = input;
+  if (recording.source.run !== undefined || spec.accesses === undefined) return [];
+  if (valid === false && isStartOpen(input) && isKeyValue(history, spec)) {
+    const [id] = [...valueFlow(history, spec).unwritten].find(([, isEarly]) => isEarly) ?? [];
+    const value = id === undefined ? '' : JSON.stringify(history.events.values.get(id));
+    if (value)
+      return [
+        `a read returned ${value}, which was never written; if that is the initial value, pass --initial '${value}'`,
+      ];
+  }
+  if (valid !== true || options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown')
+    return [];
+  const strict = { ...input, history: history.readAs({ ...history.reading, nilRead: 'value' }) };
+  if (verdictOn(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) }) !== false)
+    return [];
+  return [
+    'some reads returned nil after a write and were ignored; if nil means that the key was empty, the history is ' +
+      'invalid: pass --nil-read value',
+  ];
+}
+
+function anomaliesOf({ checkers, deciding }: Judgement): CheckRow['anomalies'] {
+  return deciding.flatMap((checker) =>
+    (checkers.get(checker)?.anomalies ?? []).map((anomaly) => ({ checker, ...anomaly })),
+  );
+}
+
+export function checked(input: CheckInput, judgement: Judgement, milliseconds: number): CheckedFile {
+  const { recording, history, spec, plan, warnings } = input;
+  const { valid, checkers, deciding, levels } = judgement;
+  const { held, violated, undecided, strongestHeld } = levels;
+  const reasons = deciding.flatMap((name) => {
+    const verdict = checkers.get(name);
+    return verdict?.valid === 'unknown'
+      ? [`${name}: ${verdict.reason ?? 'unknown, with no reason given'}`]
+      : [];
+  });
+  const table = tableRow(input);
+  const row = {
+    file: recording.source.path,
     valid,
     operations: history.operations.length,
     milliseconds,
-    anomalies: verdicts.flatMap(({ name, verdict }) =>
-      verdict.anomalies.map((anomaly) => ({ checker: name, ...anomaly })),
-    ),
-    reasons: [
-      ...(plan.nothing === undefined ? [] : [plan.nothing]),
-      ...verdicts.flatMap(({ name, verdict }) =>
-        verdict.valid === 'unknown' ? [`${name}: ${verdict.reason ?? 'unknown, with no reason given'}`] : [],
-      ),
-    ],
-    format: format.name,
+    anomalies: anomaliesOf(judgement),
+    reasons: plan.nothing === undefined ? reasons : [plan.nothing, ...reasons],
+    format: recording.source.format.name,
     spec: spec.name,
     guarantee: { judged: plan.levels, held, violated, undecided, strongestHeld },
     warnings,
+    ...(table && { table }),
+  };
+  return { row, input, judgement };
+}
+
+/** The complete mapping of a table. Passing it back as `--mapping` reads the file in the same way. */
+function tableRow({ recording: { mapped, history }, options, spec }: CheckInput): CheckRow['table'] {
+  if (mapped === undefined) return undefined;
+  const { initial } = options.mapping;
+  const names = Object.entries(mapped.mapping.operations).map(
+    ([name, f]) => [name, specNameOf(f, spec)] as const,
+  );
+  return {
+    mapping: {
+      ...mapped.mapping,
+      operations: Object.fromEntries(names),
+      ...(initial !== undefined && { initial }),
+      spec: spec.name,
+    },
+    ignoredColumns: ignoredColumns(mapped),
+    outcomes: outcomesOf(history),
   };
 }

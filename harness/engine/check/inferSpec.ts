@@ -7,7 +7,7 @@ import { inUsualAnswers } from '../../history/usualAnswers.ts';
 import { bank, overdraftBank, transferOf } from '../../specs/bank.ts';
 import { specs } from '../../specs/index.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
-import { shapeMismatch } from './ambiguity/spec.ts';
+import { shapeMismatch } from './shapes.ts';
 
 /** The names of the client operations. O(operations). */
 export function operationNames({ operations: { f }, events: { fNames } }: History): string[] {

@@ -3,7 +3,8 @@ import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { Budget } from '../../checkers/checker.ts';
 import type { Reading } from '../../history/columns/events.ts';
-import type { Columns } from '../../history/formats/columnRoles.ts';
+import type { Mapping } from '../../history/tables/mapping.ts';
+import type { Columns } from '../../history/tables/roles.ts';
 
 export const defaultBudgetSeconds = 60;
 
@@ -19,10 +20,12 @@ export interface CheckFileOptions extends Partial<Reading> {
   readonly guarantee?: string;
   /** Default: `auto`, which detects the format. */
   readonly format?: string;
+  /** How to read the file. `spec`, `columns` and `initial` take precedence over it. */
+  readonly mapping?: Mapping;
   readonly columns?: Columns;
   readonly sort?: 'file' | 'time';
   readonly initial?: Json;
-  /** Time limit for the search, in seconds. The verdict is unknown if it runs out. */
+  /** Time limit for reading and searching, in seconds. The verdict is unknown if it runs out. */
   readonly budget?: number;
   /** Compute only the verdict: no minimal counterexamples and no other guarantees. */
   readonly brief?: boolean;
@@ -37,13 +40,14 @@ export interface CheckFileOptions extends Partial<Reading> {
 }
 
 /** What determines how a file is read and what is checked. */
-export interface InputOptions extends Pick<CheckFileOptions, 'spec' | 'columns' | 'sort' | 'initial'> {
+export interface InputOptions extends Pick<CheckFileOptions, 'sort'> {
   readonly guarantee?: Guarantee | 'strongest';
-  readonly format: string;
+  /** Only what the user chose. */
+  readonly mapping: Mapping;
   readonly reading: Partial<Reading>;
 }
 
-export interface EvaluateOptions extends InputOptions, Pick<CheckFileOptions, 'brief' | 'measure'> {
+export interface Effort extends Pick<CheckFileOptions, 'brief' | 'measure'> {
   /** Starts the budget for one pass over a history with this many operations. */
   readonly startBudget: (operations: number) => Budget;
 }

@@ -7,6 +7,7 @@ import { invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
+import { isObserver } from '../tables/cells.ts';
 import { isTransaction } from './transactions.ts';
 
 export interface Invoked {
@@ -35,12 +36,9 @@ export function withInvocations(events: Events): Invoked | undefined {
   return { events: builder.build().events, origin };
 }
 
-/** What only asks, by the names of the operations. */
-const observers: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'generate', 'leader']);
-
 /** What was asked, as far as the answer tells it. */
 export function questionOf({ f, value }: Pick<Op, 'f' | 'value'>): Json {
   if (isTransaction(value))
     return value.map(([name, key, seen]) => [name, key, name === 'r' ? null : seen] as const) as Json;
-  return observers.has(f) ? null : value;
+  return isObserver(f) ? null : value;
 }

@@ -7,19 +7,16 @@
  * by line, which error messages need for their line numbers. Loading it would add 5 ms to every `check`.
  */
 import { usualReading } from '../columns/events.ts';
-import { HistoryBuilder } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
-import { columnsOf, type Columns, type Row } from './columnRoles.ts';
-import { withJoinedKeys } from './joinedKeys.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
-import { readEventRows } from './eventRows.ts';
-import { typeColumn } from './eventTypes.ts';
 import { linesOf, notUtf8, type Line } from './lines.ts';
-import { valueOfCell } from './operationNames.ts';
-import { readRows } from './rows.ts';
-import { withCallsTakenApart } from './wholeCalls.ts';
+import { literalOf } from '../tables/cells.ts';
+import type { Mapping } from '../tables/mapping.ts';
+import { readTable } from '../tables/readTable.ts';
+import { columnsOf } from '../tables/roles.ts';
+import { Table, type Row } from '../tables/table.ts';
 
 const delimiters = [',', ';', '\t', '|'];
 /** Titles and empty lines may stand above the names of the columns. */
@@ -27,8 +24,8 @@ const titlesMax = 20;
 const cellsMin = 3;
 /** Nothing, or a line that consoles and Markdown draw under the names. */
 const isRule = /^[\s:+-]*$/;
-/** What consoles of databases write under a table. */
-const rowCount = /^\(?\d+ rows?(?: in set\b.*)?\)?$/;
+/** A database console's row count, or the end of a Markdown code block. */
+const footer = /^(?:\(?\d+ rows?(?: in set\b.*)?\)?|```)\r?$/;
 /** A quote that nobody closed shall not swallow the file. */
 const cellLinesMax = 100;
 
@@ -38,19 +35,10 @@ interface CellRow {
 }
 
 /** Reads a table; `file` is for messages. O(bytes), and sorting for operations. */
-export function readCsv(file: string, source: ByteSource, chosen: Columns = {}): HistoryRead {
-  const all = withJoinedKeys(withCallsTakenApart(file, rowsOfTable(file, source), chosen), chosen);
-  const first = all.next();
-  if (first.done) return { history: new HistoryBuilder().build(), warnings: [] };
-  function* again(): Generator<Row> {
-    if (!first.done) yield first.value;
-    yield* all;
-  }
-  const type = typeColumn(first.value.fields);
-  return type === undefined ? readRows(file, again(), chosen) : readEventRows(file, again(), type, chosen);
+export function readCsv(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
+  return readTable(Table.of(file, rowsOfTable(file, source)), mapping, true);
 }
 
-/** What stands in a table, by the names of its columns. */
 function* rowsOfTable(file: string, source: ByteSource): Generator<Row, undefined> {
   const refuse = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
@@ -65,7 +53,7 @@ function* rowsOfTable(file: string, source: ByteSource): Generator<Row, undefine
     if (isRemark || row.cells.every((cell) => isRule.test(cell))) continue;
     if (row.cells.length > names.length && row.cells.slice(names.length).some((cell) => cell.trim() !== ''))
       refuse(row.line, `expected ${names.length} cells as in line ${line}, found ${row.cells.length}`);
-    const fields = names.map((name, at) => [name, valueOfCell(row.cells[at]?.trim() ?? '')] as const);
+    const fields = names.map((name, at) => [name, literalOf(row.cells[at]?.trim() ?? '')] as const);
     yield { line: row.line, fields: Object.fromEntries(fields) };
   }
 }
@@ -82,7 +70,7 @@ interface Header {
 function headerIn(lines: Iterator<Line>): Header | undefined {
   for (let seen = 0; seen < titlesMax; seen++) {
     const next = lines.next();
-    const isNone = next.done === true || next.value.text.startsWith('#');
+    const isNone = next.done === true || /^(?:#|```)/.test(next.value.text);
     const header = isNone ? undefined : headerOf(next.value);
     if (header !== undefined) return header;
   }
@@ -99,7 +87,7 @@ function headerOf({ text, number }: Line): Header | undefined {
 }
 
 function isHeader(names: readonly string[]): boolean {
-  const { f, start, end, process } = columnsOf(names, {}, '');
+  const { f, start, end, process } = columnsOf(names);
   return f !== undefined && ((start !== undefined && end !== undefined) || process !== undefined);
 }
 
@@ -113,7 +101,7 @@ function* cellRows(
     const { number, isBroken = false } = next.value;
     if (isBroken) refuse(number, notUtf8);
     let { text } = next.value;
-    if (rowCount.test(text)) continue;
+    if (footer.test(text)) continue;
     let row = cellsOf(text, delimiter);
     while (row.isOpen) {
       const more = lines.next();
@@ -165,6 +153,6 @@ export const csv: HistoryFormat = {
     /\.(?:csv|tsv|tab)(?:\.gz)?$/i.test(file) ||
     (!/^\s*[[({;#<]/.test(head) &&
       head.split('\n', titlesMax).some((text) => isHeader(headerOf({ text, number: 1 })?.names ?? []))),
-  read: (file, onBytes, columns) => withBytesOf(file, (source) => readCsv(file, source, columns), onBytes),
-  rows: (file, source) => withCallsTakenApart(file, rowsOfTable(file, source)),
+  read: (file, onBytes, mapping) => withBytesOf(file, (source) => readCsv(file, source, mapping), onBytes),
+  rows: rowsOfTable,
 };

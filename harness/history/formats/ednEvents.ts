@@ -9,10 +9,9 @@ import { Growing } from '../columns/growing.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { keyText } from '../../specs/describe.ts';
 import type { EdnReader } from './ednReader.ts';
-import { columnsOf } from './columnRoles.ts';
-import { typeOf } from './eventTypes.ts';
-import { isObserver } from './operationNames.ts';
-import { isOutcome } from './outcomes.ts';
+import { columnsOf } from '../tables/roles.ts';
+import { isObserver } from '../tables/cells.ts';
+import { isOutcome, typeOf } from '../tables/statuses.ts';
 import {
   closeBrace,
   closeBracket,
@@ -175,7 +174,7 @@ export class EdnEvents {
     let role = this.others.get(field);
     if (role === undefined) {
       const name = reader.tokens.get(field);
-      const { key, value, output } = columnsOf([name], {}, '');
+      const { key, value, output } = columnsOf([name]);
       role = key === name ? 'key' : value === name ? 'value' : output === name ? 'output' : 'none';
       this.others.set(field, role);
     }

@@ -3,8 +3,9 @@ import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Reading } from '../columns/events.ts';
 import type { History } from '../columns/history.ts';
 import type { ByteSource } from './byteWindow.ts';
-import type { Columns, Row } from './columnRoles.ts';
 import type { OnBytes } from './fileBytes.ts';
+import type { MappedTable, Mapping } from '../tables/mapping.ts';
+import type { Row } from '../tables/table.ts';
 
 export interface HistoryRead {
   readonly history: History;
@@ -28,6 +29,8 @@ export interface HistoryRead {
   readonly repeatsArguments?: boolean;
   /** The events marked `:seek-to-beginning? true`. */
   readonly rewinds?: ReadonlySet<number>;
+  /** Set for a table: its cells, and how they were read. */
+  readonly mapped?: MappedTable;
   /** The line of an event, from 1; without it every event stands on a line of its own. */
   readonly lineOf?: (index: number) => number;
 }
@@ -41,8 +44,8 @@ export interface HistoryFormat {
   readonly leavesStartOpen?: boolean;
   /** Whether a file looks like it: its name, and its first bytes as Latin-1 text. */
   recognises(file: string, head: string): boolean;
-  /** Reads a whole file; `columns` are for tables. Throws UsageError or HistoryFileError for what is malformed. */
-  read(file: string, onBytes?: OnBytes, columns?: Columns): HistoryRead;
-  /** All that stands in a file by its names, whether they mean something or not; only where there are names. */
+  /** Reads a whole file; `mapping` is for tables. Throws UsageError or HistoryFileError for what is malformed. */
+  read(file: string, onBytes?: OnBytes, mapping?: Mapping): HistoryRead;
+  /** The uninterpreted rows of a file, if the format has named columns or fields. */
   readonly rows?: (file: string, source: ByteSource) => Iterable<Row>;
 }

@@ -5,7 +5,6 @@ import { UsageError } from '../../contract/exit.ts';
 import { MalformedHistory } from '../../contract/event.ts';
 import { History } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
-import type { Columns } from './columnRoles.ts';
 import { csv } from './csv.ts';
 import { edn } from './edn.ts';
 import { headOf, type OnBytes } from './fileBytes.ts';
@@ -19,11 +18,11 @@ import { jsonl } from './jsonl.ts';
 import { jsonLog } from './jsonLog.ts';
 import { asLogs, takenApart } from './logClients.ts';
 import { firstOutOfOrder, sortedByTime } from './orderOfTimes.ts';
-import { refuseSilentReads } from './otherAnswers.ts';
 import { otherFile } from './otherFiles.ts';
 import { porcupineKv } from './porcupineKv.ts';
 import { sessions } from './sessions.ts';
 import { inUsualTransactions } from './transactions.ts';
+import type { Mapping } from '../tables/mapping.ts';
 
 /** Where a file looks like several of them, the first one is taken. */
 export const historyFormats: readonly HistoryFormat[] = [
@@ -64,8 +63,8 @@ export type WholeRead = HistoryRead & Required<Pick<HistoryRead, 'isTimeless' | 
 /** How a file is to be read where it leaves that open. */
 export interface HowRead {
   readonly onBytes?: OnBytes | undefined;
-  /** Which column of a table is what. */
-  readonly columns?: Columns | undefined;
+  /** How to read a table. */
+  readonly mapping?: Mapping | undefined;
   /** The order of the events (default: that of the file). */
   readonly sort?: 'file' | 'time' | undefined;
 }
@@ -78,16 +77,15 @@ export function readHistoryFile(
   file: string,
   format: HistoryFormat,
   reading: Partial<Reading> = {},
-  { onBytes, columns, sort = 'file' }: HowRead = {},
+  { onBytes, mapping, sort = 'file' }: HowRead = {},
 ): WholeRead {
-  const parsed = readOrExplained(file, () => format.read(file, onBytes, columns));
+  const parsed = readOrExplained(file, () => format.read(file, onBytes, mapping));
   const given = jepsenFormats.includes(format) ? withWorkloadConventions(file, parsed) : parsed;
   const { isTimeless = false, lineOf: lineOfGiven = (index: number) => index + 1 } = given;
   let lineOf = lineOfGiven;
   try {
     const recorded = inOneForm(given.history).readAs({ ...given.history.reading, ...reading });
     refuseOtherCompletions(recorded);
-    refuseSilentReads(file, format, recorded, columns);
     const logs = asLogs(recorded, given.rewinds);
     const history = logs?.history ?? recorded;
     const read = { ...given, warnings: [...given.warnings, ...(logs ? [`${file}: ${takenApart}`] : [])] };

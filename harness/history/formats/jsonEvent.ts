@@ -8,9 +8,9 @@ import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { keyText } from '../../specs/describe.ts';
 import { UnfitValue } from '../columns/canonical.ts';
 import type { HistoryBuilder } from '../columns/history.ts';
-import { columnsOfObjects, usualNames, type Role } from './columnRoles.ts';
-import { typeOf } from './eventTypes.ts';
-import { isObserver } from './operationNames.ts';
+import { namesOf, rolesIn, type Role } from '../tables/roles.ts';
+import { typeOf } from '../tables/statuses.ts';
+import { isObserver } from '../tables/cells.ts';
 import { isTransaction, transactionF } from './transactions.ts';
 import { wholeValue } from '../parts.ts';
 
@@ -54,7 +54,7 @@ export function usualForm(found: unknown, place: number): unknown {
   if (!isObject(found)) return found;
   const { index, timeNs, time, process, type, f, error, node } = found;
   const called = (...roles: readonly Role[]): Json => {
-    const columns = columnsIn(found);
+    const columns = rolesIn(found);
     const name = roles.map((role) => columns[role]).find((one) => one !== undefined);
     return (name === undefined ? undefined : found[name]) ?? null;
   };
@@ -76,7 +76,7 @@ export function usualForm(found: unknown, place: number): unknown {
 /** The member with another answer than `value`, unless it only says that all went well. */
 function answerBeside(found: unknown): string | undefined {
   const event = fieldsOf(found);
-  return usualNames.output.find((name) => {
+  return namesOf('output').find((name) => {
     const answer = event[name];
     return typeof answer === 'number'
       ? answer !== 0 && answer !== 200
@@ -84,8 +84,6 @@ function answerBeside(found: unknown): string | undefined {
           !/^(?:|ok|success|succeeded|done|completed?|null|nil|none|not ?found)$/i.test(answer);
   });
 }
-
-const columnsIn = columnsOfObjects();
 
 /** What was meant for a value or a key, and would be skipped: it is left for the schema to refuse. */
 function misspelt(event: JsonObject): JsonObject {

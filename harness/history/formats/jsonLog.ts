@@ -13,16 +13,17 @@ import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
 import { usualReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
-import { columnsOf, type Columns } from './columnRoles.ts';
+import type { Mapping } from '../tables/mapping.ts';
+import { rolesIn } from '../tables/roles.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { readJson, rowsOfJson } from './json.ts';
 import { linesOf, notUtf8, sourceOfTexts } from './lines.ts';
-import { valueOfCell } from './operationNames.ts';
+import { valueOfCell } from '../tables/cells.ts';
 
 /** Reads the operations of a log; `file` is for messages. O(bytes). */
-export function readJsonLog(file: string, source: ByteSource, columns?: Columns): HistoryRead {
-  return readJson(file, operationsIn(file, source), columns);
+export function readJsonLog(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
+  return readJson(file, operationsIn(file, source), mapping);
 }
 
 /** Each operation in the line where it stood. */
@@ -54,7 +55,7 @@ function operationOf(line: string): string {
   if (at !== -1 && !line.trimEnd().endsWith('}')) return '';
   try {
     const text = at === -1 ? textOfPairs(line) : line.slice(at);
-    const { f, process } = columnsOf(Object.keys(fieldsOf(JSON.parse(text) as Json)), {}, '');
+    const { f, process } = rolesIn(fieldsOf(JSON.parse(text) as Json));
     return f !== undefined && process !== undefined ? text : '';
   } catch {
     return '';
@@ -76,7 +77,7 @@ export const jsonLog: HistoryFormat = {
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (_, head) =>
     !/^\s*[[({]|\bjepsen\b/.test(head) && head.split('\n').some((line) => operationOf(line) !== ''),
-  read: (file, onBytes, columns) =>
-    withBytesOf(file, (source) => readJsonLog(file, source, columns), onBytes),
+  read: (file, onBytes, mapping) =>
+    withBytesOf(file, (source) => readJsonLog(file, source, mapping), onBytes),
   rows: (file, source) => rowsOfJson(file, operationsIn(file, source)),
 };

@@ -12,6 +12,7 @@ import { firstNotBelow } from '../columns/sorted.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { parseEvent } from '../eventText.ts';
 import { HistoryFileError } from '../historyWriter.ts';
+import { describesTable } from '../tables/mapping.ts';
 import { fieldsOf } from '../../../nodes/kernel/wire.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { unrecognised } from './canonicalJson.ts';
@@ -27,8 +28,9 @@ export const jsonl: HistoryFormat = {
   meaning: "one JSON object per line, as in a run's history.jsonl",
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (file, head) => file.endsWith('.jsonl') || /^\s*(\{\s*"|$)/.test(head),
-  read: (file, onBytes, columns) => {
-    if (columns !== undefined) return withBytesOf(file, (source) => readJson(file, source, columns), onBytes);
+  read: (file, onBytes, mapping) => {
+    if (describesTable(mapping))
+      return withBytesOf(file, (source) => readJson(file, source, mapping), onBytes);
     const read = readJsonl(file, onBytes);
     // A file in another format may look like one torn line. A run records an event before anything can be torn.
     if (read.history.length === 0 && read.warnings.length > 0)

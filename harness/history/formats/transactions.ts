@@ -5,7 +5,7 @@
 import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
 import { invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { Names } from '../columns/interner.ts';
-import { columnsOf } from './columnRoles.ts';
+import { keySpaces, rolesIn } from '../tables/roles.ts';
 
 /** What an operation on a transaction is called here. */
 export const transactionF = 'txn';
@@ -52,18 +52,16 @@ export function isTransaction(value: Json): value is readonly (readonly [string,
   });
 }
 
-const containers = /^(?:database|schema|keyspace|namespace|table|collection|bucket)$/i;
-
 /** `["w", key, value]`, whether it stands there so or as an object; undefined for what is none, or has times or a client of its own. */
 export function microIn(value: Json): Json | undefined {
   if (!isObject(value)) return isTransaction([value]) ? value : undefined;
-  const { f, key, value: given, output, ...others } = columnsOf(Object.keys(value), {}, '');
+  const { f, key, value: given, output, ...others } = rolesIn(value);
   const name = f === undefined ? null : (value[f] ?? null);
   if (key === undefined || typeof name !== 'string' || Object.keys(others).length > 0) return undefined;
   const micro = microNamed(name.toLowerCase());
   const seen = output === undefined ? null : (value[output] ?? null);
   // Two tables may have the same keys.
-  const path = [...Object.keys(value).filter((one) => containers.test(one)), key];
+  const path = [...Object.keys(value).filter((one) => keySpaces.test(one)), key];
   const [object = null, ...inner] = path.map((one) => value[one] ?? null);
   const whole = inner.length === 0 ? object : [object, ...inner];
   return micro === undefined ? undefined : [micro, whole, seen ?? value[given ?? ''] ?? null];

@@ -1,43 +1,170 @@
-/**
- * Re-checks a history under other plausible readings of its file. An unrecognised column may be part of the key, hold
- * errors, or separate several runs. If that would change the verdict, the verdict is unknown.
- */
-import { isOfRuns, otherErrors, otherKeys } from '../../../history/formats/otherKeys.ts';
-import { inconclusive } from '../../../verdict/checkPlan.ts';
-import { readCheckInput, type CheckInput } from '../input.ts';
-import { evaluateBothOrders, evaluateWithoutClocks } from './clocks.ts';
-import { evaluate, type CheckedFile } from '../evaluate.ts';
-import type { EvaluateOptions } from '../options.ts';
-import { unlessRejected, rejectOtherSemantics } from './semantics.ts';
+/** The other plausible mappings of a file. Whatever the user has chosen has no alternative. */
+import { describeWithAnswer } from '../../../checkers/describe.ts';
+import { nullId } from '../../../history/columns/interner.ts';
+import { okOutcome } from '../../../history/columns/operations.ts';
+import { inEnglish } from '../../../history/inEnglish.ts';
+import { overridden, type Mapping } from '../../../history/tables/mapping.ts';
+import { isRun, possibleErrors, possibleKeys } from '../../../history/tables/unmapped.ts';
+import { shellQuote } from '../../../contract/shellQuote.ts';
+import { checkInputOf, isStartOpen, type CheckInput } from '../input.ts';
+import { readRecording, tableOf } from '../recording.ts';
+import { untimedPlan } from '../untimed.ts';
+import { isKeyValue, isNullToken, readBeforeWritten, valueFlow } from '../valueFlow.ts';
 
-/** Evaluates an input, then re-reads its file once for each column that could change the verdict. */
-export function evaluateAlternatives(input: CheckInput, options: EvaluateOptions): CheckedFile {
-  const checked = evaluate(input, options);
-  const { valid } = checked.row;
-  if (valid === 'unknown' || input.isOfRun === true) return checked;
-  const { file, format, spec } = input;
-  if (!valid && options.spec === undefined) rejectOtherSemantics(input, options.columns);
-  const apart =
-    evaluateBothOrders(input, options, valid) ?? (valid ? undefined : evaluateWithoutClocks(input, options));
-  if (apart !== undefined) return apart;
-  const errors = valid ? [] : (unlessRejected(() => otherErrors(file, format, options.columns)) ?? []);
-  const keys = unlessRejected(() => otherKeys(file, format, options.columns)) ?? [];
-  const candidates = [
-    ...errors.map((error) => [{ error }, 'hold errors'] as const),
-    ...keys.filter((key) => !valid || isOfRuns(key)).map((key) => [{ key }, 'be part of the key'] as const),
-  ];
-  for (const [column, meaning] of candidates) {
-    const [[role, name] = ['', '']] = Object.entries(column);
-    const reason =
-      `column '${name}' may ${meaning}, which would change the ` +
-      `verdict; if it does, pass --columns ${role}=${name}`;
-    const columns = { ...options.columns, ...column };
-    const other = unlessRejected(() => readCheckInput(file, { ...options, spec: spec.name, columns }));
-    if (other === undefined) continue;
-    const again = evaluate({ ...other, plan: inconclusive(other.plan, reason) }, options);
-    if (!valid && again.row.valid !== false) return again;
-    if (valid && again.row.valid === false)
-      return evaluate({ ...input, plan: inconclusive(input.plan, reason) }, options);
+export interface Alternative {
+  /** What is unclear, and how to settle it. */
+  readonly choice: string;
+  /** The input under this alternative. Absent if only the user can supply it; it then counts as decisive. */
+  readonly apply?: () => CheckInput;
+}
+
+/** `valid` is the verdict so far. Most alternatives can only excuse a violation. */
+export type Alternatives = (input: CheckInput, valid: boolean) => Iterable<Alternative>;
+
+/** Applies a changed mapping, and reads the file again if that is needed. */
+export function remapped({ recording, options }: CheckInput, changes: Mapping): () => CheckInput {
+  const changed = { ...options, mapping: overridden(options.mapping, changes) };
+  const isReread = (changes.columns ?? changes.statuses) !== undefined;
+  return () => checkInputOf(isReread ? readRecording(recording.source, changed) : recording, changed);
+}
+
+const mappingFlag = (mapping: Mapping): string => `--mapping ${shellQuote(JSON.stringify(mapping))}`;
+
+export function* eventOrders({ recording, options }: CheckInput, valid: boolean): Iterable<Alternative> {
+  if (recording.isOutOfOrder !== true || options.sort !== undefined) return;
+  const sorted = { ...options, sort: 'time' } as const;
+  const [inFile, inTime] = valid ? ['valid', 'invalid'] : ['invalid', 'valid'];
+  yield {
+    choice: `the history is ${inFile} in file order but ${inTime} in time order; pass --sort file or --sort time`,
+    apply: () => checkInputOf(readRecording(recording.source, sorted), sorted),
+  };
+}
+
+/** A column of mostly zeros may hold exit codes instead of booleans, and an ignored column may hold errors. */
+export function* statusColumns(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  const { recording, options } = input;
+  const column = recording.mapped?.mapping.columns.status ?? '';
+  const cells = /stat|code|outcome|result/.test(inEnglish(column))
+    ? (recording.mapped?.table.values(column) ?? [])
+    : [];
+  const count = (status: number): number => cells.filter((cell) => cell === status).length;
+  if (options.mapping.statuses?.[0] === undefined && count(0) > 0 && count(0) >= count(1)) {
+    const [codes, booleans] = [
+      { 0: 'ok', 1: 'info' },
+      { 0: 'info', 1: 'ok' },
+    ] as const;
+    yield {
+      choice:
+        `column '${column}' may hold exit codes or booleans, which give different verdicts; pass ` +
+        `${mappingFlag({ statuses: codes })} or ${mappingFlag({ statuses: booleans })}`,
+      apply: remapped(input, { statuses: { ...codes, ...options.mapping.statuses } }),
+    };
   }
-  return checked;
+  const table = valid ? undefined : tableOf(recording);
+  for (const error of table ? possibleErrors(table) : [])
+    yield {
+      choice: `column '${error}' may hold errors, which would change the verdict; if it does, pass --columns error=${error}`,
+      apply: remapped(input, { columns: { error } }),
+    };
+}
+
+/** Separating runs can also reveal a violation: a read of a value from an earlier run. */
+export function* missingKeys(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  const table = input.options.mapping.columns?.key === undefined ? tableOf(input.recording) : undefined;
+  for (const name of table ? possibleKeys(table) : []) {
+    const key = [name, table?.mapping.columns.key ?? []].flat().join('+');
+    if (!valid || isRun(name))
+      yield {
+        choice: `column '${name}' may be part of the key, which would change the verdict; if it is, pass --columns key=${key}`,
+        apply: remapped(input, { columns: { key } }),
+      };
+  }
+}
+
+/** A table of operations may come from any system, whereas Jepsen-style tests start with empty objects. */
+function mayStartWithData({ recording: { mapped }, options: { mapping } }: CheckInput): boolean {
+  return (
+    mapped !== undefined &&
+    (mapped.mapping.columns.event ?? mapping.spec) === undefined &&
+    mapping.initial === undefined
+  );
+}
+
+/** A value that was never written, such as -1, may be what a client returns for a missing one. */
+export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  const { history, spec, options, recording } = input;
+  if (valid || !isStartOpen(input) || options.mapping.nulls !== undefined) return;
+  const [take] = ['dequeue', 'pop'].filter((f) => spec.operations.some((operation) => operation.f === f));
+  const isOfRows = spec.operations.some(({ f }) => f === 'txn');
+  if (take === undefined && !isOfRows && !isKeyValue(history, spec)) return;
+  const unwritten = [...valueFlow(history, spec).unwritten.keys()].map((id) => history.events.values.get(id));
+  const token = isOfRows && mayStartWithData(input) ? unwritten[0] : unwritten.find(isNullToken);
+  if (token === undefined) return;
+  const [text, known] = [JSON.stringify(token), recording.mapped?.mapping.nulls ?? []];
+  const nulls = [...known, token];
+  yield {
+    choice:
+      take === undefined
+        ? `a read returned ${text}, which was never written; if that is the initial value, pass --initial '${text}'; if not, pass --initial null`
+        : `${take} returned ${text}, which was never added; if it means empty, pass ${mappingFlag({ nulls })}; if not, pass ${mappingFlag({ nulls: known })}`,
+    apply: remapped(input, { nulls }),
+  };
+}
+
+/** The first response from a counter or a collection may show data from before the history. */
+export function* initialStates(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  const { history, spec } = input;
+  const empty = /^(?:(?:bounded-)?counter|inventory)$/.test(spec.name)
+    ? '0'
+    : /^(?:set|append|stack)$|queue$/.test(spec.name) && '[]';
+  if (valid || !empty || !mayStartWithData(input)) return;
+  const { length, f, key, input: given, output, outcome, start, end } = history.operations;
+  const { fNames, values } = history.events;
+  /** By key, its first successful operation, or −1 if an update may have preceded that. */
+  const first = new Map<number | undefined, number>();
+  const isUpdate = (row: number): boolean => !spec.observers.includes(fNames.get(f[row] ?? 0));
+  for (let row = 0; row < length; row++) {
+    const object = spec.byKey ? key[row] : 0;
+    const before = first.get(object);
+    if (before === undefined && outcome[row] === okOutcome) first.set(object, row);
+    else if (isUpdate(row) && (before === undefined || (start[row] ?? 0) < (end[before] ?? 0)))
+      first.set(object, -1);
+  }
+  for (const row of first.values()) {
+    const [argument = nullId, result = nullId] = [given[row], output[row]];
+    // An element that is added later is not left over.
+    if (row < 0 || (isUpdate(row) && argument === nullId && result !== nullId && given.includes(result)))
+      continue;
+    const request = { f: fNames.get(f[row] ?? 0), value: values.get(argument) };
+    if (spec.step(spec.init(), request, { value: values.get(result) }) === 'inconsistent')
+      yield {
+        choice:
+          `${describeWithAnswer(history.operation(row))} before anything was added. Pass the ` +
+          `initial state as JSON with --initial, or --initial '${empty}' if it started empty`,
+      };
+  }
+}
+
+/** A value that is read before its write starts suggests that the clients' wall clocks differ. */
+export function* clockSkew(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  const {
+    history,
+    spec,
+    recording,
+    options: {
+      mapping: { initial, spec: chosen },
+    },
+  } = input;
+  const early = !valid && recording.hasClocks && chosen === undefined ? readBeforeWritten(history, spec) : -1;
+  if (early === -1) return;
+  yield {
+    choice:
+      `${describeWithAnswer(history.operation(early))} before any write of that value started. If the clients' ` +
+      'clocks differ, pass --guarantee sequential, which ignores real time. If it was the initial value, pass ' +
+      `--initial. To check the history as it is, pass --spec ${spec.name}`,
+    apply: () => ({
+      ...input,
+      plan: untimedPlan({ spec, ...(initial !== undefined && { initial }) }, ['sequential']),
+    }),
+  };
 }

@@ -1,69 +1,116 @@
-/**
- * Outcomes recorded with too much certainty: `fail` for a timeout, or `ok` for an update that returned false or a read
- * that returned an error. A violation that depends on one of these makes the verdict unknown.
- */
+/** Statuses recorded with too much certainty: `fail` after a timeout, or `ok` with a response that may be an error. */
+import { isObject, type Json } from '../../../../nodes/kernel/wire.ts';
 import { failType, infoType, okType } from '../../../history/columns/events.ts';
 import { History } from '../../../history/columns/history.ts';
-import { falseId, nullId } from '../../../history/columns/interner.ts';
+import { falseId, nullId, trueId } from '../../../history/columns/interner.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { retireProcesses } from '../../../history/formats/retiredProcesses.ts';
+import { failureWords } from '../../../history/tables/statuses.ts';
 import { describeValue, withoutMiddle } from '../../../specs/describe.ts';
-import type { SequentialSpec } from '../../../specs/spec.ts';
-import { suspectResponses } from './responses.ts';
+import type { CheckInput } from '../input.ts';
+import { distinct, isNumber } from '../shapes.ts';
+import { isNullToken, kindsOf, valueFlow } from '../valueFlow.ts';
+import type { Alternative } from './alternatives.ts';
 
 /** Errors after which a request may or may not have taken effect. */
-const unclear =
+const indefinite =
   /time[-_ ]?out|timed[-_ ]?out|deadline|reset|broken pipe|hang ?up|hung up|\beof\b|closed|aborted connection|\b50[0234]\b/i;
-
 /** Operations that cannot fail in their spec, so `false` means either an error or that nothing changed. */
-const alwaysSucceed = ['write', 'put', 'add', 'append', 'enqueue', 'push', 'send'];
+const infallible = /^(?:write|put|add|append|enqueue|push|send)$/;
+/** Responses to an acquire that could mean either granted or still waiting. */
+const waiting = /held|taken|lock|wait|queue|pending|already/i;
 
-export interface RelaxedHistory {
-  readonly history: History;
-  readonly reason: string;
+/** The same history with all such outcomes changed to `info`. O(events). */
+export function* uncertainOutcomes(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  if (valid) return;
+  const { operations, events, reading } = input.history;
+  const doubtAbout = doubter(input);
+  const type = Uint8Array.from(events.type);
+  let choice: string | undefined;
+  for (const [row, at] of operations.completion.entries()) {
+    const doubt = type[at] === okType || type[at] === failType ? doubtAbout(row, at) : undefined;
+    if (doubt !== undefined) type[at] = infoType;
+    choice ??= doubt;
+  }
+  if (choice === undefined) return;
+  yield {
+    choice,
+    apply: () => ({ ...input, history: new History(retireProcesses({ ...events, type }).events, reading) }),
+  };
 }
 
-/** The same history with these outcomes changed to `info`; undefined if there are none. O(events). */
-export function withIndeterminateOutcomes(
-  { operations, events, reading }: History,
-  { observers, accesses }: SequentialSpec,
-): RelaxedHistory | undefined {
-  const { f, outcome, input, output, completion } = operations;
-  const { fNames, errors } = events;
-  const reads = new Set([...observers, 'dequeue', 'pop'].map((name) => fNames.find(name)));
-  const whyNoValue = suspectResponses({ operations, events }, reads, accesses !== undefined);
-  const puts = new Set(alwaysSucceed.map((name) => fNames.find(name)));
-  const type = Uint8Array.from(events.type);
-  let reason: string | undefined;
-  for (let row = 0; row < operations.length; row++) {
-    const at = completion[row] ?? 0;
-    if (type[at] !== failType && type[at] !== okType) continue;
-    const name = fNames.get(f[row] ?? 0);
-    const error = errors.of(at) ?? '';
-    if (reads.has(f[row] ?? 0)) {
-      const why = outcome[row] === okOutcome ? whyNoValue(output[row] ?? nullId) : undefined;
-      if (why === undefined) continue;
-      reason ??=
-        `${name} returned ` +
-        `${describeValue(events.values.get(output[row] ?? nullId))} (op ${at}), which was never written; ${why}`;
-    } else if (unclear.test(error))
-      reason ??=
-        `${name} is recorded as ${type[at] === okType ? 'ok' : 'fail'} with error ` +
-        `'${withoutMiddle(error)}' (op ${at}), so it may or may not have taken effect; record ` +
-        'such outcomes as info, and use fail only for operations that definitely had no effect';
-    else if (
-      outcome[row] === okOutcome &&
-      output[row] === falseId &&
-      input[row] !== falseId &&
-      puts.has(f[row] ?? 0)
-    )
-      reason ??=
-        `${name} returned false (op ${at}); if that means it failed, ` +
-        'record it as fail, or as info if the outcome is unknown';
-    else continue;
-    type[at] = infoType;
-  }
-  return reason === undefined
-    ? undefined
-    : { history: new History(retireProcesses({ ...events, type }).events, reading), reason };
+/** Says why the outcome of an operation, which completed at an event, is uncertain. */
+function doubter(input: CheckInput): (row: number, at: number) => string | undefined {
+  const { history, spec, options } = input;
+  const { operations, events } = history;
+  const kinds = kindsOf(history, spec);
+  const suspects = suspectValues(input);
+  const isLock = spec.name === 'lock' && options.mapping.spec === undefined;
+  const isGrant = (row: number): boolean =>
+    operations.outcome[row] === okOutcome && operations.output[row] !== operations.input[row];
+  const hasGrants = distinct(history, 'acquire', 'output', isGrant).some(
+    (id) => id !== nullId && id !== falseId,
+  );
+  return (row, at) => {
+    const [f, error = ''] = [events.fNames.get(operations.f[row] ?? 0), events.errors.of(at)];
+    const [given, result = nullId, isOk] = [
+      operations.input[row],
+      operations.output[row],
+      events.type[at] === okType,
+    ];
+    const returned = (): string => `${f} returned ${describeValue(events.values.get(result))} (op ${at})`;
+    if (kinds[operations.f[row] ?? 0] === 'read')
+      return isOk && suspects.has(result)
+        ? `${returned()}, which was never written; ${suspects.get(result)}`
+        : undefined;
+    if (indefinite.test(error))
+      return (
+        `${f} is recorded as ${isOk ? 'ok' : 'fail'} with error '${withoutMiddle(error)}' (op ${at}), so it may or may not ` +
+        'have taken effect; record such outcomes as info, and use fail only for operations that definitely had no effect'
+      );
+    if (isOk && result === falseId && given !== falseId && infallible.test(f))
+      return `${returned()}; if that means it failed, record it as fail, or as info if the outcome is unknown`;
+    if (!isOk || !isLock || f !== 'acquire') return undefined;
+    const response = events.values.get(result);
+    const isUnclear =
+      response === null
+        ? hasGrants
+        : result !== given && typeof response === 'string' && waiting.test(response);
+    return isUnclear
+      ? `${returned()}, so it is unclear whether the lock was granted; record true or false instead`
+      : undefined;
+  };
+}
+
+/** Advice on unwritten values that look like errors, or that a write returned, by id. */
+function suspectValues({ history, spec }: CheckInput): Map<number, string> {
+  const { values } = history.events;
+  const { written, unwritten } = valueFlow(history, spec);
+  const scalars =
+    unwritten.size === 0
+      ? []
+      : [...written].flatMap((id) => values.get(id)).filter((value) => typeof value !== 'object');
+  const areNumbers = scalars.length > 0 && scalars.every(isNumber);
+  // If the values are numbers, 500 is one of them and any text is not.
+  const isError = (value: Json): boolean => {
+    if (typeof value === 'object')
+      return isObject(value) && Object.keys(value).some((name) => /^err/i.test(name));
+    return (
+      typeof value !== 'boolean' &&
+      !isNullToken(value) &&
+      (areNumbers ? !isNumber(value) : failureWords.test(String(value)))
+    );
+  };
+  const echoed = new Set(
+    spec.accesses ? ['write', 'put'].flatMap((f) => distinct(history, f, 'output')) : [],
+  );
+  const suspects = new Map<number, string>();
+  for (const id of unwritten.keys())
+    if (isError(values.get(id))) suspects.set(id, 'if it is an error, record the outcome as fail');
+    else if (id > trueId && echoed.has(id))
+      suspects.set(
+        id,
+        'a write returned it, so if it is the written value, record it in the invocation of that write',
+      );
+  return suspects;
 }

@@ -1,7 +1,7 @@
 /** `npm run check` on files that can be read in two ways, one of which would make a wrong verdict. */
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { check, fileIn, rowOf } from './inProcess.ts';
+import { assertAmbiguous, check, fileIn, rowOf } from './inProcess.ts';
 
 describe('npm run check on files that can be read in two ways', () => {
   const folder = temporaryFolder();
@@ -67,7 +67,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(events('timeout', '')), true);
   });
 
-  it('asks whether reads had to be up to date that were asked for less', async () => {
+  it('ignores and lists a column of read options', async () => {
     const reads = (name: string, how: string): string =>
       table(`op,value,${name},start,end`, 'write,1,,1,2', 'write,2,,3,4', `read,1,${how},5,6`);
     for (const [name, how] of [
@@ -75,7 +75,8 @@ describe('npm run check on files that can be read in two ways', () => {
       ['readPreference', 'secondary'],
       ['as_of', '2.5'],
     ] as const) {
-      await assert.rejects(check(reads(name, how)), /some reads may be stale/, name);
+      const row = await rowOf(reads(name, how));
+      assert.deepEqual([row.valid, row.table?.ignoredColumns], [false, [name]]);
       assert.equal(await verdict(reads(name, how), '--spec', 'register'), false);
     }
     assert.equal(await verdict(reads('consistency', 'strong')), false);
@@ -93,16 +94,15 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(path('+02:00')), true);
   });
 
-  it('blames no read for an error in the place of its answer, or another spelling', async () => {
+  it('gives no verdict on a read that returned an error, and compares other values exactly', async () => {
     const read = async (written: string, seen: string): Promise<unknown> => {
       const rows = [`write,${written}`, `read,${written}`, `read,${seen}`];
       return verdict(table('op,value,start,end', ...rows.map((row, at) => `${row},${2 * at},${2 * at + 1}`)));
     };
     for (const seen of ['ECONNREFUSED', 'not leader', '500 Internal Server Error', 'Traceback', "b'1'"])
       assert.equal(await read('1', seen), 'unknown', seen);
-    for (const seen of ["'red'", "b'red'", 'Red', 're...', 're…', 'request timed out'])
-      assert.equal(await read('red', seen), 'unknown', seen);
-    assert.equal(await read('red', 'blue'), false);
+    assert.equal(await read('red', 'request timed out'), 'unknown');
+    for (const seen of ['blue', 'Red', "b'red'", 're...']) assert.equal(await read('red', seen), false, seen);
     const events = ['invoke,write,1', 'ok,write,2', 'invoke,read,', 'ok,read,2'].map((row) => `0,${row}`);
     assert.equal(await verdict(table('process,type,f,value', ...events)), 'unknown', 'a write returned it');
     assert.equal(await read('1', '2'), false);
@@ -126,23 +126,23 @@ describe('npm run check on files that can be read in two ways', () => {
     const locked = (name: string, ...rows: readonly string[]): string =>
       table(`client,op,${name},start,end`, ...rows.map((row, at) => `${row},,${2 * at},${2 * at + 1}`));
     const twice = ['A,acquire', 'A,acquire', 'A,release', 'A,release'];
-    await assert.rejects(check(locked('note', ...twice)), /valid for reentrant-lock/);
+    await assertAmbiguous(/valid for reentrant-lock/, locked('note', ...twice));
     assert.equal(await verdict(locked('note', ...twice), '--spec', 'reentrant-lock'), true);
     const others = ['A,acquire', 'A,acquire', 'A,release', 'B,acquire'];
     assert.equal(await verdict(locked('note', ...others), '--spec', 'reentrant-lock'), false);
     assert.equal(await verdict(locked('note', 'A,acquire', 'B,acquire')), false);
     const both = table('client,op,mode,start,end', 'A,acquire,read,1,2', 'B,acquire,read,3,4');
-    await assert.rejects(check(both), /suggests a shared lock/);
+    assert.deepEqual((await rowOf(both)).table?.ignoredColumns, ['mode']);
   });
 
-  it('asks whether keys that differ only in how they are written are one', async () => {
+  it('compares keys exactly', async () => {
     const keys = (written: string, read: string): string =>
       table('op,key,value,start,end', `write,${written},1,1,2`, `read,${read},1,3,4`);
     for (const [written, read] of [
       ['/x', 'x'],
       ['X', 'x'],
     ] as const) {
-      await assert.rejects(check(keys(written, read)), /invalid only if .* are different keys/);
+      assert.equal(await verdict(keys(written, read)), false);
       assert.equal(await verdict(keys(written, read), '--spec', 'register'), false);
     }
     assert.equal(await verdict(keys('x', 'y')), false);
@@ -184,9 +184,9 @@ describe('npm run check on files that can be read in two ways', () => {
         ...reads.map((read, at) => `b,${read},${start + 2 * at},${start + 2 * at + 1}`),
       );
     const early = clocks(1714557600000, 'read,1');
-    await assert.rejects(
-      check(early),
+    await assertAmbiguous(
       /returned 1 before any write of that value started\. If the clients' clocks/,
+      early,
     );
     assert.equal(await verdict(early, '--guarantee', 'sequential'), true);
     assert.equal(await verdict(early, '--spec', 'register'), false);
@@ -194,17 +194,17 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(clocks(0, 'read,1')), false, 'the times of one clock');
   });
 
-  it('asks whether a line that stands there twice was logged twice', async () => {
+  it('takes a repeated line as a second operation', async () => {
     const queue = (second: string): string =>
       table('client,op,item,start,end', 'a,enqueue,x,1,3', second, 'b,dequeue,x,4,5', 'b,dequeue,,6,7');
-    await assert.rejects(check(queue('a,enqueue,x,1,3')), /a\.csv:3: .*If it was logged twice/);
+    assert.match((await rowOf(queue('a,enqueue,x,1,3'))).warnings.join(), /overlapping operations/);
     assert.equal(await verdict(queue('a,enqueue,x,1,3'), '--spec', 'queue'), false);
     assert.equal(await verdict(queue('c,enqueue,x,1,3')), false);
   });
 
   it('asks what was there at first where something came out before anything went in', async () => {
     const sold = table('client,op,product,quantity,start,end', 'a,sell,p,1,1,2', 'b,sell,p,1,3,4');
-    await assert.rejects(check(sold), /before anything was added\. .* with --initial/);
+    await assertAmbiguous(/before anything was added\. .* with --initial/, sold);
     for (const [initial, isValid] of [
       ['2', true],
       ['1', false],
@@ -215,13 +215,13 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(early), false, 'it came later');
     const moved = (...reads: readonly string[]): string =>
       table('txn,client,op,key,value,start,end', ...reads, 't1,a,write,A,90,3,4', 't2,b,read,A,90,5,6');
-    await assert.rejects(check(moved('t1,a,read,A,100,1,2')), /returned 100, .* --initial '100'/);
+    await assertAmbiguous(/returned 100, .* --initial '100'/, moved('t1,a,read,A,100,1,2'));
     assert.equal(await verdict(moved('t1,a,read,A,100,1,2'), '--initial', '100'), true);
     assert.equal(await verdict(moved('t1,a,read,A,100,1,2'), '--initial', 'null'), false);
     assert.equal(await verdict(moved('t1,a,read,A,7,1,2', 't0,b,read,A,8,1,2')), false, 'not both');
     const counted = (first: string): string =>
       table('client,op,value,start,end', first, 'a,increment,1,2,3', 'b,read,5,4,5');
-    await assert.rejects(check(counted('a,read,4,0,1')), /returned 4 before/);
+    await assertAmbiguous(/returned 4 before/, counted('a,read,4,0,1'));
     assert.equal(await verdict(counted('a,read,4,0,1'), '--initial', '4'), true);
     assert.equal(await verdict(counted('a,read,0,0,1')), false);
     assert.equal(await verdict(counted('a,read,4,0,2.5')), false, 'it may have seen the increment');

@@ -130,7 +130,7 @@ describe('npm run check on events of others', () => {
     assert.equal(await verdict({ event: 'timeout' }, 1), true);
     await assert.rejects(
       verdict({ status: 'blue' }, 1),
-      /a\.jsonl:4: expected a status \(ok, fail or info\)/,
+      /a\.jsonl:4: expected ok, fail or info in status, found "blue"/,
     );
   });
 
@@ -158,7 +158,10 @@ describe('npm run check on events of others', () => {
     const named = file('a.csv', `t0,t1,session,op,key,value\n1,2,${log('1').join('\n1,2,')}`);
     await assert.rejects(check(named), /a\.csv:2: no column found for the start time/);
     const late = 'session,event,op,value\nn,info,cut,\na,invoke,write,1\na,ok,write,1\n';
-    await assert.rejects(check(file('a.csv', late)), /no column found for the (start|end) time/);
+    await assert.rejects(
+      check(file('a.csv', late)),
+      /a\.csv:2: process 0 completes an operation that it never/,
+    );
   });
 
   it('blames nobody because a timeout was written as a failure', async () => {

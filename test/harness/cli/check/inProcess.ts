@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
+import type { CheckRow } from '../../../../harness/engine/check/evaluate.ts';
 import { parseDrawing } from '../../checkers/notation.ts';
 
 export interface Checked {
@@ -35,6 +36,8 @@ export interface Row {
   readonly operations: number;
   readonly guarantee: { readonly held: readonly string[]; readonly violated: readonly string[] };
   readonly warnings: readonly string[];
+  readonly reasons: readonly string[];
+  readonly table?: CheckRow['table'];
 }
 
 /** The same with `--json`, of the first file. */
@@ -42,6 +45,13 @@ export async function rowOf(...args: string[]): Promise<Row> {
   const [row] = JSON.parse((await check(...args, '--json')).stdout) as Row[];
   assert(row);
   return row;
+}
+
+/** Asserts that a file gets no verdict, and that the reason names this choice. */
+export async function assertAmbiguous(choice: RegExp, ...args: string[]): Promise<void> {
+  const { valid, reasons } = await rowOf(...args);
+  assert.equal(valid, 'unknown');
+  assert.match(reasons.join('\n'), choice);
 }
 
 /** The lines of a history's file. */

@@ -1,7 +1,8 @@
 /** `npm run check` on objects other than registers, in the columns and words that people have for them. */
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { check, fileIn } from './inProcess.ts';
+import { assertAmbiguous, check, fileIn } from './inProcess.ts';
 
 describe('npm run check on tables of queues, locks, sets and counters', () => {
   const folder = temporaryFolder();
@@ -16,6 +17,14 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     const path = fileIn(folder(), 'a.csv', [`${names},start,end`, ...timed].join('\n'));
     const [row] = JSON.parse((await check(path, '--json', ...flags)).stdout) as [{ valid: unknown }];
     return row.valid;
+  }
+
+  /** The file that `verdict` wrote last. */
+  const last = (): string => join(folder(), 'a.csv');
+
+  async function ambiguous(pending: Promise<unknown>, choice: RegExp): Promise<void> {
+    await pending;
+    await assertAmbiguous(choice, last());
   }
 
   it('finds elements, amounts and keys under their own names', async () => {
@@ -102,12 +111,12 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       verdict('client,op,output', ['A,acquire,granted', `B,acquire,${answer}`, 'A,release,ok']);
     for (const refusal of ['denied', 'busy', 'REJECTED', 'false'])
       assert.equal(await second(refusal), true, refusal);
-    await assert.rejects(second('held by A'), /acquire returned "?held by A"?, .*record true or false/);
+    await ambiguous(second('held by A'), /acquire returned "?held by A"? .*record true or false/);
     for (const grant of ['granted', 'OK', 'true']) assert.equal(await second(grant), false, grant);
-    await assert.rejects(second(''), /acquire returned null in some .*record true or false/);
+    await ambiguous(second(''), /acquire returned null .*record true or false/);
     const names = 'client,op,output';
     const released = ['A,lock,true', 'B,unlock,false', 'B,lock,false', 'A,unlock,true'];
-    await assert.rejects(verdict(names, released), /release returned false .*--columns value=NAME/);
+    await ambiguous(verdict(names, released), /release returned false .*--columns value=client/);
     assert.equal(await verdict(names, released, '--columns', 'value=client'), true);
     assert.equal(await verdict(names, [...released.slice(0, 2), 'B,lock,true']), false, 'it was given twice');
   });
@@ -178,7 +187,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.deepEqual([await wrote(false, {}), await wrote(2, {})], [false, false]);
   });
 
-  it('asks about keys inside of objects, and about values that expire', async () => {
+  it('rejects keys inside values, and lists a ttl as ignored', async () => {
     const events = [
       ['write', { key: 'x', value: 1 }, { key: 'x', value: 1 }],
       ['write', { key: 'y', value: 2 }, { key: 'y', value: 2 }],
@@ -191,15 +200,16 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     const cached = (seen: string): Promise<unknown> =>
       verdict('client,op,key,value,ttl', ['1,set,x,1,5', `2,get,x,${seen},`]);
     assert.equal(await cached('1'), true);
-    await assert.rejects(cached(''), /'ttl' suggests that values expire/);
+    assert.equal(await cached(''), false);
+    assert.match((await check(last())).stdout, /ignored columns: ttl/);
   });
 
   it('asks whether a counter refused what it answered with false', async () => {
     const rows = ['a,add,10,', 'a,decrement,30,false', 'b,read,,10'];
-    await assert.rejects(verdict('client,op,value,output', rows), /for bounded-counter it means/);
+    await ambiguous(verdict('client,op,value,output', rows), /for counter but valid for bounded-counter/);
     assert.equal(await verdict('client,op,value,output', rows, '--spec', 'bounded-counter'), true);
     const taken = ['a,add,10,', 'a,decrement,3,insufficient funds', 'b,read,,7'];
-    await assert.rejects(verdict('client,op,value,output', taken), /for bounded-counter it means/);
+    await ambiguous(verdict('client,op,value,output', taken), /for bounded-counter but valid for counter/);
   });
 
   it('puts the statements of a transaction in the order of their times', async () => {
@@ -289,12 +299,10 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       assert.deepEqual([await words(open, '1'), await words(open, '2')], [true, true], open);
   });
 
-  it('blames no lock that was given again because its time was up', async () => {
+  it('lists the ttl of a lock as ignored', async () => {
     const rows = ['A,acquire,10,true', 'B,acquire,10,true'];
-    await assert.rejects(
-      verdict('client,op,ttl,output', rows),
-      /'ttl' suggests that the lock expires.*--spec fenced-lock/,
-    );
+    assert.equal(await verdict('client,op,ttl,output', rows), false);
+    assert.match((await check(last())).stdout, /ignored columns: ttl/);
     assert.equal(await verdict('client,op,ttl,output', rows, '--spec', 'lock'), false);
     assert.equal(await verdict('client,op,size,output', rows), false);
   });
@@ -343,14 +351,14 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.equal(await verdict('client,op,value,output', ['1,send,a,0', '1,send,b,0']), false);
   });
 
-  it('asks whether two spellings with a decimal comma are one number', async () => {
+  it('compares decimals as they are written', async () => {
     const read = (seen: string): Promise<unknown> =>
       verdict('client,op,value', ['1,write,"1,50"', `2,read,"${seen}"`]);
     assert.deepEqual([await read('1,50'), await read('2,50')], [true, false]);
-    await assert.rejects(read('1,5'), /may be the same number; use the same number format/);
+    assert.equal(await read('1,5'), false);
     const price = (seen: string): Promise<unknown> =>
       verdict('client,op,value', ['1,write,2.25', '1,write,1.50', `2,read,${seen}`]);
     assert.deepEqual([await price('1.50'), await price('2.25')], [true, false]);
-    await assert.rejects(price('1.5'), /1\.5 was read and 1\.50 was written, which may be the same number/);
+    assert.equal(await price('1.5'), false);
   });
 });

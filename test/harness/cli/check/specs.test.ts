@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { check, fileIn } from './inProcess.ts';
+import { assertAmbiguous, check, fileIn } from './inProcess.ts';
 
 /** An operation after the other, in EDN; without an answer it repeats the question, after `?` it has none. */
 type Step = readonly [process: number, f: string, asked: string, answered?: string];
@@ -42,6 +42,9 @@ describe('npm run check understands what operations act on', () => {
       return true;
     });
   }
+
+  const ambiguous = (steps: readonly Step[], choice: RegExp, ...flags: readonly string[]): Promise<void> =>
+    assertAmbiguous(choice, fileIn(folder(), 'a.edn', edn(steps)), ...flags);
 
   it('registers with versions, in the forms [version value] and {value, version}', async () => {
     const written: readonly Step[] = [
@@ -107,10 +110,10 @@ describe('npm run check understands what operations act on', () => {
       [0, 'transfer', '{:from 1, :to 0, :amount 9}'],
     ];
     const overdrawn = [...transfers, [1, 'read', 'nil', '{0 19, 1 -4}'] as const];
-    await asks(overdrawn, /account 1 has balance -4.*--spec.*bank, overdraft-bank/);
-    await asks(
+    await ambiguous(overdrawn, /invalid for bank but valid for overdraft-bank.*--spec/);
+    await ambiguous(
       [...transfers, [0, 'transfer', '{:from 0, :to 1, :amount 9}']],
-      /exceeded the balance of its account.*--spec/,
+      /valid for overdraft-bank.*--spec/,
     );
     assert.deepEqual(await judged(overdrawn, '--spec', 'bank'), ['bank', false]);
     assert.deepEqual(await judged(overdrawn, '--spec', 'overdraft-bank'), ['overdraft-bank', true]);
@@ -134,10 +137,10 @@ describe('npm run check understands what operations act on', () => {
       'owner-lock',
       false,
     ]);
-    await asks([acquire('u1', 'a', 1), acquire('u2', 'a', 1)], /reentrant-lock/);
+    await ambiguous([acquire('u1', 'a', 1), acquire('u2', 'a', 1)], /reentrant-lock/);
     assert.deepEqual(await judged([acquire('u1', 'a', 1), acquire('u2', 'b', 2)]), ['owner-lock', false]);
     const both = ['a', 'b'].map((client, at): Step => [at, 'acquire', '"u"', `{:client "${client}"}`]);
-    await asks(both, /invalid for a lock but valid for a semaphore.*--spec/);
+    await ambiguous(both, /invalid for a lock but valid for a semaphore.*--spec/);
     await asks(
       [
         [0, 'acquire', '"u1"'],
@@ -156,8 +159,8 @@ describe('npm run check understands what operations act on', () => {
       values.map((value) => [1, 'dequeue', 'nil', value]);
     const swapped = [...put, ...take('2', '1')];
     const repeated = [...put, ...take('1', '2', '2')];
-    await asks(swapped, /but valid for unordered-queue/);
-    await asks(repeated, /but valid for at-least-once-queue/, '--guarantee', 'no-lost-writes');
+    await ambiguous(swapped, /but valid for unordered-queue/);
+    await ambiguous(repeated, /but valid for at-least-once-queue/, '--guarantee', 'no-lost-writes');
     assert.deepEqual(await judged(swapped, '--guarantee', 'no-lost-writes'), ['queue', true]);
     assert.deepEqual(await judged(swapped, '--spec', 'queue'), ['queue', false]);
     assert.deepEqual(await judged(swapped, '--spec', 'unordered-queue'), ['unordered-queue', true]);
@@ -184,9 +187,9 @@ describe('npm run check understands what operations act on', () => {
     ];
     assert.deepEqual(await judged(handed('6')), ['lock', true]);
     assert.deepEqual(await judged(handed('5')), ['lock', true]);
-    await asks(handed('4'), /invalid for fenced-lock.*--spec/);
+    await ambiguous(handed('4'), /invalid for fenced-lock.*--spec/);
     const kept = (token: string): Step[] => handed(token).filter(([, f]) => f === 'acquire');
-    await asks(kept('6'), /invalid for lock but valid for fenced-lock/);
+    await ambiguous(kept('6'), /invalid for lock but valid for fenced-lock/);
     assert.deepEqual(await judged(kept('6'), '--spec', 'fenced-lock'), ['fenced-lock', true]);
     assert.deepEqual(await judged(kept('5')), ['lock', false]);
   });
@@ -259,8 +262,8 @@ describe('npm run check understands what operations act on', () => {
       [...pushed, pop('2'), pop('1')],
       [...pushed, pop('1'), pop('2')],
     ];
-    await asks(last, /LIFO \(stack\), not FIFO.*--spec/);
-    await asks(first, /FIFO \(queue\), not LIFO.*--spec/);
+    assert.deepEqual(await judged(last), ['stack', true]);
+    await ambiguous(first, /invalid for stack but valid for queue.*--spec/);
     assert.deepEqual(await judged(last, '--spec', 'stack'), ['stack', true]);
     assert.deepEqual(await judged(first, '--spec', 'stack'), ['stack', false]);
     assert.deepEqual(await judged(first, '--spec', 'queue'), ['queue', true]);
@@ -270,7 +273,7 @@ describe('npm run check understands what operations act on', () => {
     const answered = (...answers: readonly string[]): Step[] =>
       answers.map((answer) => [0, 'inc', 'nil', answer]);
     assert.deepEqual(await judged(answered('1', '2')), ['summing-counter', true]);
-    await asks(answered('1', '1'), /numbers that are not the running total.*--spec.*summing-counter/);
+    await ambiguous(answered('1', '1'), /invalid for summing-counter but valid for counter.*--spec/);
     assert.deepEqual(await judged(answered('1', '1'), '--spec', 'summing-counter'), [
       'summing-counter',
       false,

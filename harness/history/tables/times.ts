@@ -1,11 +1,12 @@
 /**
- * Times as people record them: counted in any unit since any moment, with more digits than a double holds, with the unit
- * behind them, or as dates. Each is told by its distance from the first one: in nanoseconds where the unit is known.
+ * Parses times: numbers of any size and unit, durations such as `12.5ms`, and dates. Each becomes its distance from the
+ * first one, which a double holds exactly, in nanoseconds if the unit is known.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
+import { keyText } from '../../specs/describe.ts';
 
 const number = /^([+-]?\d+)(?:\.(\d+))?[NM]?$/;
-/** With a decimal comma; `1,234` may be a thousand, and is none. */
+/** A decimal comma, except where it could be a thousands separator. */
 const withComma = /^(?![+-]?[1-9]\d{0,2},\d{3}$)([+-]?\d+),(\d+)$/;
 const date =
   /^(?:(\d{4}[-/]\d\d[-/]\d\d)[T ])?(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?\s*(Z|UTC|[+-]\d\d:?\d\d)?$/i;
@@ -17,44 +18,31 @@ const duration = /(\d+)(?:\.(\d+))?\s*([a-zµμ]+)/g;
 
 const second = 1_000_000_000n;
 const halfDayNs = Number(12n * 3600n * second);
-const units: Readonly<Record<string, bigint>> = {
-  h: 3600n * second,
-  min: 60n * second,
-  m: 60n * second,
-  sec: second,
-  s: second,
-  ms: 1_000_000n,
-  us: 1000n,
-  ns: 1n,
-};
+const units = { h: 3600n * second, min: 60n * second, s: second, ms: 1_000_000n, us: 1000n, ns: 1n };
+export type TimeUnit = keyof typeof units;
 
-/** The nanoseconds in a unit, by any of its names; undefined for what is none. */
-export function unitNamed(name: string): bigint | undefined {
-  const short = name
-    .replace(
-      /^(nano|micro|milli)(?:second)?s?$/,
-      (_, prefix: string) => `${prefix === 'micro' ? 'u' : prefix[0]}s`,
-    )
-    .replace(/^([num])sec$/, '$1s')
-    .replace(/^sec(?:ond)?s$/, 's')
-    .replace(/^[µμ]/, 'u');
-  return Object.hasOwn(units, short) ? units[short] : undefined;
-}
+const unitNames: readonly (readonly [TimeUnit, RegExp])[] = [
+  ['h', /^h$/],
+  ['min', /^m(?:in)?$/],
+  ['s', /^(?:s|secs?|seconds)$/],
+  ['ms', /^(?:ms|milli)/],
+  ['us', /^(?:[uµμ]s|micro)/],
+  ['ns', /^(?:ns|nano)/],
+];
 
-/** The nanoseconds in a duration; undefined for what is none, or has no unit. */
-export function nanosecondsIn(given: Json, unit: bigint | undefined): number | undefined {
-  const text = typeof given === 'number' || typeof given === 'string' ? String(given) : '';
-  const parts = number.exec(text) ?? withComma.exec(text);
-  const zero = durations.test(text) ? new Times() : undefined;
-  if (zero?.read('0s') === 0) return zero.read(text);
-  return parts === null || unit === undefined
-    ? undefined
-    : Number(nanoseconds(parts[1] ?? '0', parts[2] ?? '', unit));
+export const unitNamed = (name: string): TimeUnit | undefined =>
+  unitNames.find(([, names]) => names.test(name))?.[0];
+
+/** The length of a duration; undefined if it is not one, or has no unit. */
+export function nanosecondsIn(cell: Json, unit: TimeUnit | undefined): number | undefined {
+  const times = new Times();
+  times.read('0s');
+  return date.test(keyText(cell)) ? undefined : times.read(cell, unit);
 }
 
 export class Times {
   private first: bigint | undefined;
-  /** Whether they are of a clock on some wall: dates, or counted since 1970, and not since the beginning of a run. */
+  /** Whether the times come from wall clocks: dates or Unix times. */
   isOfDay = false;
   private hasUnit: boolean | undefined;
   private hasZone: boolean | undefined;
@@ -65,10 +53,10 @@ export class Times {
   }
 
   /**
-   * The distance from the whole part of the first one; undefined for what is no time, or none that can be compared with
-   * those before. `unit` is that of plain numbers, if it is known.
+   * The distance from the integer part of the first time; undefined if this is not a time, or not comparable with the
+   * earlier ones. `unit` applies to plain numbers.
    */
-  read(given: Json, unit?: bigint): number | undefined {
+  read(given: Json, unit?: TimeUnit): number | undefined {
     const text = typeof given === 'number' ? String(given) : typeof given === 'string' ? given.trim() : '';
     const parts = number.exec(text) ?? withComma.exec(text);
     if (parts) {
@@ -85,7 +73,7 @@ export class Times {
     if (durations.test(text)) {
       let sum = 0n;
       for (const [, whole = '0', fraction = '', name = ''] of text.matchAll(duration))
-        sum += nanoseconds(whole, fraction, unitNamed(name) ?? 0n);
+        sum += nanoseconds(whole, fraction, unitNamed(name) ?? 'ns');
       return this.sinceNs(sum);
     }
     const clock = date.exec(
@@ -98,7 +86,7 @@ export class Times {
     // 5:30 may be minutes and seconds.
     if (!clock || (clock[2]?.length === 1 && clock[4] === undefined)) return undefined;
     const [, day, hours, minutes, seconds = '00', fraction = '', zone = 'Z'] = clock;
-    // Nobody knows in which zone a clock was that names none.
+    // A time without a zone cannot be compared with one that has a zone.
     if ((this.hasZone ??= clock[6] !== undefined) !== (clock[6] !== undefined)) return undefined;
     const offset = zone.toUpperCase() === 'UTC' ? 'Z' : zone.replace(/^([+-]\d\d):?(\d\d)$/, '$1:$2');
     this.isOfDay = true;
@@ -106,8 +94,8 @@ export class Times {
       `${day?.replaceAll('/', '-') ?? '1970-01-01'}T${hours?.padStart(2, '0')}:${minutes}:${seconds}${offset.toUpperCase()}`,
     );
     if (Number.isNaN(ms)) return undefined;
-    const distance = this.sinceNs(nanoseconds(String(ms / 1000), fraction, second));
-    // Without a date, a time behind midnight looks like one of the morning before.
+    const distance = this.sinceNs(nanoseconds(String(ms / 1000), fraction, 's'));
+    // Without a date, a time after midnight looks like one from the previous morning.
     return day === undefined && Math.abs(distance ?? 0) > halfDayNs ? undefined : distance;
   }
 
@@ -128,8 +116,8 @@ export class Times {
   }
 }
 
-/** What is finer than a nanosecond is dropped: then two times may become one, and what they order is left open. */
-function nanoseconds(whole: string, fraction: string, unit: bigint): bigint {
-  const part = (BigInt(fraction.slice(0, 18).padEnd(18, '0')) * unit) / 10n ** 18n;
-  return BigInt(whole) * unit + (whole.startsWith('-') ? -part : part);
+/** Truncates to nanoseconds, which can only make operations concurrent. */
+function nanoseconds(whole: string, fraction: string, unit: TimeUnit): bigint {
+  const part = (BigInt(fraction.slice(0, 18).padEnd(18, '0')) * units[unit]) / 10n ** 18n;
+  return BigInt(whole) * units[unit] + (whole.startsWith('-') ? -part : part);
 }

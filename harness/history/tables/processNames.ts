@@ -1,4 +1,4 @@
-/** Numbers for processes that have names: that in the name where it is free (`client-3` is 3), else another one. */
+/** Numbers named processes. A name keeps its own number if that is free, so `client-3` is process 3. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
 export class ProcessNames {
@@ -6,7 +6,7 @@ export class ProcessNames {
   private readonly taken = new Set<number>();
   private next = 0;
 
-  /** Operations without a process are each one of its own; `line` is where it stands. */
+  /** Without a name, each `line` is a process of its own. */
   numberOf(given: Json, line: number): number {
     const name = given === null ? `line ${line}` : typeof given === 'string' ? given : JSON.stringify(given);
     let number = this.numbers.get(name);

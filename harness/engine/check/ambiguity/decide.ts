@@ -1,0 +1,71 @@
+/** The one rule for ambiguous files: where plausible mappings give different verdicts, give none, and name the choice. */
+import { undecided } from '../../../contract/verdict.ts';
+import { levelsIn } from '../../../verdict/strongest.ts';
+import { checked, evaluate, verdictOn, type CheckedFile } from '../evaluate.ts';
+import type { CheckInput } from '../input.ts';
+import type { Effort } from '../options.ts';
+import { unlessRejected } from '../recording.ts';
+import {
+  clockSkew,
+  eventOrders,
+  initialStates,
+  missingKeys,
+  nullTokens,
+  statusColumns,
+  type Alternatives,
+} from './alternatives.ts';
+import { uncertainOutcomes } from './outcomes.ts';
+import { relatedSpecs } from './specs.ts';
+
+/** In the order in which they apply to a file, so that a later one can be combined with an earlier one. */
+const kinds: readonly Alternatives[] = [
+  eventOrders,
+  statusColumns,
+  missingKeys,
+  relatedSpecs,
+  nullTokens,
+  initialStates,
+  uncertainOutcomes,
+  clockSkew,
+];
+
+/** The verdict on a recorded history, for the command and the library alike. */
+export function decide(input: CheckInput, effort: Effort): CheckedFile {
+  const result = evaluate(input, effort);
+  const { valid, milliseconds } = result.row;
+  if (valid === 'unknown' || input.recording.source.run !== undefined) return result;
+  const choice = decisiveChoice(input, valid, kinds, effort);
+  if (choice === undefined) return result;
+  const { levels } = input.plan;
+  const verdicts = new Map(levels.map((level) => [level, undecided(choice)]));
+  return checked(
+    input,
+    {
+      ...result.judgement,
+      valid: 'unknown',
+      levels: levelsIn(verdicts),
+      checkers: verdicts,
+      deciding: levels,
+    },
+    milliseconds,
+  );
+}
+
+/** The first alternative that reverses the verdict, alone or together with later ones. */
+function decisiveChoice(
+  input: CheckInput,
+  valid: boolean,
+  among: readonly Alternatives[],
+  effort: Effort,
+): string | undefined {
+  for (const [at, alternativesOf] of among.entries())
+    for (const { choice, apply } of alternativesOf(input, valid)) {
+      if (apply === undefined) return choice;
+      const other = unlessRejected(apply);
+      const verdict = other && verdictOn(other, effort);
+      if (verdict === !valid) return choice;
+      if (other && !valid && verdict === false && decisiveChoice(other, valid, among.slice(at + 1), effort))
+        return choice;
+    }
+  return undefined;
+}

@@ -1,0 +1,95 @@
+/** Specs that have the same operations as the inferred one, and when a history may be meant for them instead. */
+import { unlimited } from '../../../checkers/budget.ts';
+import { mutualExclusion } from '../../../checkers/objects/index.ts';
+import type { History } from '../../../history/columns/history.ts';
+import { falseId, nullId } from '../../../history/columns/interner.ts';
+import { okOutcome } from '../../../history/columns/operations.ts';
+import { tokenOf } from '../../../specs/fencedLock.ts';
+import { operationNames } from '../inferSpec.ts';
+import type { CheckInput } from '../input.ts';
+import { distinct } from '../shapes.ts';
+import { remapped, type Alternative } from './alternatives.ts';
+
+interface Relative {
+  readonly of: string;
+  readonly spec: string;
+  /** Default: if the history is invalid. */
+  readonly isPlausible?: (input: CheckInput, valid: boolean) => boolean;
+}
+
+/** Jepsen's queue tests do not expect FIFO order. Every format with named fields is Ordeal's or the user's own. */
+const isJepsenQueue = ({ recording }: CheckInput, valid: boolean): boolean =>
+  !valid && recording.source.format.rows === undefined;
+
+const relatives: readonly Relative[] = [
+  { of: 'stack', spec: 'queue' },
+  { of: 'queue', spec: 'unordered-queue', isPlausible: isJepsenQueue },
+  { of: 'queue', spec: 'at-least-once-queue', isPlausible: isJepsenQueue },
+  { of: 'summing-counter', spec: 'counter' },
+  {
+    of: 'counter',
+    spec: 'bounded-counter',
+    isPlausible: ({ history }) => distinct(history, 'add', 'output').includes(falseId),
+  },
+  {
+    of: 'bank',
+    spec: 'overdraft-bank',
+    isPlausible: ({ history, options }, valid) =>
+      !valid && options.mapping.initial === undefined && !operationNames(history).includes('open'),
+  },
+  { of: 'lock', spec: 'reentrant-lock', isPlausible: ({ history }, valid) => !valid && isBalanced(history) },
+  // A constant number is just a success code.
+  { of: 'lock', spec: 'fenced-lock', isPlausible: ({ history }) => tokensIn(history).length > 1 },
+  { of: 'owner-lock', spec: 'reentrant-lock' },
+];
+
+export function* relatedSpecs(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  const { history, spec, options, recording } = input;
+  if (options.mapping.spec !== undefined) return;
+  for (const { of, spec: other, isPlausible = () => !valid } of relatives) {
+    if (of !== spec.name || !isPlausible(input, valid)) continue;
+    const [rejecting, accepting] = valid ? [other, of] : [of, other];
+    yield {
+      choice: `the history is invalid for ${rejecting} but valid for ${accepting}; choose one with --spec`,
+      apply: remapped(input, { spec: other }),
+    };
+  }
+  if (valid) return;
+  // A semaphore has the same responses, but no tokens and no spec.
+  const [overlap] =
+    spec.name === 'owner-lock' && tokensIn(history).length === 0
+      ? mutualExclusion(spec).check(history, unlimited).anomalies
+      : [];
+  if (overlap)
+    yield {
+      choice: `${overlap.explanation}; this is invalid for a lock but valid for a semaphore; if it is a lock, pass --spec owner-lock`,
+    };
+  const client = recording.mapped?.mapping.columns.process;
+  const isDenied = (row: number): boolean => history.operations.output[row] === falseId;
+  if (
+    spec.name === 'lock' &&
+    client !== undefined &&
+    distinct(history, 'release', 'input', isDenied).includes(nullId)
+  )
+    yield {
+      choice: `release returned false while the lock was held; if only the holder may release it, pass --columns value=${client}`,
+      apply: remapped(input, { columns: { value: client } }),
+    };
+}
+
+/** Whether there are as many successful releases as acquires. */
+function isBalanced({ operations: { f, outcome, output }, events }: History): boolean {
+  const done = f.filter((_, row) => outcome[row] === okOutcome && output[row] !== falseId);
+  return done.length === 2 * done.filter((id) => id === events.fNames.find('acquire')).length;
+}
+
+/** The distinct responses to acquires that could be fencing tokens. */
+function tokensIn(history: History): number[] {
+  const { input, output, outcome } = history.operations;
+  return distinct(
+    history,
+    'acquire',
+    'output',
+    (row) => outcome[row] === okOutcome && output[row] !== input[row],
+  ).filter((id) => tokenOf(history.events.values.get(id)) !== undefined);
+}

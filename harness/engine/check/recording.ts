@@ -1,0 +1,105 @@
+/** A history as it was read from a file, with what is known about its origin. No spec has been applied to it yet. */
+import { dirname } from 'node:path';
+import { choose } from '../../contract/choice.ts';
+import { UsageError } from '../../contract/exit.ts';
+import type { Problem } from '../../contract/results.ts';
+import type { History } from '../../history/columns/history.ts';
+import { nullId } from '../../history/columns/interner.ts';
+import { okOutcome } from '../../history/columns/operations.ts';
+import { withBytesOf, type OnBytes } from '../../history/formats/fileBytes.ts';
+import type { HistoryFormat } from '../../history/formats/format.ts';
+import {
+  historyFormats,
+  readHistoryFile,
+  recognisedFormat,
+  type WholeRead,
+} from '../../history/formats/index.ts';
+import { inferMapping } from '../../history/tables/infer.ts';
+import type { MappedTable } from '../../history/tables/mapping.ts';
+import { Table } from '../../history/tables/table.ts';
+import { isRead, possibleOutput } from '../../history/tables/unmapped.ts';
+import { readProblem } from '../../run/runFolder.ts';
+import { locate } from './locate.ts';
+import type { InputOptions } from './options.ts';
+import { runOf, type StoredRun } from './storedRun.ts';
+
+export interface Source {
+  /** As the caller gave it. */
+  readonly path: string;
+  /** The history file, which differs from `path` for a folder. */
+  readonly file: string;
+  readonly format: HistoryFormat;
+  /** Set for the history of an Ordeal run. */
+  readonly run?: StoredRun | undefined;
+  /** Why the run's program could not be tested. */
+  readonly problem?: Problem | undefined;
+  readonly onBytes?: OnBytes | undefined;
+}
+
+export interface Recording extends WholeRead {
+  readonly source: Source;
+}
+
+/** Finds the history in a file or folder, and its format. Throws UsageError. */
+export function sourceAt(path: string, formatName: string, onBytes?: OnBytes): Source {
+  const { file, config } = locate(path);
+  const format =
+    formatName === 'auto' ? recognisedFormat(file) : choose('format', historyFormats, formatName);
+  return {
+    path,
+    file,
+    format,
+    onBytes,
+    ...(config && { run: runOf(config), problem: readProblem(dirname(file)) }),
+  };
+}
+
+/** Throws UsageError if the file is malformed. */
+export function readRecording(source: Source, { reading, mapping, sort }: InputOptions): Recording {
+  const { file, format, run, onBytes } = source;
+  const recording = { ...readHistoryFile(file, format, reading, { mapping, sort, onBytes }), source };
+  // If the results are in an ignored column, every read would seem to have returned null.
+  const read =
+    run === undefined && mapping.columns?.output === undefined && readWithoutResults(recording.history);
+  const table = read ? tableOf(recording, Infinity) : undefined;
+  const column = table && possibleOutput(table);
+  if (column === undefined) return recording;
+  throw new UsageError(
+    `${file}: no ${read} has a result; if it is in '${column}', pass --columns output=${column}; otherwise remove that column`,
+  );
+}
+
+/** The name of the first read, if every read returned null. */
+function readWithoutResults({
+  operations: { f, outcome, output },
+  events: { fNames },
+}: History): string | undefined {
+  const reads = Array.from({ length: fNames.size }, (_, id) => isRead(fNames.get(id)));
+  const isOkRead = (id: number, row: number): boolean => reads[id] === true && outcome[row] === okOutcome;
+  const first = f.some((id, row) => isOkRead(id, row) && output[row] !== nullId)
+    ? undefined
+    : f.find(isOkRead);
+  return first === undefined ? undefined : fNames.get(first);
+}
+
+/** The columns of a file. Events in Ordeal's own format bypass tables, so their first rows are read again. */
+export function tableOf(
+  { mapped, source: { file, format } }: Recording,
+  rowsMax = 1000,
+): MappedTable | undefined {
+  const { rows } = format;
+  if (mapped !== undefined || rows === undefined) return mapped;
+  return unlessRejected(() =>
+    withBytesOf(file, (bytes) => inferMapping(Table.of(file, rows(file, bytes), rowsMax), {}, false)),
+  );
+}
+
+/** Undefined if the file cannot be read this way. */
+export function unlessRejected<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,40 @@
+/** The workload and claim of the run that recorded a history. */
+import { modelNamed } from '../../../nodes/index.ts';
+import type { Claim, Guarantee } from '../../../nodes/kernel/model.ts';
+import { workloadNamed } from '../../../workloads/index.ts';
+import type { RunConfig } from '../../contract/config.ts';
+import { directedTestNamed, expecting } from '../../directed/index.ts';
+import type { Workload } from '../../generator/workload.ts';
+import { modelOf } from '../../targets/submission/asModel.ts';
+
+export interface StoredRun {
+  readonly model: string;
+  readonly workload: Workload;
+  readonly claim: Claim;
+  /** The level that the run checked instead of the claim. */
+  readonly guarantee: Guarantee | null;
+}
+
+/** Undefined if the model or workload is not registered. */
+export function runOf({
+  model: name,
+  submission,
+  system,
+  maelstrom,
+  options,
+  workload,
+  guarantee,
+  test,
+}: RunConfig): StoredRun | undefined {
+  const registered = workloadNamed(workload);
+  if (registered === undefined) return undefined;
+  const described = system ?? maelstrom;
+  if (described !== undefined)
+    return { model: name, workload: registered, claim: described.claim, guarantee };
+  const base = modelNamed(name);
+  if (base === undefined) return undefined;
+  const model = submission === undefined ? base : modelOf(submission.manifest, base);
+  const directed = directedTestNamed(test ?? '');
+  const checked = directed === undefined ? registered : expecting(registered, directed);
+  return { model: name, workload: checked, claim: model.claim(options), guarantee };
+}

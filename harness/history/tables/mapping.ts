@@ -1,0 +1,54 @@
+/** How a file is read, as one value (contract/schemas/mapping.schema.json). Whatever it leaves out is inferred. */
+import type { Json } from '../../../nodes/kernel/wire.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { schemaProblems } from '../../contract/schemas/validate.ts';
+import type { Columns } from './roles.ts';
+import type { Status } from './statuses.ts';
+import type { Table } from './table.ts';
+import type { TimeUnit } from './times.ts';
+
+export interface Mapping {
+  /** The column for each role. `key` may join several, as in `table+id`. */
+  readonly columns?: Columns;
+  /** The spec's name for each operation in the file. */
+  readonly operations?: Readonly<Record<string, string>>;
+  /** The meaning of each value in the status column. */
+  readonly statuses?: Readonly<Record<string, Status>>;
+  /** Values that stand for null. */
+  readonly nulls?: readonly Json[];
+  /** The unit of times that have none in their cells or in their column's name. */
+  readonly timeUnit?: TimeUnit;
+  /** The initial state of every key. */
+  readonly initial?: Json;
+  readonly spec?: string;
+}
+
+/** A table with everything decided that is needed to read its rows. */
+export interface MappedTable {
+  readonly table: Table;
+  readonly mapping: Mapping & Required<Pick<Mapping, 'columns' | 'operations' | 'statuses' | 'nulls'>>;
+}
+
+/** Throws UsageError unless the value matches the schema. */
+export function validMapping(value: unknown): Mapping {
+  const problems = schemaProblems('mapping', value);
+  if (problems.length > 0) throw new UsageError(`invalid mapping: ${problems.join('; ')}`);
+  return value as Mapping;
+}
+
+/** A mapping with some of its fields, and of its columns, replaced. */
+export function overridden(mapping: Mapping, changes: Mapping): Mapping {
+  const columns = changes.columns && { ...mapping.columns, ...changes.columns };
+  return { ...mapping, ...changes, ...(columns && { columns }) };
+}
+
+/** Whether a mapping has fields that only apply to tables. */
+export function describesTable({ columns, statuses, timeUnit }: Mapping = {}): boolean {
+  return (columns ?? statuses ?? timeUnit) !== undefined;
+}
+
+/** The named columns that have no role. */
+export function ignoredColumns({ table, mapping: { columns } }: MappedTable): string[] {
+  const used = new Set(['', ...Object.values(columns), ...(columns.key?.split('+') ?? [])]);
+  return table.names.filter((name) => !used.has(name));
+}

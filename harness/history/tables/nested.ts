@@ -1,0 +1,49 @@
+/**
+ * Flattens JSON objects into rows. Porcupine's operations nest their input and output, and transactions list their
+ * statements:
+ *
+ *     {"client_id":1,"input":{"op":"get","key":"x"},"output":{"value":"a"},"call":3,"return":4}
+ *     {"session":1,"ops":[{"op":"write","key":"x","value":1},{"op":"read","key":"y","value":null}]}
+ */
+import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { isTransaction, transactionF, withMicros } from '../formats/transactions.ts';
+import { rolesIn } from './roles.ts';
+
+const requestNames = ['request', 'op', 'operation'];
+const listNames = ['ops', 'operations', 'events', 'statements', 'actions'];
+
+const field = (object: JsonObject, name = ''): Json => object[name] ?? null;
+
+/** Returns the same object if nothing in it is nested. */
+export function flattened(row: JsonObject): JsonObject {
+  const list = listNames.find((name) => isTransaction(withMicros(field(row, name))));
+  if (list !== undefined) {
+    const { [list]: statements = null, ...others } = row;
+    return { ...others, operation: transactionF, value: withMicros(statements) };
+  }
+  const { f, value = '', output = '' } = rolesIn(row);
+  const request = [value, ...requestNames].find((name) => {
+    const nested = row[name];
+    return isObject(nested) && rolesIn(nested).f !== undefined;
+  });
+  const { [request ?? '']: input, [output]: response = null, ...others } = row;
+  if (!isObject(input) || (f !== undefined && f !== request)) return row;
+  const inner = rolesIn(input);
+  const call = {
+    operation: field(input, inner.f),
+    key: field(input, inner.key),
+    input: field(input, inner.value),
+  };
+  if (!isObject(response)) return { ...others, ...call, output: response };
+  const outer = rolesIn(response);
+  const ending = Object.entries({
+    status: field(response, outer.status),
+    error: field(response, outer.error),
+  });
+  return {
+    ...Object.fromEntries(ending.filter(([, cell]) => cell !== null)),
+    ...others,
+    ...call,
+    output: field(response, outer.value ?? outer.output),
+  };
+}

@@ -1,0 +1,77 @@
+/** A table in memory, stored by column. CSV rows and JSON objects both become one before they are interpreted. */
+import type { Json, JsonObject } from '../../../nodes/kernel/wire.ts';
+import { HistoryFileError } from '../historyWriter.ts';
+
+export interface Row {
+  /** From 1. */
+  readonly line: number;
+  readonly fields: JsonObject;
+}
+
+/** A cell is undefined where a JSON object lacks the field. */
+type Column = (Json | undefined)[];
+
+export class Table {
+  /** For messages. */
+  readonly file: string;
+  readonly lines: readonly number[];
+  private readonly columns: ReadonlyMap<string, Column>;
+
+  private constructor(file: string, lines: readonly number[], columns: ReadonlyMap<string, Column>) {
+    this.file = file;
+    this.lines = lines;
+    this.columns = columns;
+  }
+
+  static of(file: string, rows: Iterable<Row>, rowsMax = Infinity): Table {
+    const lines: number[] = [];
+    const columns = new Map<string, Column>();
+    for (const { line, fields } of rows) {
+      for (const name of Object.keys(fields)) {
+        let column = columns.get(name);
+        if (column === undefined) columns.set(name, (column = []));
+        column[lines.length] = fields[name];
+      }
+      if (lines.push(line) === rowsMax) break;
+    }
+    return new Table(file, lines, columns);
+  }
+
+  get length(): number {
+    return this.lines.length;
+  }
+
+  get names(): string[] {
+    return [...this.columns.keys()];
+  }
+
+  has(name: string | undefined, row: number): boolean {
+    return name !== undefined && this.columns.get(name)?.[row] !== undefined;
+  }
+
+  /** Null for a missing column or field. */
+  cell(name: string | undefined, row: number): Json {
+    return name === undefined ? null : (this.columns.get(name)?.[row] ?? null);
+  }
+
+  /** The cells of a column that are not null. */
+  values(name: string | undefined): Json[] {
+    const column = name === undefined ? undefined : this.columns.get(name);
+    return column?.filter((cell) => cell !== undefined && cell !== null) ?? [];
+  }
+
+  fields(row: number): JsonObject {
+    const present = this.names.filter((name) => this.has(name, row));
+    return Object.fromEntries(present.map((name) => [name, this.cell(name, row)]));
+  }
+
+  /** The same table with one column added or replaced. */
+  with(name: string, cellOf: (row: number) => Json): Table {
+    const column = this.lines.map((_, row) => cellOf(row));
+    return new Table(this.file, this.lines, new Map(this.columns).set(name, column));
+  }
+
+  reject(row: number, problem: string): never {
+    throw new HistoryFileError(this.file, this.lines[row] ?? 1, problem);
+  }
+}
