@@ -46,6 +46,18 @@ const relatives: readonly Relative[] = [
 export function* relatedSpecs(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const { history, spec, options, recording } = input;
   if (options.mapping.spec !== undefined) return;
+  const client = recording.mapped?.mapping.columns.process;
+  const isDenied = (row: number): boolean => history.operations.output[row] === falseId;
+  if (
+    !valid &&
+    spec.name === 'lock' &&
+    client !== undefined &&
+    distinct(history, 'release', 'input', isDenied).includes(nullId)
+  )
+    yield {
+      choice: `release returned false while the lock was held; if only the holder may release it, pass --columns value=${client}`,
+      apply: remapped(input, { columns: { value: client } }),
+    };
   for (const { of, spec: other, isPlausible = () => !valid } of relatives) {
     if (of !== spec.name || !isPlausible(input, valid)) continue;
     const [rejecting, accepting] = valid ? [other, of] : [of, other];
@@ -63,17 +75,6 @@ export function* relatedSpecs(input: CheckInput, valid: boolean): Iterable<Alter
   if (overlap)
     yield {
       choice: `${overlap.explanation}; this is invalid for a lock but valid for a semaphore; if it is a lock, pass --spec owner-lock`,
-    };
-  const client = recording.mapped?.mapping.columns.process;
-  const isDenied = (row: number): boolean => history.operations.output[row] === falseId;
-  if (
-    spec.name === 'lock' &&
-    client !== undefined &&
-    distinct(history, 'release', 'input', isDenied).includes(nullId)
-  )
-    yield {
-      choice: `release returned false while the lock was held; if only the holder may release it, pass --columns value=${client}`,
-      apply: remapped(input, { columns: { value: client } }),
     };
 }
 
