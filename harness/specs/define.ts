@@ -21,6 +21,7 @@ import { messageOf } from '../contract/exit.ts';
 import { unknownOption } from '../contract/optionNames.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { FrozenJson } from './frozenJson.ts';
+import { rejectVerdictAsState } from './porcupineStep.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
 export interface SpecDefinition<S extends Json> {
@@ -57,6 +58,7 @@ export function defineSpec<S extends Json>(definition: SpecDefinition<S>): Seque
   if (problems.length > 0) throw new TypeError(`invalid spec: ${problems.join('; ')}`);
   const { name, meaning = name, init, observers = [], byKey = true, operations = [] } = definition;
   const frozen = new FrozenJson();
+  let firstState: Json = null;
   return {
     name,
     meaning,
@@ -65,13 +67,18 @@ export function defineSpec<S extends Json>(definition: SpecDefinition<S>): Seque
     byKey,
     init(initial) {
       const first = typeof init === 'function' ? init(initial) : init;
+      firstState = first;
       return frozen.of(first, 'the initial state');
     },
     step(state, input, output) {
       frozen.of(input.value, 'the input');
       if (output !== 'unknown') frozen.of(output.value, 'the output');
       const after = untouched(() => definition.step(state, input, output));
-      return after === 'inconsistent' ? after : frozen.of(after, 'the state returned by step');
+      if (after === 'inconsistent') return after;
+      const next = frozen.of(after, 'the state returned by step');
+      const isObserver = observers.includes(input.f);
+      rejectVerdictAsState(next, { initial: firstState, state, input, output, isObserver });
+      return next;
     },
     nameOf: (state) => definition.nameOf?.(state) ?? nameOfValue(state),
     describe: definition.describeOperation ? guarded(definition.describeOperation) : describeOperation,
