@@ -2,6 +2,7 @@
 import { bank, overdraftBank } from './bank.ts';
 import { boundedCounter, counter, summingCounter } from './counter.ts';
 import { echo } from './echo.ts';
+import { etcd } from './etcd.ts';
 import { fencedLock } from './fencedLock.ts';
 import { inventory } from './inventory.ts';
 import { append, kv } from './kv.ts';
@@ -52,6 +53,7 @@ export const specs: readonly SequentialSpec[] = [
   uniqueIds,
   echo,
   leader,
+  etcd,
   listAppend,
   rwRegister,
   longForkStore,

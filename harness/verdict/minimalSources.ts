@@ -3,14 +3,14 @@
  * are compared, nothing is known of the object but which of its operations only look; what several may have left came
  * from any of them. A sum came from all that was added until it was read.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
 import { idsOf } from '../checkers/objects/rows.ts';
 import type { History } from '../history/columns/history.ts';
 import { falseId, trueId } from '../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';
 
-/** Operations that move a sum, which reads answer. */
-const amounts: readonly string[] = ['add', 'restock', 'sell'];
+/** Operations that move a sum, which reads return. etcd's revision is one. */
+const amounts: readonly string[] = ['add', 'restock', 'sell', 'transact', 'grant', 'revoke'];
 
 export interface Sources {
   readonly observers: readonly string[];
@@ -93,7 +93,9 @@ class Index {
     const all = this.terms.get(key[row] ?? 0);
     if (all === undefined || outcome[row] !== okOutcome) return undefined;
     const isSale = f[row] === events.fNames.find('sell') && output[row] !== falseId;
-    const isSum = output[row] !== input[row] && typeof events.values.get(output[row] ?? 0) === 'number';
+    const response = events.values.get(output[row] ?? 0);
+    const isSum =
+      output[row] !== input[row] && typeof (fieldsOf(response)['revision'] ?? response) === 'number';
     if (!isSale && !isSum) return undefined;
     return all.filter((term) => (start[term] ?? 0) < (end[row] ?? 0));
   }

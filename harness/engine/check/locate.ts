@@ -3,6 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { clientFilesIn } from '../../history/formats/etcdReport.ts';
 import { standardInput } from '../../history/formats/fileBytes.ts';
 import { readConfig } from '../../run/runFolder.ts';
 
@@ -26,7 +27,7 @@ function historyIn(folder: string): string {
   const candidates = [folder, join(folder, 'latest')].flatMap((place) =>
     historyNames.map((name) => join(place, name)),
   );
-  const file = candidates.find((candidate) => existsSync(candidate));
+  const file = candidates.find((candidate) => existsSync(candidate)) ?? clientFilesIn(folder)[0];
   if (file !== undefined) return file;
   throw new UsageError(`${folder} is not a run folder: it has no history.jsonl, history.edn or history.txt`);
 }

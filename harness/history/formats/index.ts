@@ -7,6 +7,7 @@ import { History } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import { csv } from './csv.ts';
 import { edn } from './edn.ts';
+import { etcdReport } from './etcdReport.ts';
 import { headOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { splitKeys } from './independentKeys.ts';
@@ -27,6 +28,7 @@ import type { Mapping } from '../tables/mapping.ts';
 /** Where a file looks like several of them, the first one is taken. */
 export const historyFormats: readonly HistoryFormat[] = [
   sessions,
+  etcdReport,
   json,
   jsonl,
   jsonLog,

@@ -4,9 +4,11 @@
  *
  *     w(1,5,0,7)                       Plume, PolySI, IsoVista, AWDIT: key, value, session, transaction (-1: it was aborted)
  *     w 1 5                            AWDIT's tests: key, value; ---- between transactions, ==== between sessions
- *     [[{"events": [{"write": true, "variable": 1, "value": 5, "success": true}], "success": true}]]      DBCop
+ *     [[{"events": [{"Write": {"variable": 1, "version": 5}}], "committed": true}]]     DBCop; or ["w", 1, 5] for an event
+ *     [[{"events": [{"write": true, "variable": 1, "value": 5, "success": true}], "success": true}]]     older DBCop
+ *     [x:=1 y==2 z==?]                 DBCop's text; ! after an aborted transaction, --- between sessions
  */
-import { fieldsOf, isObject, type Json } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf, isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import { exactNumber, parseExactly } from '../../contract/exactJson.ts';
 import type { OpType } from '../../contract/event.ts';
 import { messageOf } from '../../contract/exit.ts';
@@ -47,6 +49,11 @@ class Transactions {
     return this.micros.push([]) - 1;
   }
 
+  /** An aborted transaction has no place in the order of its session. */
+  beginAborted(line: number): number {
+    return this.begin(`aborted ${this.micros.length}`, 'fail', line);
+  }
+
   add(transaction: number, f: 'r' | 'w', key: Json, value: Json): void {
     this.micros[transaction]?.push([f, key, value]);
     if (f === 'w') this.written.add(JSON.stringify([key, value]));
@@ -79,7 +86,7 @@ class Transactions {
   }
 }
 
-/** Reads any of the three forms; `file` is for messages. O(bytes). */
+/** Reads any of these forms; `file` is for messages. O(bytes). */
 export function readSessions(file: string, source: ByteSource): HistoryRead {
   const refuse = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
@@ -89,7 +96,8 @@ export function readSessions(file: string, source: ByteSource): HistoryRead {
   let read: ((line: Line) => void) | undefined;
   for (const line of lines) {
     const text = line.text.trim();
-    if (text === '') continue;
+    if (text === '' || text.startsWith('//')) continue;
+    if (read === undefined && bracketed.test(text)) read = brackets(transactions, refuse);
     if (read === undefined && /^[[{]/.test(text)) {
       readJsonSessions(transactions, [line, ...lines], refuse);
       break;
@@ -140,7 +148,34 @@ function blocks(transactions: Transactions, refuse: RefuseAt): (line: Line) => v
   };
 }
 
-const example = '[[{"events":[{"write":true,"variable":1,"value":5,"success":true}],"success":true}]]';
+const bracketed = /^\[\s*\w+(?::=|==)/;
+
+/** `[x:=1 y==2] [z==?]!`, with dashes between sessions. */
+function brackets(transactions: Transactions, refuse: RefuseAt): (line: Line) => void {
+  let session = 0;
+  return ({ text, number }) => {
+    if (/^-+$/.test(text)) return void session++;
+    const reject = (found: string): never =>
+      refuse(number, `expected transactions like [x:=1 y==2], found '${found.slice(0, 60)}'`);
+    const rest = text.replace(/\[([^[\]]*)\](!?)\s*/g, (_, events: string, abort: string) => {
+      const transaction =
+        abort === '' ? transactions.begin(String(session), 'ok', number) : transactions.beginAborted(number);
+      for (const event of events.trim().split(/\s+/)) {
+        const [, key = '', operator, value] = /^(\w+)(?:(:=|==)(\d+)|==\?)$/.exec(event) ?? reject(event);
+        transactions.add(
+          transaction,
+          operator === ':=' ? 'w' : 'r',
+          key,
+          value === undefined ? null : exactNumber(value),
+        );
+      }
+      return '';
+    });
+    if (rest !== '') reject(rest);
+  };
+}
+
+const example = '[[{"events":[{"Write":{"variable":1,"version":5}}],"committed":true}]]';
 
 /** Sessions in one list, or in the `data` of an object, or one a line. */
 function readJsonSessions(transactions: Transactions, lines: readonly Line[], refuse: RefuseAt): void {
@@ -183,19 +218,35 @@ function addJson(
   line: number,
   refuse: (problem: string) => never,
 ): void {
-  const { events, success = true } = fieldsOf(given);
+  const { events, committed = true, success = committed } = fieldsOf(given);
   if (!Array.isArray(events)) return refuse(`found ${JSON.stringify(given).slice(0, 80)}`);
-  const transaction = transactions.begin(
-    success === false ? `aborted ${session} ${JSON.stringify(given)}` : session,
-    success === false ? 'fail' : 'ok',
-    line,
-  );
+  const transaction =
+    success === false ? transactions.beginAborted(line) : transactions.begin(session, 'ok', line);
   for (const event of events as readonly Json[]) {
-    const { write, variable, key = variable ?? null, value = null, success: isDone = true } = fieldsOf(event);
+    const {
+      write,
+      variable,
+      key = variable ?? null,
+      value = null,
+      success: isDone = true,
+    } = eventFields(event);
     if (typeof write !== 'boolean') return refuse(`found ${JSON.stringify(event).slice(0, 80)}`);
     // A read that failed saw nothing, and what failed inside of what was committed is not there.
     if (isDone !== false || success === false) transactions.add(transaction, write ? 'w' : 'r', key, value);
   }
+}
+
+/** An event in the form of older DBCop releases. */
+function eventFields(event: Json): JsonObject {
+  if (Array.isArray(event)) {
+    const [f, variable = null, value = null] = event as readonly Json[];
+    return f === 'r' || f === 'w' ? { write: f === 'w', variable, value } : {};
+  }
+  const { Read: read, Write: write } = fieldsOf(event);
+  const tagged = read ?? write;
+  if (tagged === undefined) return fieldsOf(event);
+  const { variable = null, version = null } = fieldsOf(tagged);
+  return { write: read === undefined, variable, value: version };
 }
 
 function isJson(text: string): boolean {
@@ -207,12 +258,17 @@ function isJson(text: string): boolean {
   }
 }
 
+/** Tuples are also the events of other formats, which have no list of sessions around their transactions. */
+const dbcopEvents =
+  /"events"\s*:\s*\[\s*\{(?:[^}]*"write"\s*:|\s*"(?:Read|Write)"\s*:\s*\{)|\[\s*\[\s*\{\s*(?:"committed"\s*:\s*\w+\s*,\s*)?"events"\s*:\s*\[\s*\[/;
+
 export const sessions: HistoryFormat = {
   name: 'sessions',
   meaning: 'transactions by session, from Plume, PolySI, IsoVista, AWDIT and DBCop: w(1,5,0,7)',
   readings: [{ of: 'operations', reading: usualReading }],
   recognises: (_, head) =>
     /^\s*[rw](?:\(\s*-?\d+\s*,|[ \t]+\d+[ \t]+\d+\s*$)/m.test(head.trimStart().split('\n', 1)[0] ?? '') ||
-    (/^\s*[[{]/.test(head) && /"events"\s*:\s*\[\s*\{[^}]*"write"\s*:/.test(head)),
+    (/^\s*[[{]/.test(head) && dbcopEvents.test(head)) ||
+    bracketed.test(head.replace(/^\s*\/\/.*$/gm, '').trimStart()),
   read: (file, onBytes) => withBytesOf(file, (source) => readSessions(file, source), onBytes),
 };

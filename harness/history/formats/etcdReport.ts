@@ -1,0 +1,181 @@
+/**
+ * The reports of etcd's robustness tests: `client-N/operations.json`, with one Porcupine operation after another. The
+ * files of all clients make one history for the `etcd` spec.
+ *
+ * Source: etcd's tests/robustness/report and tests/robustness/model.
+ */
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { fieldsOf, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { EtcdCondition, EtcdOperation } from '../../specs/etcd.ts';
+import { usualReading } from '../columns/events.ts';
+import { HistoryBuilder } from '../columns/history.ts';
+import { HistoryFileError } from '../historyWriter.ts';
+import { withPossibleRevisions } from './etcdRevisions.ts';
+import { withBytesOf, type OnBytes } from './fileBytes.ts';
+import type { HistoryFormat, HistoryRead } from './format.ts';
+import { objectsOfJson } from './jsonValues.ts';
+import { sortedByTime } from './orderOfTimes.ts';
+
+/** The operations files of the report in this folder; none if it is not a report. */
+export function clientFilesIn(folder: string): string[] {
+  return readdirSync(folder)
+    .filter((name) => /^client-\d+$/.test(name))
+    .sort()
+    .map((name) => join(folder, name, 'operations.json'))
+    .filter((file) => existsSync(file));
+}
+
+function readReport(file: string, onBytes?: OnBytes): HistoryRead {
+  const isOfReport =
+    basename(file) === 'operations.json' && /^client-\d+$/.test(basename(resolve(file, '..')));
+  const files = isOfReport ? clientFilesIn(join(dirname(file), '..')) : [file];
+  const builder = new HistoryBuilder();
+  const lines: number[] = [];
+  const warnings = isOfReport
+    ? [
+        `${file}: the operations of all ${files.length} clients were checked together; watches were not checked`,
+      ]
+    : [];
+  for (const each of files)
+    withBytesOf(
+      each,
+      (source) => {
+        for (const { line, fields } of objectsOfJson(each, source, warnings)) {
+          const problem = append(builder, fields);
+          if (problem !== undefined) throw new HistoryFileError(each, line, problem);
+          while (lines.length < builder.length) lines.push(line);
+        }
+      },
+      onBytes,
+    );
+  const { origin, history, looser, ...read } = sortedByTime(file, builder.build(), warnings);
+  return {
+    ...read,
+    history: withPossibleRevisions(history),
+    ...(looser && { looser: () => withPossibleRevisions(looser()) }),
+    startsEmpty: true,
+    lineOf: (index) => lines[origin[index] ?? 0] ?? 1,
+  };
+}
+
+/** Appends the two events of an operation, or returns what is wrong with it. */
+function append(builder: HistoryBuilder, operation: JsonObject): string | undefined {
+  const { ClientId: process, Call: call, Return: end } = operation;
+  const [input, output] = [fieldsOf(operation['Input']), fieldsOf(operation['Output'])];
+  // Neither changes a key or the revision.
+  if (input['Type'] === 'defragment' || input['Type'] === 'compact') return undefined;
+  const request = requestOf(input);
+  if (request === undefined)
+    return `expected an etcd request, found the type ${JSON.stringify(input['Type'] ?? null)}`;
+  const error = output['Error'] || output['ClientError'];
+  const isOpen = Boolean(error || output['Persisted'] || output['PartialResponse']);
+  // etcd sets the return time of some open operations to the largest integer.
+  const endNs = typeof end === 'number' ? end : isOpen ? call : undefined;
+  if (!Number.isSafeInteger(process) || typeof call !== 'number' || typeof endNs !== 'number' || endNs < call)
+    return 'expected ClientId, Call and Return to be numbers, and Return not to precede Call';
+  const event = { index: 0, process: process as number, ...request };
+  builder.append({ ...event, type: 'invoke', timeNs: call });
+  builder.append(
+    isOpen
+      ? { ...event, type: 'info', timeNs: endNs, ...(typeof error === 'string' && error !== '' && { error }) }
+      : { ...event, type: 'ok', timeNs: endNs, value: responseOf(input, output) },
+  );
+  return undefined;
+}
+
+const listOf = (value: Json | undefined): readonly JsonObject[] =>
+  Array.isArray(value) ? (value as readonly Json[]).map((each) => fieldsOf(each)) : [];
+
+/** Go writes the zero value for what is not set. */
+const withoutZeros = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
+  Object.fromEntries(
+    Object.entries(fields).filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value))),
+  ) as JsonObject;
+
+const keyOf = (key: Json | undefined): string => (typeof key === 'string' ? key : '');
+
+/** Long values are recorded as hashes. */
+function valueOf(recorded: Json | undefined): Json {
+  const { Value: value, Hash: hash } = fieldsOf(recorded);
+  return hash ? { hash } : value || null;
+}
+
+function requestOf(input: JsonObject): { readonly f: string; readonly value: Json } | undefined {
+  const {
+    Conditions: when,
+    OperationsOnSuccess: success,
+    OperationsOnFailure: failure,
+  } = fieldsOf(input['Txn']);
+  switch (input['Type']) {
+    case 'range':
+      return { f: 'range', value: rangeOf(input['Range']) };
+    case 'txn':
+      return {
+        f: 'transact',
+        value: withoutZeros({
+          when: listOf(when).map(conditionOf),
+          success: listOf(success).map(operationOf),
+          failure: listOf(failure).map(operationOf),
+        }),
+      };
+    case 'leaseGrant':
+      return { f: 'grant', value: fieldsOf(input['LeaseGrant'])['LeaseID'] ?? 0 };
+    case 'leaseRevoke':
+      return { f: 'revoke', value: fieldsOf(input['LeaseRevoke'])['LeaseID'] ?? 0 };
+    default:
+      return undefined;
+  }
+}
+
+function rangeOf(range: Json | undefined): { readonly key: string } {
+  const { Start: key, End: end, Limit: limit, Revision: revision, KeysOnly: keysOnly } = fieldsOf(range);
+  return { key: keyOf(key), ...withoutZeros({ end, limit, revision, keysOnly }) };
+}
+
+function conditionOf({
+  Key: key,
+  ExpectedRevision: revision,
+  ExpectedVersion: version,
+}: JsonObject): EtcdCondition {
+  return { key: keyOf(key), ...withoutZeros({ revision, version }) };
+}
+
+function operationOf({ Type: type, Range: range, Put: put, Delete: deleted }: JsonObject): EtcdOperation {
+  if (type === 'range-operation') return { get: rangeOf(range) };
+  if (type === 'delete-operation') return { delete: keyOf(fieldsOf(deleted)['Key']) };
+  const { Key: key, Value: value, LeaseID: lease } = fieldsOf(put);
+  return { put: { key: keyOf(key), value: valueOf(value), ...withoutZeros({ lease }) } };
+}
+
+function responseOf(
+  input: JsonObject,
+  { Range: range, Txn: txn, Revision: revision = null }: JsonObject,
+): Json {
+  if (input['Type'] === 'range') return { ...foundIn(fieldsOf(range)), revision };
+  if (input['Type'] !== 'txn') return { revision };
+  const { Failure: failed, Results: results } = fieldsOf(txn);
+  const operations = listOf(fieldsOf(input['Txn'])[failed ? 'OperationsOnFailure' : 'OperationsOnSuccess']);
+  const resultOf = (result: JsonObject, at: number): Json => {
+    const type = operations[at]?.['Type'];
+    if (type === 'range-operation') return foundIn(result);
+    return type === 'delete-operation' ? { deleted: result['Deleted'] ?? 0 } : null;
+  };
+  return { succeeded: !failed, results: listOf(results).map(resultOf), revision };
+}
+
+function foundIn({ KVs: kvs, Count: count = 0 }: JsonObject): JsonObject {
+  return {
+    kvs: listOf(kvs).map((kv) => [keyOf(kv['Key']), valueOf(kv['Value']), kv['ModRevision'] ?? 0]),
+    count,
+  };
+}
+
+export const etcdReport: HistoryFormat = {
+  name: 'etcd-report',
+  meaning: "a report of etcd's robustness tests, or one of its client-N/operations.json",
+  readings: [{ of: 'operations', reading: usualReading }],
+  recognises: (_, head) =>
+    /^\s*\{\s*"ClientId":\s*\d+,\s*"Input":\s*\{\s*"Type":\s*"\w+",\s*"(?:LeaseGrant|Range)":/.test(head),
+  read: readReport,
+};

@@ -1,0 +1,64 @@
+/**
+ * A run of etcd's tests leaves hundreds of writes with unknown outcomes, too many to search. But every revision is made
+ * by exactly one write, and responses usually show which. So each open write gets the list of revisions that it can have
+ * made. That removes no valid order: an open write that made no observed revision can be left out.
+ */
+import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
+import { sameValue } from '../../specs/describe.ts';
+import type { EtcdOperation } from '../../specs/etcd.ts';
+import { History } from '../columns/history.ts';
+import { okOutcome } from '../columns/operations.ts';
+
+const listOf = (value: Json | undefined): readonly Json[] =>
+  Array.isArray(value) ? (value as readonly Json[]) : [];
+
+const putsIn = (operations: Json | undefined): Extract<EtcdOperation, { put: unknown }>['put'][] =>
+  (listOf(operations) as readonly EtcdOperation[]).flatMap((each) => ('put' in each ? [each.put] : []));
+
+/** The same history, with `revisions` in the request of each open transaction. */
+export function withPossibleRevisions(history: History): History {
+  const { operations, events } = history;
+  const { values } = events;
+  /** By revision: the key that it wrote and the value, if one was read; null if an acknowledged write made it. */
+  const made = new Map<Json, readonly Json[] | null>();
+  /** By event: the highest revision in a response up to it. */
+  const latest = new Float64Array(events.length);
+  const transact = events.fNames.find('transact');
+  const open: number[] = [];
+  for (let row = 0; row < operations.length; row++) {
+    if (operations.outcome[row] !== okOutcome) {
+      if (operations.f[row] === transact) open.push(operations.start[row] ?? 0);
+      continue;
+    }
+    const request = fieldsOf(values.get(operations.input[row] ?? 0));
+    const response = fieldsOf(values.get(operations.output[row] ?? 0));
+    const { revision = 0, results, succeeded } = response;
+    latest[operations.end[row] ?? 0] = Number(revision);
+    const isChange =
+      putsIn(request[succeeded ? 'success' : 'failure']).some(({ lease }) => lease === undefined) ||
+      listOf(results).some((result) => fieldsOf(result)['deleted'] === 1);
+    if (isChange) made.set(revision, null);
+    for (const found of [response, ...listOf(results)])
+      for (const [key = null, value = null, modified = 0] of listOf(fieldsOf(found)['kvs']).map(listOf))
+        if (value !== null && !made.has(modified)) made.set(modified, [key, value]);
+  }
+  for (let event = 1; event < latest.length; event++)
+    latest[event] = Math.max(latest[event] ?? 0, latest[event - 1] ?? 0);
+  // No history of this length reaches a higher revision.
+  const last = Math.min(latest.at(-1) ?? 0, operations.length + 1);
+  const unacknowledged = Array.from({ length: last }, (_, at) => at + 1).filter(
+    (revision) => revision > 1 && made.get(revision) !== null,
+  );
+  const value = Int32Array.from(events.value);
+  for (const event of open) {
+    const request = fieldsOf(values.get(value[event] ?? 0));
+    const puts = [...putsIn(request['success']), ...putsIn(request['failure'])];
+    const revisions = unacknowledged.filter((revision) => {
+      if (revision <= (latest[event] ?? 0)) return false;
+      const seen = made.get(revision);
+      return !seen || puts.some((put) => put.key === seen[0] && sameValue(put.value, seen[1] ?? null));
+    });
+    value[event] = values.idOf({ ...request, revisions });
+  }
+  return new History({ ...events, value }, history.reading);
+}
