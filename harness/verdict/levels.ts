@@ -47,6 +47,8 @@ import {
   type VisibilityLevel,
 } from '../checkers/transactions/visibility/index.ts';
 import { partitioned } from '../history/partitioned.ts';
+import { linearizableFirst, remembered } from './linearizableFirst.ts';
+import { orReplayed } from './repeatedValues.ts';
 import { append } from '../specs/kv.ts';
 import { log } from '../specs/log.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
@@ -69,7 +71,7 @@ interface Level {
 const levels: Readonly<Record<Guarantee, Level>> = {
   linearizable: {
     implies: ['regular', 'sequential', 'convergence', 'mutual-exclusion', 'never-oversold'],
-    checker: ofOneObject((subject) => fromItsStart((spec) => linearizable(spec, startOf(subject)), subject)),
+    checker: ofOneObject(linearizableOf),
   },
   'strict-serializable': {
     implies: ['strong-session-serializable', 'strong-snapshot-isolation', 'linearizable'],
@@ -153,8 +155,14 @@ export function strongest(held: readonly Guarantee[]): Guarantee[] {
 /** The checker of a level for histories of this spec, or null when the level says nothing about them. */
 export function checkerOf(level: Guarantee, subject: Subject): Checker | null {
   const { spec, initial } = subject;
-  if (spec.name !== append.name || !isListLevel(level))
-    return byPartition(levels[level].checker(subject), spec);
+  if (spec.name !== append.name || !isListLevel(level)) {
+    const checker = levels[level].checker(subject);
+    const isCostly = checker !== null && costly.has(level);
+    return byPartition(
+      isCostly ? linearizableFirst(checker, linearizableOf(subject), subject) : checker,
+      spec,
+    );
+  }
   const ofLists = fromNothing(listLevel(level), initial);
   return level === 'sequential' ? elseSearched(ofLists, sequential(spec, startOf(subject))) : ofLists;
 }
@@ -164,6 +172,9 @@ function byPartition(checker: Checker | null, spec: SequentialSpec): Checker | n
   if (checker === null || spec.partition === undefined) return checker;
   return { ...checker, check: (history, budget) => checker.check(partitioned(history, spec), budget) };
 }
+
+/** The levels that linearizability implies and that can take much longer to decide. */
+const costly: ReadonlySet<Guarantee> = new Set(['sequential', 'cm', 'pram', 'ccv', 'cc']);
 
 /** Names of specs whose units can be sold, and of those that are held by one at a time. */
 const counted: ReadonlySet<string> = new Set(['inventory', 'bounded-counter']);
@@ -179,17 +190,26 @@ function holdsTransactions({ operations }: SequentialSpec): boolean {
   return operations.length > 0 && operations.every(({ f }) => f === 'txn');
 }
 
+function linearizableOf(subject: Subject): Checker {
+  return remembered(
+    fromItsStart((spec) => linearizable(spec, startOf(subject)), subject),
+    subject,
+  );
+}
+
 /** A level that says nothing about transactions over several objects. */
 function ofOneObject(make: (subject: Subject) => Checker): Level['checker'] {
   return (subject) => (holdsTransactions(subject.spec) ? null : make(subject));
 }
 
 function ofTransactions(level: IsolationLevel & Guarantee): Level['checker'] {
-  return ({ spec, initial }) => (isTransactional(spec) ? fromNothing(isolation(level, spec), initial) : null);
+  return ({ spec, initial }) =>
+    isTransactional(spec) ? fromNothing(orReplayed(isolation(level, spec), spec), initial) : null;
 }
 
 function ofVisibility(level: VisibilityLevel): Level['checker'] {
-  return ({ spec, initial }) => (hasVisibility(spec) ? fromNothing(visibility(level, spec), initial) : null);
+  return ({ spec, initial }) =>
+    hasVisibility(spec) ? fromNothing(orReplayed(visibility(level, spec), spec), initial) : null;
 }
 
 function ofCauses(level: CausalLevel): Level['checker'] {
@@ -243,7 +263,8 @@ function elseSearched(quick: Checker, search: Checker): Checker {
  */
 function strictSerializable(subject: Subject): Checker | null {
   const { spec, initial } = subject;
-  if (holdsTransactions(spec)) return fromNothing(isolation('strict-serializable', spec), initial);
+  if (holdsTransactions(spec))
+    return fromNothing(orReplayed(isolation('strict-serializable', spec), spec), initial);
   const checker = levels.linearizable.checker(subject);
   return checker && { ...checker, name: 'strict-serializable', sameAs: 'linearizable' };
 }

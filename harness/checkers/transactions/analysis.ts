@@ -17,6 +17,8 @@ export interface Analysis {
   readonly txns: Transactions;
   /** Why something was left out: then what is left may hold a level that the whole does not. */
   readonly doubt: string | undefined;
+  /** How many writes repeat an earlier value of their key, or its initial value. */
+  readonly repeatedValues: number;
   /** Everything that is wrong without a cycle. */
   readonly findings: Findings;
   readonly graph: Graph;
@@ -53,7 +55,7 @@ function analyse(history: History, dialect: Dialect, budget: Budget): Analysis {
   spend();
   const writersOfAll = new Writers(all);
   spend();
-  const { doubt } = writersOfAll;
+  const { doubt, repeatedValues } = writersOfAll;
   const txns = doubt === undefined ? all : without(all, (micro) => writersOfAll.isLeftOut(micro));
   const writers = doubt === undefined ? writersOfAll : new Writers(txns);
   const findings = new Findings();
@@ -63,7 +65,7 @@ function analyse(history: History, dialect: Dialect, budget: Budget): Analysis {
   spend();
   const graph = graphOf(found.edges, txns.length);
   spend();
-  return { txns, doubt, findings, graph, order: orderOf(txns), describer, found };
+  return { txns, doubt, repeatedValues, findings, graph, order: orderOf(txns), describer, found };
 }
 
 /** What more an assumption about keys tells: transactions and their reads are the same, and their writers. */

@@ -39,9 +39,9 @@ export function judge(
   return orUndecided(() => {
     const analysis = analysisOf(history, dialect, budget);
     const verdict = verdictOn(analysis);
-    const { doubt } = analysis;
+    const { doubt, repeatedValues } = analysis;
     return verdict.valid === true && doubt !== undefined
-      ? { ...undecided(doubt), stats: verdict.stats }
+      ? { ...undecided(doubt), stats: { ...verdict.stats, repeatedValues } }
       : verdict;
   });
 }

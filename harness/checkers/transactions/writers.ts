@@ -17,6 +17,7 @@ export class Writers {
   private readonly doubtfulKeys = new Set<number>();
   /** An example of that, in a sentence; undefined when every element has one writer. */
   doubt: string | undefined;
+  repeatedValues = 0;
 
   /** O(micro-operations). */
   constructor(txns: Transactions) {
@@ -44,6 +45,7 @@ export class Writers {
       const isNothing = token[micro] === nothing;
       if (!failed && (known >= 0 || isNothing)) {
         this.isDoubtful[slot] = 1;
+        this.repeatedValues++;
         this.doubtfulKeys.add(key[micro] ?? 0);
         this.doubt ??= isNothing ? this.writtenNothing(micro) : this.writtenTwice(known, micro);
       }

@@ -3,6 +3,7 @@ import type { History } from '../../../history/columns/history.ts';
 import type { BenchCase } from './benchCase.ts';
 import { causalHistory } from './causalHistory.ts';
 import { withCorruptedRead } from './corruptRead.ts';
+import { idHistory } from './idHistory.ts';
 import { judged } from './judging.ts';
 import { listAppendHistory } from './listAppendHistory.ts';
 import { plantedCycles } from './plantedCycles.ts';
@@ -10,6 +11,7 @@ import { readLines, writeLines } from './reading.ts';
 import { recordedLogs } from './recordedLogs.ts';
 import { registerHistory } from './registerHistory.ts';
 import { registerTransactions } from './registerTransactions.ts';
+import { untimedTransactions } from './untimedTransactions.ts';
 
 const seed = 1;
 const million = 1_000_000;
@@ -141,6 +143,33 @@ const blindWrites: readonly BenchCase[] = (['uniform', 'zipf'] as const).flatMap
   })),
 );
 
+/** A weaker level should take about as long as a stronger one that holds. */
+const weakerLevels: readonly BenchCase[] = [
+  ...(['strong-session-serializable', 'serializable', 'snapshot-isolation'] as const).map((level) => ({
+    name: `untimed-5k-${level}`,
+    meaning: `${level}, 5,000 transactions with blind writes, stored by session`,
+    aimMs: 1000,
+    prepare: () => judged(level, 'rw-register', untimedTransactions(5000, seed), 'valid'),
+  })),
+  {
+    name: 'sequential-100k',
+    meaning: 'sequential consistency, 100,000 linearizable operations, 100 clients',
+    aimMs: 200,
+    prepare: () => {
+      const history = registerHistory({ operations: 100_000, clients: 100, keys: 100, seed });
+      return judged('sequential', 'register', history, 'valid');
+    },
+  },
+];
+
+const ids: BenchCase = {
+  name: 'ids-25k',
+  meaning: '25,000 unique ids',
+  aimMs: 100,
+  prepare: () =>
+    judged('linearizable', 'unique-ids', idHistory({ operations: 25_000, clients: 10, seed }), 'valid'),
+};
+
 const reading: BenchCase = {
   name: 'reading-1m',
   meaning: 'reading 1,000,000 lines of history.jsonl',
@@ -156,6 +185,8 @@ export const benchCases: readonly BenchCase[] = [
   ...causal,
   ...listAppend,
   ...blindWrites,
+  ...weakerLevels,
+  ids,
   reading,
 ];
 

@@ -2,12 +2,12 @@
  * Decides whether transactions have an order that keeps what a level promises. NP-complete (Papadimitriou 1979), and yet
  * mostly near-linear: the first proposal is the order in time, which is nearly right.
  */
-import { shareOf } from '../../budget.ts';
+import { atMost } from '../../budget.ts';
 import type { Budget } from '../../checker.ts';
 import type { Footprints } from './footprints.ts';
-import { moment, pointsOf, type Promised } from './points.ts';
+import { moment, pointsOf, type Points, type Promised } from './points.ts';
 import { replayOf } from './replay.ts';
-import { findOrder } from './solver.ts';
+import { Solver } from './solver.ts';
 import { TotalOrder } from './totalOrder.ts';
 
 export type Outcome =
@@ -18,32 +18,73 @@ export type Outcome =
   /** The budget was used up. */
   | 'unknown';
 
-/** The part of the budget for a serial order where snapshots would do. */
-const serialPart = 1 / 3;
+/** The search nodes in one turn of an attempt, for each transaction and at least. */
+const turnNodesPerTransaction = 100;
+const turnNodesMin = 10_000;
 
-/**
- * A serial order is an answer for snapshots, too, and found sooner, so it is looked for first. Where there is none, that
- * mostly shows at once.
- */
-export function searchOrder(footprints: Footprints, promise: Promised, budget: Budget): Outcome {
-  if (promise.isSnapshot) {
-    const serial = attempt(footprints, { ...promise, isSnapshot: false }, shareOf(budget, serialPart));
-    if (typeof serial !== 'string' && 'sequence' in serial) return serial;
-  }
-  return attempt(footprints, promise, budget);
+const orders = ['realtime', 'process', 'none'] as const;
+
+/** Whether every order that keeps `stronger` keeps `weaker`. */
+function implies(stronger: Promised, weaker: Promised): boolean {
+  const isOrderKept = orders.indexOf(stronger.order) <= orders.indexOf(weaker.order);
+  return isOrderKept && (weaker.isSnapshot || !stronger.isSnapshot);
 }
 
-function attempt(footprints: Footprints, promise: Promised, budget: Budget): Outcome {
-  const points = pointsOf(footprints, promise);
-  if (!budget.spend(points.points)) return 'unknown';
-  const order = new TotalOrder(points);
-  const transactionsAt = (some: Int32Array): Int32Array =>
-    some.map((point) => points.txn[point] ?? moment).filter((txn) => txn !== moment);
-  const refutedBy = (some: Iterable<number>): Outcome => ({
-    refutedBy: [...new Set(transactionsAt(Int32Array.from(some)))],
-  });
-  if (order.cycle) return refutedBy(order.cycle);
-  const found = findOrder(order, replayOf(footprints, points, promise.isSnapshot, order), budget);
-  if (found === 'order') return { sequence: transactionsAt(order.at) };
-  return found === 'unknown' ? found : refutedBy(found.refutedBy);
+/** All promises, the strongest first. */
+const promises: readonly Promised[] = [false, true].flatMap((isSnapshot) =>
+  orders.map((order) => ({ isSnapshot, order })),
+);
+
+/**
+ * An order that keeps a stronger promise is also a result, and is usually found sooner because more of it is known. So the
+ * searches for the promise and for all stronger ones take turns. The total is within a small factor of the fastest.
+ */
+export function searchOrder(footprints: Footprints, promise: Promised, budget: Budget): Outcome {
+  const turnNodes = Math.max(turnNodesMin, turnNodesPerTransaction * footprints.count);
+  let attempts = promises
+    .filter((each) => implies(each, promise))
+    .map((each) => new Attempt(footprints, each));
+  for (let [attempt] = attempts; attempt !== undefined && budget.spend(0); [attempt] = attempts) {
+    const outcome = attempt.resume(attempts.length > 1 ? atMost(turnNodes, budget) : budget);
+    const tried = attempt.promise;
+    if (outcome === 'unknown') {
+      if (attempts.length === 1) break;
+      attempts = [...attempts.slice(1), attempt];
+    } else if ('sequence' in outcome || implies(promise, tried)) return outcome;
+    else attempts = attempts.filter((other) => !implies(other.promise, tried));
+  }
+  return 'unknown';
+}
+
+/** The search for one promise, which continues where it ran out of budget. */
+class Attempt {
+  readonly promise: Promised;
+  private readonly footprints: Footprints;
+  private started: { readonly points: Points; readonly order: TotalOrder } | undefined;
+  private solver: Solver | undefined;
+
+  constructor(footprints: Footprints, promise: Promised) {
+    this.footprints = footprints;
+    this.promise = promise;
+  }
+
+  resume(budget: Budget): Outcome {
+    const { footprints, promise } = this;
+    if (this.started === undefined) {
+      const all = pointsOf(footprints, promise);
+      if (!budget.spend(all.points)) return 'unknown';
+      this.started = { points: all, order: new TotalOrder(all) };
+    }
+    const { points, order } = this.started;
+    const transactionsAt = (some: Int32Array): Int32Array =>
+      some.map((point) => points.txn[point] ?? moment).filter((txn) => txn !== moment);
+    const refutedBy = (some: Iterable<number>): Outcome => ({
+      refutedBy: [...new Set(transactionsAt(Int32Array.from(some)))],
+    });
+    if (order.cycle) return refutedBy(order.cycle);
+    this.solver ??= new Solver(order, replayOf(footprints, points, promise.isSnapshot, order));
+    const found = this.solver.solve(budget);
+    if (found === 'order') return { sequence: transactionsAt(order.at) };
+    return found === 'unknown' ? found : refutedBy(found.refutedBy);
+  }
 }

@@ -33,43 +33,40 @@ const stepsASpending = 64;
 /** No pair of literals has the same number as another one. */
 const literalsMax = 2 ** 26;
 
-export function findOrder(order: TotalOrder, replay: Replay, budget: Budget): Found {
-  return new Solver(order, replay, budget).solve();
-}
-
-class Solver {
+export class Solver {
   private readonly order: TotalOrder;
   private readonly replay: Replay;
-  private readonly budget: Budget;
   private readonly clauses: Clauses;
   private readonly rules = new Map<number, Rule>();
   /** Rules that were broken when they were reported. */
   private broken: Rule[] = [];
+  /** The first of them that may still be broken. */
+  private next = 0;
   private conflicts = 0;
   private replayed = 0;
   private spent = 0;
 
-  constructor(order: TotalOrder, replay: Replay, budget: Budget) {
+  constructor(order: TotalOrder, replay: Replay) {
     this.order = order;
     this.replay = replay;
-    this.budget = budget;
     this.clauses = new Clauses(order);
+    this.replayPart(0, order.points - 1);
   }
 
-  solve(): Found {
-    this.replayPart(0, this.order.points - 1);
-    for (let next = 0, steps = 1; ; steps++) {
-      if (steps % stepsASpending === 0 && !this.spend()) return 'unknown';
+  /** After `unknown`, another call continues the search. */
+  solve(budget: Budget): Found {
+    for (let steps = 1; ; steps++) {
+      if (steps % stepsASpending === 0 && !this.spend(budget)) return 'unknown';
       const conflict = this.clauses.propagate();
       if (conflict) {
         if (!this.learn(conflict)) return this.refutedBy(conflict);
         continue;
       }
-      const rule = this.broken[next];
+      const rule = this.broken[this.next];
       if (!rule) {
-        next = 0;
+        this.next = 0;
         if (!this.isBroken()) return 'order';
-      } else if (rule.literals.some((literal) => this.distance(literal) < 0)) next++;
+      } else if (rule.literals.some((literal) => this.distance(literal) < 0)) this.next++;
       else if (!this.repair(rule)) return this.refutedBy(rule);
     }
   }
@@ -83,9 +80,9 @@ class Solver {
     return this.clauses.learn(conflict);
   }
 
-  private spend(): boolean {
+  private spend(budget: Budget): boolean {
     const done = this.order.visited + this.replayed;
-    const isLeft = this.budget.spend(stepsASpending + done - this.spent);
+    const isLeft = budget.spend(stepsASpending + done - this.spent);
     this.spent = done;
     return isLeft;
   }

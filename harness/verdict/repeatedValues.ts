@@ -1,0 +1,38 @@
+/**
+ * Transactions that write the same value to a key twice, as in Knossos's multi-register tests. Reads cannot be matched to
+ * writes there, so dependencies prove too little, and an order is searched for by replaying the spec.
+ */
+import { shareOf } from '../checkers/budget.ts';
+import type { Checker } from '../checkers/checker.ts';
+import { linearizable } from '../checkers/linearizable/linearizable.ts';
+import { bySpec } from '../checkers/sequential/bySpec.ts';
+import type { SequentialSpec } from '../specs/spec.ts';
+
+/** The levels that only an order in real time proves. */
+const realTime: ReadonlySet<string> = new Set(['strict-serializable', 'strong-snapshot-isolation']);
+
+/** The levels that are defined by the existence of such an order, so that its absence is a violation. */
+const exact: ReadonlySet<string> = new Set(['strict-serializable', 'strong-session-serializable']);
+
+/** The rest of the budget is for the levels that are checked afterwards. */
+const replayPart = 0.5;
+
+/** The same checker of an isolation level, which falls back on the search if it cannot decide. */
+export function orReplayed(checker: Checker, spec: SequentialSpec): Checker {
+  // Lists of single appends have searches of their own.
+  if (spec.byKey) return checker;
+  return {
+    ...checker,
+    check: (history, budget) => {
+      const inferred = checker.check(history, budget);
+      const isReplayable = history.reading.ownWrites !== 'unseen';
+      if (inferred.stats['repeatedValues'] === undefined || !isReplayable) return inferred;
+      const share = shareOf(budget, replayPart);
+      const replayed = realTime.has(checker.name)
+        ? linearizable(spec).check(history, share)
+        : bySpec(history, spec, undefined, share);
+      if (replayed.valid === true) return { valid: true, anomalies: [], stats: inferred.stats };
+      return replayed.valid === false && exact.has(checker.name) ? replayed : inferred;
+    },
+  };
+}
