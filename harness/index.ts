@@ -31,6 +31,7 @@ export type {
 export type { Adapter, AdapterNode } from './contract/adapter.ts';
 export { NotApplied, Rejected } from './contract/definiteErrors.ts';
 export type { RunProgress, RunResult, RunTestOptions } from './contract/runOptions.ts';
+export { renderReport, type ReportOptions } from './engine/renderReport.ts';
 export { runTest } from './engine/runTest.ts';
 export { VerificationError, verify, type VerifyOptions } from './engine/verify.ts';
 export {

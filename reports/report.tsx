@@ -1,23 +1,29 @@
 /**
- * The report of a run: history, verdicts and configuration in, one self-contained HTML page out. Pure: the same run gives
- * the same bytes. Each panel is a file in panels/, each plot one in plots/; data/ derives what they show.
+ * The report: a history and its verdicts in, one self-contained HTML page out. Pure: the same input gives the same bytes.
+ * Each panel is a file in panels/ and each plot one in plots/; data/ derives what they show.
  */
+import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describeTarget } from '../harness/contract/target.ts';
 import { anomaliesOf } from './data/anomalies.ts';
-import { columnsOf } from './data/columns.ts';
-import { faultPlotsOf } from './data/faultPlots.ts';
+import { faultPlotsOf, type FaultPlot } from './data/faultPlots.ts';
 import { visible } from './data/text.ts';
-import { viewOf, type ReportInput } from './data/view.ts';
+import { viewOf, type HistoryView, type ReportInput } from './data/view.ts';
+import { pack } from './explorer/pack.ts';
+import { Explorer } from './explorer/panel.tsx';
+import { explorerStyle } from './explorer/style.ts';
+import bundle from './page/bundle.json' with { type: 'json' };
 import { documentOf } from './page/document.ts';
 import { Navigation } from './page/navigation.tsx';
+import { style } from './page/style.ts';
 import { SlowestOperation } from './messages/panel.tsx';
 import { Faults } from './panels/faults.tsx';
 import { Checks } from './panels/checks.tsx';
 import { EnvironmentPanel } from './panels/environment.tsx';
+import type { FactProps } from './panels/fact.tsx';
 import { Guide } from './panels/guide.tsx';
 import { Overview } from './panels/overview.tsx';
-import { headline, VerdictHeader } from './panels/verdict.tsx';
+import { headline, runFacts, VerdictHeader } from './panels/verdict.tsx';
 import { Violations } from './panels/violations.tsx';
 import { Patterns } from './plots/patterns.tsx';
 import { en } from './story/en.ts';
@@ -25,43 +31,80 @@ import { explainFirst } from './story/explanation.ts';
 
 export type { Environment, ReportInput } from './data/view.ts';
 
-/** Renders the page. About a second for a hundred thousand operations; below two megabytes. */
+/** The report of a run. */
 export function renderReport(input: ReportInput): string {
   const view = viewOf(input);
   const { config, results } = view;
+  return renderPage(view, {
+    title: `${describeTarget(config).name} · ${config.workload} · seed ${config.seed}`,
+    facts: runFacts(view),
+    plannedFaults: Object.keys(results.faults),
+    runPanels: (faults) => (
+      <>
+        {results.problem === undefined && <Faults view={view} faults={faults} />}
+        <EnvironmentPanel view={view} />
+      </>
+    ),
+  });
+}
+
+/** Where the history came from. */
+interface Source {
+  readonly title: string;
+  readonly facts: readonly FactProps[];
+  readonly plannedFaults?: readonly string[];
+  readonly runPanels?: (faults: ReadonlyMap<string, FaultPlot>) => ComponentChildren;
+}
+
+export function renderPage(
+  view: HistoryView,
+  { title, facts, plannedFaults = [], runPanels }: Source,
+): string {
+  const { results } = view;
   const anomalies = anomaliesOf(view);
   const explanation = results.valid === false ? explainFirst(en, results, anomalies) : undefined;
   const faults = faultPlotsOf([
-    ...Object.keys(results.faults).map((name) => visible(name, 40)),
+    ...plannedFaults.map((name) => visible(name, 40)),
     ...view.bands.map(({ fault }) => fault),
   ]);
   // Metrics mean nothing if the program could not be tested.
   const isChecked = results.problem === undefined;
+  const isRun = runPanels !== undefined;
+  const hasTimeline = view.isTimed && view.operations.length > 0;
+  const sections = {
+    violations: anomalies.length > 0,
+    history: isChecked,
+    overview: isChecked && hasTimeline,
+    checks: isChecked,
+    faults: isChecked && isRun,
+    environment: isRun,
+    guide: isChecked,
+  };
   const body = renderToString(
     <>
       <Patterns faults={[...faults.values()]} />
-      <Navigation
-        valid={results.valid}
-        headline={headline({ view, explanation })}
-        hasViolations={anomalies.length > 0}
-        isChecked={isChecked}
-      />
+      <Navigation valid={results.valid} headline={headline({ view, explanation })} sections={sections} />
       <main>
-        <VerdictHeader view={view} explanation={explanation} />
+        <VerdictHeader view={view} explanation={explanation} facts={facts} isRun={isRun} />
         <Violations view={view} anomalies={anomalies} faults={faults} />
         {isChecked && (
           <>
             {anomalies.length === 0 && <SlowestOperation view={view} faults={faults} />}
-            <Overview view={view} anomalies={anomalies} faults={faults} />
+            <Explorer view={view} />
+            {hasTimeline && <Overview view={view} anomalies={anomalies} faults={faults} />}
             <Checks view={view} anomalies={anomalies} />
-            <Faults view={view} faults={faults} />
           </>
         )}
-        <EnvironmentPanel view={view} />
-        {isChecked && <Guide />}
+        {runPanels?.(faults)}
+        {isChecked && <Guide sections={sections} />}
       </main>
     </>,
   );
-  const title = `${headline({ view, explanation })} · ${describeTarget(config).name} · ${config.workload} · seed ${config.seed}`;
-  return documentOf({ title: visible(title), body, columns: columnsOf(view.operations) });
+  return documentOf({
+    title: visible(`${headline({ view, explanation })} · ${title}`),
+    body,
+    style: style + explorerStyle,
+    ownScript: bundle.script,
+    ...(isChecked && { packed: pack({ view, anomalies, faults }) }),
+  });
 }

@@ -1,16 +1,21 @@
 /** Checks the history of a run, and writes the results and the report to its folder. */
+import type { ReportInput } from '../../reports/data/view.ts';
 import { deadlineBudget } from '../checkers/budget.ts';
 import type { Budget } from '../checkers/checker.ts';
 import { outcomesOf } from '../checkers/stats.ts';
 import { serviceOf } from '../client/profile.ts';
+import { MalformedHistory, type Op } from '../contract/event.ts';
 import type { Results } from '../contract/results.ts';
 import { faultReports } from '../faults/faultReports.ts';
+import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { History } from '../history/columns/history.ts';
+import { partitioned } from '../history/partitioned.ts';
 import { failureWarnings } from '../run/failureWarnings.ts';
 import { judge, meaningsOf } from '../run/judgeRun.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { RunFolder } from '../run/runFolder.ts';
 import { linkWarnings } from '../runtime/process/linkReport.ts';
+import { linearizationsOf, linearizeBudgetMs } from '../verdict/linearizations.ts';
 import { environment } from './environment.ts';
 import type { Execution, RunFailure } from './execute.ts';
 import { messagesIn } from './messageLog.ts';
@@ -75,9 +80,25 @@ export async function writeResults(
   folder.writeReport(
     renderReport({
       ...{ config, results, history: outcome.history, environment: environment() },
+      ...(results.problem === undefined && explored(outcome.history, workload, results)),
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
       ...('output' in outcome && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),
     }),
   );
+}
+
+/** What the history explorer needs. A malformed history has no order, and its report says why. */
+function explored(events: readonly Op[], workload: Workload, { guarantee }: Results): Partial<ReportInput> {
+  const spec = specOfWorkload(workload);
+  if (spec === undefined) return {};
+  try {
+    const history = partitioned(History.of(events), spec);
+    const budget = deadlineBudget(() => performance.now(), linearizeBudgetMs);
+    const linearizations = linearizationsOf(history, workload.checker('linearizable'), guarantee, budget);
+    return { spec, linearizations, ...(spec.partition && { history: [...history.ops()] }) };
+  } catch (error) {
+    if (error instanceof MalformedHistory) return {};
+    throw error;
+  }
 }

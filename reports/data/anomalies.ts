@@ -2,9 +2,9 @@
 import { guarantees } from '../../nodes/kernel/model.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import { contextOf, type Checked } from '../story/context.ts';
-import { diagnose, rankOf, type Diagnosis } from '../story/diagnosis.ts';
+import { diagnose, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
 import { observationsOf } from '../story/witness.ts';
-import type { Happenings, TimedOperation } from './view.ts';
+import type { Happenings, HistoryResults, TimedOperation } from './view.ts';
 
 export interface FoundAnomaly {
   /** Counts from 1, as in the page's `#violation-1`. */
@@ -22,7 +22,7 @@ export interface FoundAnomaly {
 }
 
 export interface CheckedHistory extends Pick<Happenings, 'operations' | 'bands'> {
-  readonly results: Checked;
+  readonly results: Checked & Pick<HistoryResults, 'isRecorded'>;
 }
 
 /**
@@ -52,7 +52,8 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
   return found
     .map(({ anomaly, checkers }) => {
       const { offending, minimal, timeNs } = located(anomaly, byEvent);
-      const diagnosis = diagnose({ anomaly, offending, ofKey: byKey.get(anomaly.key) ?? [] }, context);
+      const proof = { anomaly, offending, ofKey: byKey.get(anomaly.key) ?? [] };
+      const diagnosis = view.results.isRecorded === true ? undiagnosed(proof) : diagnose(proof, context);
       return {
         anomaly,
         checkers,

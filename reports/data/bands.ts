@@ -60,8 +60,9 @@ export function activeIn(bands: readonly Band[], fromNs: number, toNs: number): 
 const exited = 'exited';
 
 function eventOf(f: string): { readonly verb: 'start' | 'stop' | 'other'; readonly fault: string } {
-  const [, verb, fault] = /^(start|stop)-(.+)$/su.exec(f) ?? [];
-  if (fault !== undefined) return { verb: verb === 'start' ? 'start' : 'stop', fault: visible(fault, 40) };
+  // Jepsen's simple nemeses record only `start` and `stop`.
+  const [, verb, fault = 'nemesis'] = /^(start|stop)(?:-(.+))?$/su.exec(f) ?? [];
+  if (verb !== undefined) return { verb: verb === 'start' ? 'start' : 'stop', fault: visible(fault, 40) };
   return { verb: f === 'node-exited' ? 'start' : 'other', fault: exited };
 }
 

@@ -8,6 +8,8 @@ import {
   describeValue,
   wholeValue,
 } from '../../harness/specs/describe.ts';
+import { specs } from '../../harness/specs/index.ts';
+import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { beginning, visible } from './text.ts';
 
@@ -19,13 +21,26 @@ export function outcomeOf(operation: Operation): Outcome {
   return type === undefined || type === 'invoke' ? 'open' : type;
 }
 
+export interface DescribedOperation extends Operation {
+  /** What a user's spec calls it. */
+  readonly description?: string;
+}
+
+/** Undefined unless this is a user's spec with a description of its own. */
+export function describerOf(spec: SequentialSpec): ((operation: Operation) => string) | undefined {
+  if (specs.some((builtIn) => builtIn.describe === spec.describe)) return undefined;
+  return ({ invocation: { f, value }, completion }) =>
+    spec.describe({ f, value }, completion?.type === 'ok' ? { value: completion.value } : 'unknown');
+}
+
 /** The request and, if known, the response. The text is sanitised but not HTML-escaped. */
-export function describeOperation(operation: Operation, lengthMax?: number): string {
+export function describeOperation(operation: DescribedOperation, lengthMax?: number): string {
   const { invocation, completion } = operation;
   const f = visible(invocation.f, 40);
   const outcome = outcomeOf(operation);
   const show = (value: Json): string => visible(spelled(value, wholeValue), lengthMax);
   const failed = outcome === 'fail' ? ' ✕' : outcome === 'ok' ? '' : ' ?';
+  if (operation.description !== undefined) return `${visible(operation.description, lengthMax)}${failed}`;
   if (f === 'cas' && Array.isArray(invocation.value) && invocation.value.length === 2) {
     const [from = null, to = null] = invocation.value as readonly Json[];
     return `cas ${show(from)} → ${show(to)}${failed}`;

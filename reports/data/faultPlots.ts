@@ -13,9 +13,10 @@ export interface FaultPlot {
   readonly patternId: string;
 }
 
-const unknownColor = '#7f7f7f';
+/** For users' own faults and those of other tools. */
+const spareColors = ['#b5651d', '#3d7ea6', '#6b8e23', '#a4508b', '#7f7f7f'];
 
-/** The plots of these faults, by name. Names that are not in the registry are drawn grey. */
+/** The plots of these faults, by name. */
 export function faultPlotsOf(names: readonly string[]): ReadonlyMap<string, FaultPlot> {
   const unique = [...new Set(names)];
   return new Map(
@@ -23,7 +24,7 @@ export function faultPlotsOf(names: readonly string[]): ReadonlyMap<string, Faul
       name,
       {
         name,
-        color: faultNamed(name)?.plot.color ?? unknownColor,
+        color: faultNamed(name)?.plot.color ?? spareColors[at % spareColors.length] ?? 'gray',
         label: faultNamed(name)?.plot.label ?? name,
         pattern: patternNames[at % patternNames.length] ?? 'rising',
         patternId: `fault-${at}`,

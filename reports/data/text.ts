@@ -29,6 +29,13 @@ export function beginning(text: string, lengthMax: number): string {
   return `${text.slice(0, cutAt(text, lengthMax)).replace(hidden, spellOut)}…`;
 }
 
+/** The same without the middle, because lists grow at their end. */
+export function shortened(text: string, lengthMax: number): string {
+  if (text.length <= lengthMax) return beginning(text, lengthMax);
+  const end = text.slice(cutAt(text, text.length - Math.floor(lengthMax / 3)));
+  return beginning(text, Math.ceil((2 * lengthMax) / 3)) + beginning(end, Infinity);
+}
+
 /** Never splits a surrogate pair. */
 function cutAt(text: string, lengthMax: number): number {
   return isHighSurrogate(text.charCodeAt(lengthMax - 1)) ? lengthMax - 1 : lengthMax;

@@ -6,7 +6,7 @@ import type { Process } from '../../harness/contract/event.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { FoundAnomaly } from './anomalies.ts';
 import { observationsOf } from '../story/witness.ts';
-import type { ReportView, TimedOperation } from './view.ts';
+import type { HistoryView, TimedOperation } from './view.ts';
 
 export const shownMax = 16;
 /** A client that polls a key must not fill the picture. */
@@ -24,7 +24,7 @@ export interface ViolationWindow {
   readonly ofKey: number;
 }
 
-export function violationWindowOf(view: ReportView, found: FoundAnomaly): ViolationWindow {
+export function violationWindowOf(view: HistoryView, found: FoundAnomaly): ViolationWindow {
   const { anomaly } = found;
   const candidates = view.operations.filter(
     ({ operation, outcome }) =>
@@ -49,6 +49,10 @@ export function violationWindowOf(view: ReportView, found: FoundAnomaly): Violat
   return { shown, offending, culprit, ofKey };
 }
 
+export function blamedIn(found: FoundAnomaly): TimedOperation | undefined {
+  return namedIn(found)[0];
+}
+
 /** The operations that the explanation names, starting with the one that it blames. */
 function namedIn({ diagnosis: { witness } }: FoundAnomaly): readonly TimedOperation[] {
   const named = observationsOf(witness).map(({ operation }) => operation);
@@ -57,7 +61,7 @@ function namedIn({ diagnosis: { witness } }: FoundAnomaly): readonly TimedOperat
 }
 
 /** Transactions have no key of their own, so this counts those that access the key. */
-function transactionsOn(key: string, { operations }: ReportView): number {
+function transactionsOn(key: string, { operations }: HistoryView): number {
   return operations.filter(({ operation: { invocation }, outcome }) => {
     const { value } = invocation;
     if (outcome === 'fail' || !Array.isArray(value)) return false;

@@ -4,7 +4,7 @@ import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { duration } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
-import type { ReportView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 import { PrintedBy } from '../panels/printed.tsx';
 import { observationOf } from '../story/observations.ts';
 import { MessageDiagram } from './diagram.tsx';
@@ -13,7 +13,7 @@ import { pictureOf } from './picture.ts';
 import { traceOf, traceOfSlowest, type Trace } from './trace.ts';
 
 interface MessagesProps {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }
 

@@ -3,24 +3,21 @@
  * hash: no network, and no script that a value could smuggle in past the escaping.
  */
 import { createHash } from 'node:crypto';
-import type { Columns } from '../data/columns.ts';
-import { script } from './script.ts';
 import { style as runStyle } from './style.ts';
 
 export interface DocumentParts {
   readonly title: string;
   /** Markup of the panels, already escaped. */
   readonly body: string;
-  /** What the script draws; a page without them has no script, unless it brings one. */
-  readonly columns?: Columns;
+  /** Data for the script. In base64 it cannot end its element, whatever it holds. */
+  readonly packed?: Uint8Array;
   readonly ownScript?: string;
   readonly language?: string;
   readonly style?: string;
 }
 
 export function documentOf(parts: DocumentParts): string {
-  const { title, body, columns, style = runStyle, language = 'en' } = parts;
-  const code = columns ? script : parts.ownScript;
+  const { title, body, packed, ownScript: code, style = runStyle, language = 'en' } = parts;
   const policy = [
     `default-src 'none'`,
     `style-src '${hashOf(style)}'`,
@@ -44,27 +41,16 @@ export function documentOf(parts: DocumentParts): string {
     '</head>',
     '<body>',
     body,
-    ...(columns ? tablesOf(columns) : []),
+    ...(packed
+      ? [
+          `<script type="application/octet-stream" id="packed">${Buffer.from(packed).toString('base64')}</script>`,
+        ]
+      : []),
     ...(code === undefined ? [] : [`<script>${code}</script>`]),
     '</body>',
     '</html>',
     '',
   ].join('\n');
-}
-
-function tablesOf({ bytes, ...tables }: Columns): string[] {
-  return [
-    `<script type="application/json" id="tables">${embeddedJson(tables)}</script>`,
-    `<script type="application/octet-stream" id="columns">${Buffer.from(bytes).toString('base64')}</script>`,
-  ];
-}
-
-/** JSON that cannot end the element it stands in, nor open a comment in it. */
-export function embeddedJson(value: unknown): string {
-  return JSON.stringify(value)
-    .replace(/</g, '\\u003c')
-    .replace(/\u2028/g, '\\u2028')
-    .replace(/\u2029/g, '\\u2029');
 }
 
 function hashOf(text: string): string {

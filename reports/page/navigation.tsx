@@ -3,36 +3,35 @@ import type { JSX } from 'preact';
 import { validityClass, VerdictIcon } from '../panels/validity.tsx';
 import type { Validity } from '../../harness/contract/verdict.ts';
 
+const names = {
+  violations: 'Violations',
+  history: 'History',
+  overview: 'Timeline',
+  checks: 'Checks',
+  faults: 'Faults',
+  environment: 'Environment',
+  guide: 'Glossary',
+};
+
 export function Navigation({
   valid,
   headline,
-  hasViolations,
-  isChecked,
+  sections,
 }: {
   readonly valid: Validity;
   readonly headline: string;
-  readonly hasViolations: boolean;
-  readonly isChecked: boolean;
+  /** By id: whether the page has it. */
+  readonly sections: Readonly<Record<keyof typeof names, boolean>>;
 }): JSX.Element {
-  const ofRun = [
-    ['overview', 'Timeline'],
-    ['checks', 'Checks'],
-    ['faults', 'Faults'],
-  ] as const;
-  const places = [
-    ...(hasViolations ? [['violations', 'Violations'] as const] : []),
-    ...(isChecked ? ofRun : []),
-    ['environment', 'Environment'] as const,
-    ...(isChecked ? [['guide', 'Glossary'] as const] : []),
-  ];
+  const ids = (Object.keys(names) as (keyof typeof names)[]).filter((id) => sections[id]);
   return (
     <nav aria-label="Panels">
       <a class={`nav-verdict ${validityClass(valid)}`} href="#verdict">
         <VerdictIcon valid={valid} size={18} /> {headline}
       </a>
-      {places.map(([id, name]) => (
+      {ids.map((id) => (
         <a key={id} href={`#${id}`}>
-          {name}
+          {names[id]}
         </a>
       ))}
     </nav>

@@ -17,7 +17,7 @@ h4{font-size:.95rem;margin:1rem 0 .2rem}
 p{margin:.4rem 0}
 a{color:var(--link)}
 :focus-visible{outline:3px solid var(--link);outline-offset:2px}
-code,.steps td,.bar-label,.step{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"Liberation Mono",monospace}
+code,.bar-label,.step{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"Liberation Mono",monospace}
 section,header.verdict{background:var(--panel);border:1px solid var(--line);border-radius:10px;padding:20px 22px;margin-top:18px}
 .note{color:var(--muted);font-size:.9rem}
 .warning{border-left:4px solid var(--undecided);padding:.3rem .7rem;background:var(--ground)}
@@ -85,7 +85,6 @@ tbody th{font-weight:600;min-width:8.5rem}
 td p{margin:.2rem 0}
 .reason{color:var(--undecided)}
 .impossible td{color:var(--bad);font-weight:650;border-top:2px solid var(--bad)}
-tr.offending td{font-weight:600}
 .badge{display:inline-flex;gap:6px;align-items:center;font-weight:650;white-space:nowrap}
 .stats{list-style:none;display:flex;flex-wrap:wrap;gap:2px 18px;margin:0;padding:0}
 .guarantees{display:grid;grid-template-columns:repeat(auto-fit,minmax(220px,1fr));gap:10px 24px;margin:0 0 14px}
@@ -194,7 +193,7 @@ summary{cursor:pointer;color:var(--link)}
 
 .narrow{display:none}
 @media (max-width:640px){.wide{display:none}.narrow{display:block}.narrow .lanes{width:100%}#checks thead{display:none}#checks tr,#checks tbody th,#checks td{display:block}#checks tbody th,#checks td{padding:3px 0;border:0}#checks tr{padding:6px 0;border-top:1px solid var(--line)}main{padding:0 8px 32px}section,header.verdict{padding:14px 12px;border-radius:0;margin-left:-8px;margin-right:-8px}h1{font-size:1.45rem}.verdict-head svg{width:38px;height:38px}.advice>div{display:block;padding:4px 0}}
-@media print{nav,button,.zoom-note,.tip{display:none}section,header.verdict{break-inside:avoid-page;border:0;padding:8px 0}.stack,.lanes{min-width:0;max-width:100%}.scroll{overflow:visible}.scripted .marks{display:inline}.scripted .static-only{display:block}.scatter canvas{display:none}}
+@media print{nav,button,.zoom-note,.tip{display:none}section,header.verdict{break-inside:avoid-page;border:0;padding:8px 0}.stack,.lanes{min-width:0;max-width:100%}.scroll{overflow:visible}.scripted .marks{display:inline}.scripted .scatter .static-only{display:block}.scatter canvas{display:none}}
 @media (forced-colors:active){.icon-ground,.mark,.bars,.heal-line{stroke:var(--muted);stroke-width:1;stroke-dasharray:2 3;fill:none;vector-effect:non-scaling-stroke}
 .violation-mark path,.bar.culprit .bar-body{forced-color-adjust:none}}
 `;

@@ -5,7 +5,7 @@ import type { Results } from '../../harness/contract/results.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { atSeconds, count, listed, plural, words } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import type { ReportView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 import { VerdictBadge } from './validity.tsx';
 import type { Verdict } from '../../harness/contract/verdict.ts';
 
@@ -13,7 +13,7 @@ export function Checks({
   view,
   anomalies,
 }: {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly anomalies: readonly FoundAnomaly[];
 }): JSX.Element {
   const { checkers, guarantee } = view.results;
@@ -30,7 +30,7 @@ export function Checks({
       <NotMeasured view={view} />
       {optional.length > 0 && (
         <details>
-          <summary>{plural(optional.length, 'check')} of guarantees that this run does not require</summary>
+          <summary>{plural(optional.length, 'check')} of guarantees that were not required</summary>
           <CheckTable view={view} anomalies={anomalies} rows={optional} />
         </details>
       )}
@@ -48,7 +48,7 @@ function CheckTable({
   anomalies,
   rows,
 }: {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly anomalies: readonly FoundAnomaly[];
   readonly rows: readonly (readonly [string, Verdict])[];
 }): JSX.Element {
@@ -93,7 +93,7 @@ function CheckTable({
 }
 
 /** The metrics that are missing from the header, each with the reason. */
-function NotMeasured({ view: { results } }: { readonly view: ReportView }): JSX.Element | null {
+function NotMeasured({ view: { results } }: { readonly view: HistoryView }): JSX.Element | null {
   const { convergedMs, lost, staleReads } = results.figures?.whyNot ?? {};
   const reasons = [
     ...(convergedMs === undefined ? [] : [`convergence time (${convergedMs})`]),
@@ -110,7 +110,7 @@ function HeldUntil({
   view,
   verdict,
 }: {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly verdict: Verdict;
 }): JSX.Element | null {
   const { heldUntil } = verdict;
@@ -118,7 +118,9 @@ function HeldUntil({
   const at = view.history[heldUntil];
   return (
     <p>
-      {at ? `Held until event ${heldUntil}, at ${atSeconds(at.timeNs)}.` : 'Failed from the first event.'}
+      {at
+        ? `Held until event ${heldUntil}${view.isTimed ? `, at ${atSeconds(at.timeNs)}` : ''}.`
+        : 'Failed from the first event.'}
     </p>
   );
 }
@@ -168,12 +170,12 @@ export function Stats({ stats }: { readonly stats: Readonly<Record<string, numbe
   );
 }
 
-function Guarantees({ view }: { readonly view: ReportView }): JSX.Element {
+function Guarantees({ view }: { readonly view: HistoryView }): JSX.Element {
   const { guarantee } = view.results;
   const { claimed, judged, held, violated, undecided, strongestHeld } = guarantee;
   const rows = [
-    { name: 'claimed', levels: claimed },
-    { name: 'checked in this run', levels: judged },
+    ...(view.results.isRecorded === true ? [] : [{ name: 'claimed', levels: claimed }]),
+    { name: 'checked', levels: judged },
     { name: 'strongest that held', levels: strongestHeld },
   ];
   const marked: readonly MarkedLevel[] = [
@@ -213,7 +215,7 @@ function Levels({
   view,
   marked,
 }: {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly marked: readonly MarkedLevel[];
 }): JSX.Element {
   return (
@@ -233,7 +235,7 @@ function Implication({
   view,
   level,
 }: {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly level: Guarantee;
 }): JSX.Element | null {
   const { impliedBy = {}, held } = view.results.guarantee;

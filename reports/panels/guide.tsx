@@ -1,7 +1,8 @@
 /** The glossary at the end of the report, for readers who have only this page. */
 import type { JSX } from 'preact';
 
-const entries: readonly (readonly [term: string, meaning: string])[] = [
+/** Some terms belong to a section that not every page has. */
+const entries: readonly (readonly [term: string, meaning: string, section?: string])[] = [
   [
     'No violation found',
     'The recorded history passed every check. This is evidence, not proof: another seed or another fault may still expose a violation.',
@@ -23,10 +24,10 @@ const entries: readonly (readonly [term: string, meaning: string])[] = [
     'process',
     'A client that performs one operation at a time. In diagrams, the name after an operation is the node that received it.',
   ],
-  ['ops 12–15', "The indices in history.jsonl of an operation's invocation and completion."],
+  ['ops 12–15', "The indices in the history of an operation's invocation and completion."],
   [
-    'longest valid order',
-    'The longest sequence of operations that respects real time and explains every result. The violation is the operation that cannot come next.',
+    'linearization',
+    'An order of the operations on a key that respects real time and explains every result, drawn as a line of green points. If there is none, the longest partial one ends at the operation that cannot come next.',
   ],
   [
     'minimal counterexample',
@@ -39,21 +40,28 @@ const entries: readonly (readonly [term: string, meaning: string])[] = [
   [
     'latency plot',
     'Each mark is one operation, placed by its start time and its latency (logarithmic scale). Shaded areas are active faults.',
+    'overview',
   ],
-  ['took effect (faults)', 'The fault found its target and changed the cluster while clients were active.'],
+  [
+    'took effect (faults)',
+    'The fault found its target and changed the cluster while clients were active.',
+    'faults',
+  ],
 ];
 
-export function Guide(): JSX.Element {
+export function Guide({ sections }: { readonly sections: Readonly<Record<string, boolean>> }): JSX.Element {
   return (
     <section id="guide">
       <h2>Glossary</h2>
       <dl class="guide">
-        {entries.map(([term, meaning]) => (
-          <div key={term}>
-            <dt>{term}</dt>
-            <dd>{meaning}</dd>
-          </div>
-        ))}
+        {entries
+          .filter(([, , section = 'guide']) => sections[section])
+          .map(([term, meaning]) => (
+            <div key={term}>
+              <dt>{term}</dt>
+              <dd>{meaning}</dd>
+            </div>
+          ))}
       </dl>
     </section>
   );

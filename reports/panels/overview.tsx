@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import type { ReportView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 import { windowsOf } from '../data/windows.ts';
 import { FaultBands } from '../plots/faultBands.tsx';
 import { stageOf } from '../plots/frame.tsx';
@@ -18,7 +18,7 @@ export function Overview({
   anomalies,
   faults,
 }: {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly anomalies: readonly FoundAnomaly[];
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
@@ -29,29 +29,20 @@ export function Overview({
   return (
     <section id="overview">
       <h2>Timeline</h2>
-      {view.malformed !== null && (
-        <p class="warning">The history is malformed, so it cannot be plotted: {view.malformed}</p>
-      )}
-      {view.operations.length === 0 ? (
-        <p class="note">The history has no operations.</p>
-      ) : (
-        <>
-          <p class="note zoom-note" id="zoom-note" hidden>
-            Drag across a plot to zoom in, and double-click or press Escape to reset. Hover over a mark to see
-            its operation.
-          </p>
-          <div class="scroll" tabindex={0} role="group" aria-label="Plots of the run over time">
-            <div class="stack" id="stack">
-              <FaultBands stage={stage} />
-              <ViolationMarks stage={stage} anomalies={anomalies} detailed={detailedMax} />
-              <LatencyScatter stage={stage} kept={kept} />
-              <LatencyQuantiles stage={stage} windows={windows} />
-              <Throughput stage={stage} windows={windows} />
-              <TimeAxis stage={stage} />
-            </div>
-          </div>
-        </>
-      )}
+      <p class="note zoom-note" id="zoom-note" hidden>
+        Drag across a plot to zoom in, and double-click or press Escape to reset. Click a mark to open its
+        operation in the history.
+      </p>
+      <div class="scroll" tabindex={0} role="group" aria-label="Plots of the run over time">
+        <div class="stack" id="stack">
+          <FaultBands stage={stage} />
+          <ViolationMarks stage={stage} anomalies={anomalies} detailed={detailedMax} />
+          <LatencyScatter stage={stage} kept={kept} />
+          <LatencyQuantiles stage={stage} windows={windows} />
+          <Throughput stage={stage} windows={windows} />
+          <TimeAxis stage={stage} />
+        </div>
+      </div>
     </section>
   );
 }

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { atSeconds } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import type { ReportView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 import { observationsOf } from '../story/witness.ts';
 
 const lineLengthMax = 300;
@@ -12,7 +12,7 @@ export function Printed({
   view,
   found,
 }: {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly found: FoundAnomaly;
 }): JSX.Element {
   const moments = observationsOf(found.diagnosis.witness)
@@ -26,7 +26,7 @@ export function PrintedBy({
   view: { printedBy },
   moments,
 }: {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly moments: readonly { readonly node: string | undefined; readonly endNs: number }[];
 }): JSX.Element {
   const printed = moments.flatMap(({ node, endNs }) => {

@@ -1,12 +1,12 @@
 /** Why the program could not be tested: the requests that it did not understand, or its output if it failed to start. */
 import type { JSX } from 'preact';
 import { visible } from '../data/text.ts';
-import type { ReportView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 
 const lineLengthMax = 1000;
 
 /** The first line is already in the header. */
-export function ProblemText({ view: { results } }: { readonly view: ReportView }): JSX.Element | null {
+export function ProblemText({ view: { results } }: { readonly view: HistoryView }): JSX.Element | null {
   const [, ...lines] = results.problem?.explanation.split('\n') ?? [];
   return lines.length === 0 ? null : (
     <figure class="printed problem">

@@ -6,7 +6,11 @@ import { visible } from '../data/text.ts';
 import type { FactProps } from './fact.tsx';
 
 /** A sentence for the challenge, and all thresholds that were missed. */
-export function Challenge({ results: { traffic } }: { readonly results: Results }): JSX.Element | null {
+export function Challenge({
+  results: { traffic },
+}: {
+  readonly results: Pick<Results, 'traffic'>;
+}): JSX.Element | null {
   const { challenge, missed = [] } = traffic ?? {};
   if (challenge === undefined && missed.length === 0) return null;
   return (
@@ -20,7 +24,7 @@ export function Challenge({ results: { traffic } }: { readonly results: Results 
 }
 
 /** Availability is left out, because the outcome bar shows it. */
-export function trafficFacts({ traffic }: Results): readonly FactProps[] {
+export function trafficFacts({ traffic }: Pick<Results, 'traffic'>): readonly FactProps[] {
   const { messagesPerOperation = null, spreadMs = null } = traffic ?? {};
   const ms = (time: number): string => `${count(Math.round(time))} ms`;
   return [

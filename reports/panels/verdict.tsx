@@ -5,7 +5,7 @@ import { describeTarget } from '../../harness/contract/target.ts';
 import type { Validity } from '../../harness/contract/verdict.ts';
 import { capitalised, count, listed, percent, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import type { ReportView } from '../data/view.ts';
+import type { HistoryView, ReportView } from '../data/view.ts';
 import { en } from '../story/en.ts';
 import { Fact, type FactProps } from './fact.tsx';
 import { Challenge, trafficFacts } from './traffic.tsx';
@@ -13,54 +13,73 @@ import { verdictWord, VerdictIcon, validityClass } from './validity.tsx';
 import { ProblemText } from './problem.tsx';
 
 interface VerdictProps {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   /** Of the first violation, if there is one. */
   readonly explanation: Explanation | undefined;
 }
 
-export function VerdictHeader({ view, explanation }: VerdictProps): JSX.Element {
-  const { config, results } = view;
-  const { facts } = describeTarget(config);
+interface HeaderProps extends VerdictProps {
+  /** What was tested. */
+  readonly facts: readonly FactProps[];
+  readonly isRun: boolean;
+}
+
+export function VerdictHeader({ view, explanation, facts, isRun }: HeaderProps): JSX.Element {
+  const { results } = view;
   return (
     <header class={`verdict ${validityClass(results.valid)}`} id="verdict">
       <div class="verdict-head">
         <VerdictIcon valid={results.valid} size={56} />
         <div>
           <h1>{headline({ view, explanation })}</h1>
-          <p class="lead">{explanation ? visible(explanation.what, 600) : leadOf(view)}</p>
+          <p class="lead">{explanation ? visible(explanation.what, 600) : leadOf(view, isRun)}</p>
           <Challenge results={results} />
           {explanation && <Advice explanation={explanation} />}
         </div>
       </div>
       <ProblemText view={view} />
       <dl class="facts">
-        {facts.map(([name, value], at) => (
-          <Fact
-            key={name}
-            name={name}
-            value={value}
-            more={at === facts.length - 1 ? optionsText(view) : ''}
-          />
-        ))}
-        <Fact name="workload" value={config.workload} />
-        <Fact name="nodes" value={String(config.nodes)} />
-        {config.latency !== undefined && <Fact name="latency" value={config.latency} />}
-        <Fact name="faults" value={config.faults.length === 0 ? 'none' : config.faults.join(', ')} />
-        <Fact name="seed" value={String(config.seed)} />
-        {factsOf(view).map((fact) => (
+        {[...facts, ...factsOf(view, isRun)].map((fact) => (
           <Fact key={fact.name} {...fact} />
         ))}
       </dl>
       {results.problem === undefined && <OutcomeBar view={view} />}
-      <div class="repro">
-        <span>Reproduce</span>
-        <code id="repro">{visible(results.repro, 1000)}</code>
-        <button type="button" id="copy" hidden>
-          Copy
-        </button>
-      </div>
+      {/* A run lists its warnings with its faults. */}
+      {!isRun &&
+        results.warnings.map((warning) => (
+          <p key={warning} class="warning">
+            {visible(warning, 600)}
+          </p>
+        ))}
+      {results.repro !== undefined && (
+        <div class="repro">
+          <span>Reproduce</span>
+          <code id="repro">{visible(results.repro, 1000)}</code>
+          <button type="button" id="copy" hidden>
+            Copy
+          </button>
+        </div>
+      )}
     </header>
   );
+}
+
+/** The system, workload and faults of a run. */
+export function runFacts(view: ReportView): FactProps[] {
+  const { config } = view;
+  const { facts } = describeTarget(config);
+  return [
+    ...facts.map(([name, value], at) => ({
+      name,
+      value,
+      more: at === facts.length - 1 ? optionsText(view) : '',
+    })),
+    { name: 'workload', value: config.workload },
+    { name: 'nodes', value: String(config.nodes) },
+    ...(config.latency === undefined ? [] : [{ name: 'latency', value: config.latency }]),
+    { name: 'faults', value: config.faults.length === 0 ? 'none' : config.faults.join(', ') },
+    { name: 'seed', value: String(config.seed) },
+  ];
 }
 
 function Advice({ explanation: { rows, definition } }: { readonly explanation: Explanation }): JSX.Element {
@@ -77,7 +96,7 @@ function Advice({ explanation: { rows, definition } }: { readonly explanation: E
 }
 
 /** The guarantees that were checked, and the checkers that stand in for those that this workload cannot check. */
-function checksOf({ results }: ReportView): readonly string[] {
+function checksOf({ results }: HistoryView): readonly string[] {
   const { judged, instead = {} } = results.guarantee;
   return [...new Set([...judged, ...Object.values(instead).flat()])];
 }
@@ -90,7 +109,7 @@ const claimStatuses = new Map<Validity | null | undefined, string>([
 ]);
 
 /** What was checked, what held, and the metrics of the run. A claim that was not checked comes last. */
-function factsOf(view: ReportView): readonly FactProps[] {
+function factsOf(view: HistoryView, isRun: boolean): readonly FactProps[] {
   const { claimed, claimHeld, strongestHeld } = view.results.guarantee;
   // Older results have no `claimHeld`.
   const more = claimed.length === 0 ? '' : (claimStatuses.get(claimHeld) ?? '');
@@ -100,7 +119,7 @@ function factsOf(view: ReportView): readonly FactProps[] {
   const isChecked = claimHeld !== null;
   return [
     ...(checked.value === claim.value ? [] : [checked]),
-    ...(isChecked ? [claim] : []),
+    ...(isRun && isChecked ? [claim] : []),
     ...(strongestHeld.length === 0 || strongest.value === checked.value ? [] : [strongest]),
     ...metricsOf(view),
     ...trafficFacts(view.results),
@@ -109,7 +128,7 @@ function factsOf(view: ReportView): readonly FactProps[] {
 }
 
 /** Convergence time, lost writes and stale reads. The checks panel says why one is missing. */
-function metricsOf({ results: { figures } }: ReportView): readonly FactProps[] {
+function metricsOf({ results: { figures } }: HistoryView): readonly FactProps[] {
   const { convergedMs = null, lost = null, staleReads = null } = figures ?? {};
   return [
     ...(convergedMs === null ? [] : [{ name: 'convergence time', value: `${count(convergedMs)} ms` }]),
@@ -138,7 +157,7 @@ export function headline({ view: { results }, explanation }: VerdictProps): stri
 }
 
 /** The sentence under the headline, when there is no violation to explain. */
-function leadOf({ results, bands }: ReportView): string {
+function leadOf({ results, bands }: HistoryView, isRun: boolean): string {
   // This reason starts with the program's name, which must not be capitalised.
   if (results.problem !== undefined) return `${visible(results.reasons[0] ?? '', 300)}.`;
   if (results.valid !== true)
@@ -151,11 +170,12 @@ function leadOf({ results, bands }: ReportView): string {
   const levels = listed(judged.filter((level) => held.includes(level)).map((level) => visible(level)));
   const passed =
     levels === '' ? 'The history passed every check' : `The history passed the checks for ${levels}`;
+  if (!isRun) return `${passed}.`;
   return `${passed}, with ${bands.length === 0 ? 'no faults' : plural(bands.length, 'fault')} injected.`;
 }
 
 /** The share of each outcome, in words and as a bar. */
-function OutcomeBar({ view }: { readonly view: ReportView }): JSX.Element {
+function OutcomeBar({ view }: { readonly view: HistoryView }): JSX.Element {
   const { ok, fail, info } = view.results.operations;
   const all = ok + fail + info;
   const parts = [

@@ -4,16 +4,16 @@ import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds, capitalised, count, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import type { ReportView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 import { anomalyName } from '../story/explanation.ts';
-import { Violation } from './violation.tsx';
+import { ExplorerLink, Violation } from './violation.tsx';
 
 /** How many anomalies get a diagram, and how many get at least a line. */
 export const detailedMax = 5;
 const listedMax = 50;
 
 interface ViolationsProps {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly anomalies: readonly FoundAnomaly[];
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }
@@ -33,7 +33,7 @@ export function Violations({ view, anomalies, faults }: ViolationsProps): JSX.El
         <details key={found.number} class="violation" open={found.number === 1}>
           <summary>
             <h3>
-              <span class="violation-number">{found.number}</span> <Heading found={found} />
+              <span class="violation-number">{found.number}</span> <Heading view={view} found={found} />
             </h3>
           </summary>
           <Violation view={view} found={found} faults={faults} />
@@ -45,13 +45,14 @@ export function Violations({ view, anomalies, faults }: ViolationsProps): JSX.El
           <ol start={detailedMax + 1}>
             {others.map((found) => (
               <li key={found.number}>
-                <Heading found={found} />: {visible(found.anomaly.explanation, 300)}
+                <Heading view={view} found={found} />: {visible(found.anomaly.explanation, 300)}{' '}
+                <ExplorerLink found={found} />
               </li>
             ))}
           </ol>
           {anomalies.length > listedMax && (
             <p class="note">
-              Showing {listedMax} of {count(anomalies.length)}; the rest are in results.json.
+              Showing {listedMax} of {count(anomalies.length)}; the JSON results have the rest.
             </p>
           )}
         </details>
@@ -60,13 +61,13 @@ export function Violations({ view, anomalies, faults }: ViolationsProps): JSX.El
   );
 }
 
-function Heading({ found }: { readonly found: FoundAnomaly }): JSX.Element {
+function Heading({ view, found }: { readonly view: HistoryView; readonly found: FoundAnomaly }): JSX.Element {
   const { anomaly, timeNs } = found;
   return (
     <>
       <b>{visible(capitalised(anomalyName(found)), 60)}</b>
       {anomaly.key !== undefined && <> on key {visible(anomaly.key, 60)}</>}
-      {timeNs !== null && <> at {atSeconds(timeNs)}</>}
+      {view.isTimed && timeNs !== null && <> at {atSeconds(timeNs)}</>}
     </>
   );
 }

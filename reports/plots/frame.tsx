@@ -6,7 +6,7 @@
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import type { ReportView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 
 /** In units of the picture; the page scales it to the width of the window. */
 export const width = 1160;
@@ -17,7 +17,7 @@ export const plotWidth = width - left - right;
 
 /** What every plot of a page is drawn with. */
 export interface Stage {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly faults: ReadonlyMap<string, FaultPlot>;
   /** Nanoseconds → x inside the plot. */
   readonly x: ScaleLinear<number, number>;
@@ -28,7 +28,7 @@ export interface Stage {
 }
 
 export function stageOf(
-  view: ReportView,
+  view: HistoryView,
   faults: ReadonlyMap<string, FaultPlot>,
   violationsNs: readonly number[],
 ): Stage {

@@ -11,6 +11,8 @@ import type { TimedOperation } from '../data/view.ts';
 import { Frame, headroom, left, plotWidth, width, round, type Stage, type YTick } from './frame.tsx';
 
 const height = 260;
+/** For browser/scatter.ts. */
+const geometry = { left, top: headroom, width: plotWidth, height, page: width };
 
 /** The mark of each outcome, as path commands around a point: a dot, a cross, a triangle, an open circle. */
 const shapes: Readonly<Record<Outcome, string>> = {
@@ -64,14 +66,7 @@ export function LatencyScatter({
     <div
       class="scatter"
       id="scatter"
-      data-from-us={fromNs / 1e3}
-      data-to-us={toNs / 1e3}
-      data-page={width}
-      data-left={left}
-      data-top={headroom}
-      data-width={plotWidth}
-      data-height={height}
-      data-end-us={Math.round((stage.x.domain()[1] ?? 1) / 1e3)}
+      data-plot={JSON.stringify({ ...geometry, endNs: stage.x.domain()[1], lowNs: fromNs, highNs: toNs })}
     >
       <Frame
         stage={stage}

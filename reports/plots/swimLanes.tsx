@@ -5,30 +5,26 @@
  */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
-import { activeIn, type Band } from '../data/bands.ts';
 import { describeOperation, labelOf, outcomeMeaning } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds, duration } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import type { ReportView, TimedOperation } from '../data/view.ts';
+import type { HistoryView, TimedOperation } from '../data/view.ts';
 import type { ViolationWindow } from '../data/violationWindow.ts';
+import { bandHeight, bandRows, FaultRows, head } from './faultRows.tsx';
 import { round } from './frame.tsx';
 import { barTop, laneHeight, layOut, type LaneBar, type LaneLayout } from './lanes.ts';
 import { LegalOrder } from './legalOrder.tsx';
 
 const barHeight = 14;
-const head = 26;
-const bandHeight = 24;
 const leftMargin = 112;
 const drawingWidthMin = 1020;
 const barWidthMin = 18;
 /** A diagram this wide is still legible when scaled down by a third. */
 const phoneWidthMax = 540;
-/** An upper bound, for the labels of faults. */
-const characterWidth = 6.6;
 
 export interface SwimLanesProps {
-  readonly view: ReportView;
+  readonly view: HistoryView;
   readonly found: FoundAnomaly;
   readonly window: ViolationWindow;
   readonly faults: ReadonlyMap<string, FaultPlot>;
@@ -100,12 +96,12 @@ function Drawing(props: DrawingProps): JSX.Element {
         </title>
         <desc id={`${id}-d`}>{said(isMinimal ? minimalDescriptionOf(window) : descriptionOf(window))}</desc>
         <g transform={`translate(${leftMargin} 0)`}>
-          <Times layout={layout} window={window} height={height} said={said} />
-          <FaultRows layout={layout} bands={bands} faults={faults} said={said} />
+          {view.isTimed && <Times layout={layout} window={window} height={height} said={said} />}
+          <FaultRows isTimed={view.isTimed} layout={layout} bands={bands} faults={faults} said={said} />
           <g transform={`translate(0 ${top})`}>
             <Lanes layout={layout} />
             {layout.bars.map((bar) => (
-              <Bar key={bar.operation.index} bar={bar} window={window} said={said} />
+              <Bar key={bar.operation.index} bar={bar} window={window} said={said} isTimed={view.isTimed} />
             ))}
             {!isMinimal && <LegalOrder layout={layout} found={found} said={said} />}
           </g>
@@ -227,67 +223,6 @@ function Times({
   );
 }
 
-type Bands = readonly Band[];
-
-/**
- * The fault that bears on the violation, even if it had ended, then the faults active during the diagram. At most six.
- */
-function bandRows(all: Bands, window: ViolationWindow, relevant: Band | undefined): Bands {
-  const [first] = window.shown;
-  const lastNs = Math.max(
-    ...window.shown.map(({ endNs, startNs, outcome }) => (outcome === 'ok' ? endNs : startNs)),
-  );
-  const active = first ? activeIn(all, first.startNs, lastNs) : [];
-  return [...new Set([...(relevant ? [relevant] : []), ...active])].slice(0, 6);
-}
-
-function FaultRows({
-  layout,
-  bands,
-  faults,
-  said,
-}: Translating & {
-  readonly layout: LaneLayout;
-  readonly bands: Bands;
-  readonly faults: ReadonlyMap<string, FaultPlot>;
-}): JSX.Element {
-  return (
-    <g>
-      {bands.map((band, at) => {
-        const [from, to] = [Math.max(0, layout.xOf(band.fromNs)), layout.xOf(band.toNs)];
-        const plot = faults.get(band.fault);
-        const label = said(plot?.label ?? band.fault);
-        const times = said(`${atSeconds(band.fromNs)} to ${atSeconds(band.toNs)}`);
-        const text = `${[label, band.shortLabel].join(' ').trim()} (${times})`;
-        const fits = from + 8 + text.length * characterWidth < layout.width;
-        const y = head + at * bandHeight;
-        return (
-          <g key={band.index}>
-            <rect
-              x={round(from)}
-              y={y}
-              width={round(Math.max(2, to - from))}
-              height={bandHeight - 5}
-              fill={`url(#${plot?.patternId ?? ''})`}
-              stroke={plot?.color ?? 'gray'}
-            >
-              <title>{band.detail}</title>
-            </rect>
-            <text
-              class="band-label"
-              x={fits ? round(from) + 8 : round(layout.width) - 2}
-              y={y + 14}
-              text-anchor={fits ? 'start' : 'end'}
-            >
-              {text}
-            </text>
-          </g>
-        );
-      })}
-    </g>
-  );
-}
-
 function Lanes({ layout }: { readonly layout: LaneLayout }): JSX.Element {
   return (
     <g>
@@ -304,7 +239,12 @@ function Bar({
   bar,
   window,
   said,
-}: Translating & { readonly bar: LaneBar; readonly window: ViolationWindow }): JSX.Element {
+  isTimed,
+}: Translating & {
+  readonly isTimed: boolean;
+  readonly bar: LaneBar;
+  readonly window: ViolationWindow;
+}): JSX.Element {
   const { operation, from, to, lane, unending } = bar;
   const { outcome, startNs, endNs, index } = operation;
   const { invocation } = operation.operation;
@@ -332,7 +272,7 @@ function Bar({
       </text>
       <title>
         {said(
-          `event ${index}: ${describeOperation(operation.operation, 300)} by process ${invocation.process}, ${times}; ${outcomeMeaning[outcome]}`,
+          `event ${index}: ${describeOperation(operation.operation, 300)} by process ${invocation.process}${isTimed ? `, ${times}` : ''}; ${outcomeMeaning[outcome]}`,
         )}
       </title>
     </g>

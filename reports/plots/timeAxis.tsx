@@ -17,7 +17,7 @@ export function TimeAxis({ stage }: { readonly stage: Stage }): JSX.Element {
           ))}
         </g>
         <text class="tick" x={plotWidth / 2} y={36} text-anchor="middle">
-          seconds since the start of the run
+          seconds since the start
         </text>
       </g>
     </svg>

@@ -2,7 +2,7 @@
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
-import { findWitness, type Proof } from './findWitness.ts';
+import { findWitness, plainWitness, type Proof } from './findWitness.ts';
 import { relevantFaultOf, type RelevantFault } from './relevantFault.ts';
 import { observationsOf, type Witness } from './witness.ts';
 
@@ -28,6 +28,11 @@ export function diagnose(proof: Proof, context: RunContext): Diagnosis {
     if (!(error instanceof RangeError)) throw error;
     return { witness: { kind: 'other', observations: [] }, fault: undefined, cause: undefined, architecture };
   }
+}
+
+/** Only which operation to blame. The checker's own explanation stands. */
+export function undiagnosed(proof: Proof): Diagnosis {
+  return { witness: plainWitness(proof), fault: undefined, cause: undefined, architecture: 'unknown' };
 }
 
 /**

@@ -41,15 +41,15 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
   if (expected !== undefined && request)
     return { kind: 'outcome', expected, request: observationOf(request) };
   const culprit = culpritOf(proof);
-  if (culprit === undefined) return { kind: 'other', observations: [] };
-  const isWrongRead = isRead(culprit) && culprit.operation.invocation.key === anomaly.key;
-  const rest = offending.filter((each) => each !== culprit);
-  return (
-    (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? {
-      kind: 'other',
-      observations: [culprit, ...rest].map(observationOf),
-    }
-  );
+  const isWrongRead = culprit && isRead(culprit) && culprit.operation.invocation.key === anomaly.key;
+  return (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? plainWitness(proof);
+}
+
+/** The operations of the proof, starting with the one to blame. */
+export function plainWitness(proof: Proof): Witness {
+  const culprit = culpritOf(proof);
+  const operations = culprit ? [culprit, ...proof.offending.filter((each) => each !== culprit)] : [];
+  return { kind: 'other', observations: operations.map(observationOf) };
 }
 
 function wrongRead(

@@ -1,113 +1,237 @@
 import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
+import { check, renderReport as renderChecked } from '../../harness/index.ts';
 import { renderSubmission } from '../../reports/grade/submission.tsx';
-import { renderReport, type ReportInput } from '../../reports/report.tsx';
+import { renderReport } from '../../reports/report.tsx';
 import { itemGrade, submissionGrade } from '../harness/grading/exports/grades.ts';
-import { chromiumOrSkip, openPage, type OpenedPage } from './chromium.ts';
-import { hostileRun } from './hostileRun.ts';
+import { pageOpener } from './chromium.ts';
+import { attacks, hostileRun } from './hostileRun.ts';
 import { syntheticRun } from './syntheticRun.ts';
 
-/** The page of a run, changed before it is opened. */
-function opened(input: ReportInput, change: (html: string) => string = (html) => html): OpenedPage {
-  return openPage(change(renderReport(input)));
+const drawnIn = async (page: Page): Promise<number> => Number(await page.getAttribute('html', 'data-drawn'));
+
+async function boxOf(page: Page, selector: string): Promise<Record<'x' | 'y' | 'width' | 'height', number>> {
+  const box = await page.locator(selector).first().boundingBox();
+  assert.ok(box, selector);
+  return box;
 }
 
-/** Runs in the page, without its policy: drags over a fifth of the stack, then points at the middle of a crowd. */
-const drag = `() => {
-  const stack = document.getElementById('stack'), root = document.documentElement;
-  const canvas = stack.querySelector('canvas'), box = canvas.getBoundingClientRect();
-  stack.setPointerCapture = () => {};
-  const send = (target, type, share, y) => target.dispatchEvent(new PointerEvent(type, {
-    bubbles: true, button: 0, pointerId: 1, pointerType: 'mouse', clientX: box.left + share * box.width, clientY: y ?? box.top + 10,
-  }));
-  const steps = [root.dataset.drawn];
-  send(stack, 'pointerdown', 0.4); send(stack, 'pointermove', 0.5); send(stack, 'pointerup', 0.6);
-  steps.push(root.dataset.drawn);
-  document.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
-  steps.push(root.dataset.drawn);
-  const tip = document.querySelector('.tip');
-  for (let y = box.top; y < box.bottom && (y === box.top || tip.hidden); y += 4) send(canvas, 'pointermove', 0.05, y);
-  root.dataset.drag = steps.join(' ') + ' ' + tip.textContent;
-}`;
+/** Sends the first mark found in a column of the latency plot a pointer event; returns where that was. */
+const hoverOverMark = `(() => {
+  const canvas = document.querySelector('#stack canvas'), box = canvas.getBoundingClientRect();
+  const clientX = Math.round(box.left + 0.05 * box.width);
+  for (let clientY = Math.round(box.top); clientY < box.bottom; clientY += 4) {
+    canvas.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX, clientY }));
+    if (!document.querySelector('.tip').hidden) return [clientX, clientY];
+  }
+})()`;
 
-function drawnIn(dom: string): number {
-  return Number(/<html[^>]* data-drawn="(\d+)"/.exec(dom)?.[1] ?? NaN);
-}
+describe('a page in a browser', () => {
+  const open = pageOpener();
 
-describe('the page in a browser', () => {
-  before(chromiumOrSkip);
+  describe('of a run', () => {
+    const small = syntheticRun({ seed: 7, operations: 500, seconds: 5, faults: true, staleRead: true });
 
-  it('draws every operation, without a complaint', () => {
-    const run = syntheticRun({ seed: 7, operations: 5_000, seconds: 20, faults: true, staleRead: true });
-    const { dom, complaints } = opened(run);
-    assert.deepEqual(complaints, []);
-    assert.equal(drawnIn(dom), run.history.filter(({ type }) => type === 'invoke').length);
-    assert.match(dom, /<html[^>]* class="scripted"/);
-  });
+    it('plots every operation, zooms by dragging, and opens the operation under the pointer', async () => {
+      const run = syntheticRun({ seed: 7, operations: 2_500, seconds: 20, faults: true, staleRead: true });
+      const { page, complaints } = await open(renderReport(run));
+      assert.equal(await drawnIn(page), 2_500);
+      await page.locator('#stack canvas').scrollIntoViewIfNeeded();
+      const { x, y, width } = await boxOf(page, '#stack canvas');
+      await page.mouse.move(x + 0.4 * width, y + 10);
+      await page.mouse.down();
+      await page.mouse.move(x + 0.6 * width, y + 10);
+      await page.mouse.up();
+      const zoomed = await drawnIn(page);
+      assert.ok(zoomed > 100 && zoomed < 1_000, `${zoomed} drawn`);
+      await page.keyboard.press('Escape');
+      assert.equal(await drawnIn(page), 2_500);
+      const mark = await page.evaluate<[number, number]>(hoverOverMark);
+      const tip = (await page.textContent('.tip')) ?? '';
+      const [, op] = /^k\d (?:read|write|cas).*: (?:ok|fail|info|open)op (\d+) · n\d/.exec(tip) ?? [];
+      await page.mouse.click(...mark);
+      assert.equal(await page.evaluate('location.hash'), `#op=${op}`, tip);
+      assert.deepEqual(complaints, []);
+    });
 
-  it('zooms by dragging, and back with Escape; names the operation under the pointer', () => {
-    const run = syntheticRun({ seed: 7, operations: 2_500, seconds: 20, faults: true, staleRead: true });
-    const { dom, complaints } = opened(run, (html) =>
-      html.replace(/<meta http-equiv[^>]*>/, '').replace('</body>', `<script>(${drag})()</script></body>`),
-    );
-    assert.deepEqual(complaints, []);
-    const [, all, zoomed, back, tip] = /data-drag="(\d+) (\d+) (\d+) ([^"]*)"/.exec(dom) ?? [];
-    assert.equal(Number(all), 2_500);
-    assert.ok(Number(zoomed) > 100 && Number(zoomed) < 1_000, `${zoomed} of ${all} drawn`);
-    assert.equal(back, all);
-    assert.match(tip ?? '', /^(read|write|cas) k\d: (ok|fail|info|open)event \d+ · n\d/);
-  });
+    it('shows faults above the clients, and times to scale on request', async () => {
+      const { page, complaints } = await open(renderReport(small));
+      await page.check('#to-scale');
+      await page.keyboard.press('0');
+      const faults = small.history.filter(({ f }) => f.startsWith('start-'));
+      assert.ok(faults.length > 0);
+      assert.equal(await page.locator('#clients .fault').count(), faults.length);
+      assert.match((await page.textContent('#clients')) ?? '', /^0 s1 s2 s3 s4 s/);
+      assert.deepEqual(complaints, []);
+    });
 
-  it('is as wide as a phone, and so is what was checked, and each proof; names stay beside what scrolls', () => {
-    const run = syntheticRun({ seed: 7, operations: 500, seconds: 5, faults: true, staleRead: true });
-    const measure = `<script>
-      const parts = ['html', '#checks .scroll', '.scroll.narrow'].map((part) => document.querySelector(part));
-      document.documentElement.dataset.beyond = parts
-        .map((one) => one.clientWidth > 0 && one.scrollWidth - one.clientWidth)
-        .join();
-      const names = document.querySelector('.scroll:not(.narrow, .wide) > .lanes > .lane-names');
-      const scroll = names.closest('.scroll');
-      const placeOf = (scrolled) => {
+    it('is as wide as a phone, and so is what was checked, and each proof', async () => {
+      const { page } = await open(renderReport(small), { width: 400 });
+      const beyond = `['html', '#checks .scroll', '.scroll.narrow', '#explorer']
+        .map((part) => document.querySelector(part))
+        .map((one) => one.clientWidth > 0 && one.scrollWidth - one.clientWidth)`;
+      assert.deepEqual(await page.evaluate(beyond), [0, 0, 0, 0]);
+    });
+
+    it('keeps the names of lanes beside a diagram that scrolls', async () => {
+      const anomalies = small.results.checkers['linearizable']?.anomalies.map((one) => ({
+        ...one,
+        minimal: [],
+      }));
+      const checkers = { linearizable: { valid: false, anomalies: anomalies ?? [], stats: {} } };
+      const { page } = await open(renderReport({ ...small, results: { ...small.results, checkers } }), {
+        width: 400,
+      });
+      const places = `[120, 0].flatMap((scrolled) => {
+        const names = document.querySelector('.lane-names'), scroll = names.closest('.scroll');
         scroll.scrollLeft = scrolled;
         scroll.dispatchEvent(new Event('scroll'));
-        const apart = names.getBoundingClientRect().left - scroll.getBoundingClientRect().left;
-        return [scroll.scrollLeft, Math.round(apart)];
-      };
-      document.documentElement.dataset.names = [placeOf(120), placeOf(0)].join();
-    </script>`;
-    const html = renderReport(run).replace(/<meta http-equiv[^>]*>/, '');
-    const { dom } = openPage(html.replace('</body>', `${measure}</body>`), 400);
-    assert.equal(/data-beyond="([^"]*)"/.exec(dom)?.[1], '0,0,0');
-    assert.equal(/data-names="([^"]*)"/.exec(dom)?.[1], '120,0,0,0');
+        return [scroll.scrollLeft, Math.round(names.getBoundingClientRect().left - scroll.getBoundingClientRect().left)];
+      }).join()`;
+      assert.equal(await page.evaluate(places), '120,0,0,0');
+    });
+
+    it('shows the whole proof of a lost item, without scrolling', async () => {
+      const trial = { name: 'seed 7', outcome: 'violated', repeat: '', seconds: 1, evidence: 'run' } as const;
+      const grade = submissionGrade('ana', [itemGrade('reads', 0, { why: 'stale', trials: [trial] })]);
+      const book = { release: '1', sandbox: 'none' };
+      const { page } = await open(
+        renderSubmission({ grade, book, language: 'en', evidence: new Map([['run', small]]) }),
+      );
+      const beyond = `[...document.querySelectorAll('.scroll')]
+        .filter((one) => one.clientWidth > 0)
+        .map((one) => one.scrollWidth - one.clientWidth)`;
+      assert.deepEqual(await page.evaluate(beyond), [0]);
+    });
+
+    it('runs nothing that hostile text brings along, and shows it as text', async () => {
+      const { page, complaints } = await open(renderReport(hostileRun()), { link: '#op=0' });
+      assert.ok(await drawnIn(page));
+      assert.ok((await page.textContent('#selected'))?.includes(attacks[1] ?? '-'));
+      assert.equal(await page.locator('script').count(), 2);
+      assert.equal(await page.locator('img').count(), 0);
+      assert.deepEqual(complaints, []);
+    });
+
+    it('would be stopped by its policy if something did get through', async () => {
+      const smuggled = '<script>document.documentElement.dataset.smuggled = "1"</script>';
+      const { page, complaints } = await open(renderReport(small).replace('<main>', `${smuggled}<main>`));
+      assert.equal(await page.getAttribute('html', 'data-smuggled'), null);
+      assert.match(complaints.join('\n'), /Content Security Policy/);
+    });
   });
 
-  it('shows the whole proof of a lost item, without scrolling', () => {
-    const run = syntheticRun({ seed: 7, operations: 500, seconds: 5, faults: true, staleRead: true });
-    const trial = { name: 'seed 7', outcome: 'violated', repeat: '', seconds: 1, evidence: 'run' } as const;
-    const grade = submissionGrade('ana', [itemGrade('reads', 0, { why: 'stale', trials: [trial] })]);
-    const book = { release: '1', sandbox: 'none' };
-    const html = renderSubmission({ grade, book, language: 'en', evidence: new Map([['run', run]]) });
-    const measure = `<script>
-      const proofs = [...document.querySelectorAll('.scroll')].filter((one) => one.clientWidth > 0);
-      document.documentElement.dataset.beyond = proofs.map((one) => one.scrollWidth - one.clientWidth).join();
-    </script>`;
-    const { dom } = openPage(
-      html.replace(/<meta http-equiv[^>]*>/, '').replace('</body>', `${measure}</body>`),
+  describe('with the history explorer', () => {
+    // Each operation's number is its call time. The write of 3 takes effect before that of 4, although it started later.
+    const html = renderChecked(
+      check(
+        [
+          { process: 0, f: 'write', key: 'x', input: 1, call: 0, return: 1 },
+          { process: 1, f: 'write', key: 'y', input: 4, call: 2, return: 5 },
+          { process: 0, f: 'write', key: 'y', input: 3, call: 3, return: 4 },
+          { process: 1, f: 'read', key: 'y', output: 4, call: 6, return: 7 },
+          {
+            process: 2,
+            f: 'write',
+            key: 'x',
+            input: 9,
+            call: 8,
+            return: 9,
+            outcome: 'fail',
+            error: 'no leader',
+          },
+          { process: 0, f: 'write', key: 'x', input: 2, call: 10, return: 11 },
+          { process: 1, f: 'read', key: 'x', output: 1, call: 12, return: 13 },
+          { process: 2, f: 'write', key: 'y', input: 5, call: 14 },
+          { process: 2, f: 'read', key: 'y', output: 4, call: 16, return: 17 },
+        ],
+        { spec: 'register' },
+      ),
     );
-    assert.equal(/data-beyond="([^"]*)"/.exec(dom)?.[1], '0');
-  });
+    const bars = (page: Page): Promise<string[]> => page.locator('#clients .op title').allTextContents();
+    const steps = (page: Page): Promise<string[]> => page.locator('#steps tbody tr').allInnerTexts();
+    const press = async (page: Page, key: string): Promise<unknown> => {
+      await page.keyboard.press(key);
+      return page.evaluate('location.hash');
+    };
 
-  it('runs nothing that hostile text brings along', () => {
-    const { dom, complaints } = opened(hostileRun());
-    assert.deepEqual(complaints, []);
-    assert.ok(drawnIn(dom) > 0);
-    assert.equal(dom.match(/<script/g)?.length, 3);
-  });
+    it('opens at the violation, with the longest partial linearization and its states', async () => {
+      const { page, complaints } = await open(html);
+      assert.deepEqual(await bars(page), ['write 1', 'write 9 ✕', 'write 2', 'read → 1']);
+      assert.equal(await page.textContent('#clients .blamed title'), 'read → 1');
+      assert.equal(await page.textContent('#steps h3'), 'Longest partial linearization of x: 2 steps');
+      assert.deepEqual(await steps(page), [
+        '1\twrite 1\t0\t1',
+        '2\twrite 2\t0\t2',
+        '✗\tread → 1\t1\timpossible',
+      ]);
+      assert.deepEqual(await page.locator('#clients .state title').allTextContents(), ['null', '1', '2']);
+      assert.match((await page.textContent('#selected')) ?? '', /the state could only be 2/);
+      assert.deepEqual(complaints, []);
+    });
 
-  it('would be stopped by its policy if something did get through', () => {
-    const run = syntheticRun({ seed: 8, operations: 50, seconds: 1, faults: false, staleRead: false });
-    const smuggled = '<script>document.documentElement.dataset.smuggled = "1"</script>';
-    const { dom, complaints } = opened(run, (html) => html.replace('<main>', `${smuggled}<main>`));
-    assert.ok(!dom.includes('data-smuggled'));
-    assert.match(complaints.join('\n'), /Content Security Policy/);
+    it('follows links to either event of an operation, and says if there is none', async () => {
+      const { page } = await open(html, { link: '#op=7&key=y' });
+      assert.equal(await page.textContent('#selected h3'), 'read → 4');
+      assert.deepEqual((await steps(page)).slice(0, 2), ['1\twrite 3\t0\t3', '2\twrite 4\t1\t4']);
+      await page.click('#violations a[href^="#op="]');
+      await page.waitForSelector('#selected h3:text("read → 1")');
+      assert.equal(await page.inputValue('#filter-key'), 'x');
+      await page.evaluate('location.hash = "#op=99"');
+      await page.waitForSelector('#selected :text("This history has no op 99.")');
+    });
+
+    it('filters by key, process, outcome and text', async () => {
+      const { page, complaints } = await open(html);
+      await page.selectOption('#filter-key', '');
+      assert.equal((await bars(page)).length, 9);
+      // The client that crashed keeps its lane.
+      assert.equal(await page.locator('#clients > text:text-matches("^process")').count(), 3);
+      await page.selectOption('#filter-process', '0');
+      assert.deepEqual(await bars(page), ['x: write 1', 'y: write 3', 'x: write 2']);
+      await page.selectOption('#filter-outcome', 'info');
+      assert.equal(await page.textContent('#selected'), 'No operation matches the filters.');
+      await page.selectOption('#filter-process', '');
+      assert.deepEqual(await bars(page), ['y: write 5 ?']);
+      await page.focus('#stage');
+      await press(page, 'Escape');
+      await press(page, '/');
+      await page.keyboard.type('no lead');
+      assert.deepEqual(await bars(page), ['x: write 9 ✕']);
+      assert.equal(await page.textContent('#matching'), '1 of 9 operations');
+      assert.deepEqual(complaints, []);
+    });
+
+    it('is usable with the keyboard alone, and keeps a link to the selection in the address', async () => {
+      const { page } = await open(html, { link: '#op=0' });
+      for (const [key, link] of [
+        ['ArrowRight', '#op=2'],
+        ['ArrowUp', '#op=3'],
+        ['ArrowDown', '#op=2'],
+        ['ArrowDown', '#op=6'],
+        ['k', '#op=6&key=y'],
+        ['End', '#op=16&key=y'],
+        ['ArrowLeft', '#op=14&key=y'],
+        ['v', '#op=12&key=x'],
+        ['Escape', '#op=12'],
+        ['Home', '#op=0'],
+      ] as const)
+        assert.equal(await press(page, key), link, key);
+    });
+
+    it('selects by clicking, zooms, and pans by dragging', async () => {
+      const { page } = await open(html, { link: '#op=0' });
+      const bar = '#clients .op:has(title:text-is("y: write 3")) rect';
+      const before = await boxOf(page, bar);
+      await page.mouse.click(before.x + 10, before.y + 10);
+      assert.equal(await page.textContent('#selected h3'), 'write 3');
+      await press(page, '+');
+      const zoomed = await boxOf(page, bar);
+      assert.ok(Math.abs(zoomed.width - 2 * before.width) < 3, `${before.width} became ${zoomed.width}`);
+      await page.mouse.down();
+      await page.mouse.move(before.x - 40, before.y + 10);
+      await page.mouse.up();
+      assert.equal(Math.round(zoomed.x - (await boxOf(page, bar)).x), 50);
+    });
   });
 });

@@ -1,59 +1,56 @@
-/** Opens a page in headless Chromium. */
-import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+/** Opens pages in headless Chromium, from files and with their content security policy in force. */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { chromium, type Browser, type Page } from 'playwright-core';
 
 const folders = ['/usr/bin', '/usr/local/bin', '/snap/bin'];
-const chromium = ['chromium', 'chromium-browser', 'google-chrome']
+const executablePath = ['chromium', 'chromium-browser', 'google-chrome']
   .flatMap((name) => folders.map((folder) => join(folder, name)))
   .find((path) => existsSync(path));
 
 export interface OpenedPage {
-  /** After its script has run. */
-  readonly dom: string;
+  readonly page: Page;
+  /** Console messages and uncaught errors so far. */
   readonly complaints: readonly string[];
 }
 
-/** For `before`: tests in a browser need one. */
-export function chromiumOrSkip(this: Mocha.Context): void {
-  if (chromium !== undefined) return;
-  process.stderr.write('missing system package: chromium (apt-get install chromium)\n');
-  this.skip();
-}
+type Open = (
+  html: string,
+  options?: { readonly width?: number; readonly link?: string },
+) => Promise<OpenedPage>;
 
-export function openPage(html: string, width = 1400): OpenedPage {
-  assert.ok(chromium);
-  const folder = mkdtempSync(join(tmpdir(), 'ordeal-report-'));
-  try {
-    const file = join(folder, 'report.html');
+/** Call it inside `describe`. The suite shares one tab, and is skipped if Chromium is missing. */
+export function pageOpener(): Open {
+  let browser: Browser | undefined;
+  let page: Page;
+  let folder = '';
+  let opened = 0;
+  let complaints: string[] = [];
+  before(async function () {
+    if (executablePath === undefined) {
+      process.stderr.write('missing system package: chromium (apt-get install chromium)\n');
+      this.skip();
+    }
+    folder = mkdtempSync(join(tmpdir(), 'ordeal-report-'));
+    browser = await chromium.launch({ executablePath });
+    page = await browser.newPage();
+    page.setDefaultTimeout(120_000);
+    page.on('console', (message) => complaints.push(message.text()));
+    page.on('pageerror', (error) => complaints.push(String(error.stack)));
+  });
+  after(async () => {
+    await browser?.close();
+    if (folder !== '') rmSync(folder, { recursive: true, force: true });
+  });
+  return async (html, { width = 1400, link = '' } = {}) => {
+    const file = join(folder, `${opened++}.html`);
     writeFileSync(file, html);
-    const flags = [
-      '--headless',
-      '--no-sandbox',
-      '--disable-gpu',
-      '--no-first-run',
-      '--disable-dev-shm-usage',
-    ];
-    const quiet = ['--disable-background-networking', '--disable-component-update', '--disable-sync'];
-    const profile = `--user-data-dir=${join(folder, 'profile')}`;
-    const { stdout, stderr, status } = spawnSync(
-      chromium,
-      [
-        ...flags,
-        ...quiet,
-        profile,
-        `--window-size=${width},2000`,
-        '--enable-logging=stderr',
-        '--dump-dom',
-        `file://${file}`,
-      ],
-      { encoding: 'utf8', timeout: 60_000, maxBuffer: 64 * 1024 * 1024 },
-    );
-    assert.equal(status, 0, stderr);
-    return { dom: stdout, complaints: stderr.split('\n').filter((line) => line.includes('CONSOLE')) };
-  } finally {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  }
+    complaints = [];
+    await page.setViewportSize({ width, height: 1200 });
+    await page.goto(pathToFileURL(file).href + link);
+    if (html.includes('id="packed"')) await page.waitForSelector('html.scripted');
+    return { page, complaints };
+  };
 }

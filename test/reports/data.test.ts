@@ -3,9 +3,7 @@ import fc from 'fast-check';
 import type { Op } from '../../harness/contract/event.ts';
 import { anomaliesOf } from '../../reports/data/anomalies.ts';
 import { bandsOf } from '../../reports/data/bands.ts';
-import { columnsOf, outcomeCodes } from '../../reports/data/columns.ts';
 import { culpritOf } from '../../reports/data/culprit.ts';
-import { legalRowsOf } from '../../reports/data/legalSteps.ts';
 import { marksMax, sampled } from '../../reports/data/sample.ts';
 import { viewOf } from '../../reports/data/view.ts';
 import { minimalWindowOf, shownMax, violationWindowOf } from '../../reports/data/violationWindow.ts';
@@ -66,49 +64,6 @@ describe('fault bands', () => {
       bands.map(({ fault, label }) => [fault, label]),
       [['exited', 'n3']],
     );
-  });
-});
-
-describe('columns', () => {
-  it('hold every operation: decoding gives back times, events, keys, nodes and outcomes', () => {
-    const { bytes, count, keys, nodes, fs } = columnsOf(view.operations);
-    let at = 0;
-    const read = (): number => {
-      let [value, unit] = [0, 1];
-      for (;;) {
-        const byte = bytes[at++] ?? 0;
-        value += (byte & 127) * unit;
-        unit *= 128;
-        if (byte < 128) return value;
-      }
-    };
-    let [startUs, index] = [0, 0];
-    for (const { operation, startNs, endNs, outcome, index: expected } of view.operations) {
-      startUs += read();
-      assert.equal(startUs, Math.round(startNs / 1e3));
-      assert.equal(read(), Math.round((endNs - startNs) / 1e3));
-      index += read();
-      assert.equal(index, expected);
-      assert.equal(keys[read()], operation.invocation.key);
-      assert.equal(nodes[read()], operation.completion?.node ?? operation.invocation.node);
-      const code = read();
-      assert.equal(outcomeCodes[code & 3], outcome);
-      assert.equal(fs[code >> 2], operation.invocation.f);
-    }
-    assert.equal(at, bytes.length);
-    assert.equal(count, view.operations.length);
-  });
-
-  it('name at most five hundred keys', () => {
-    const [first] = view.operations;
-    assert.ok(first);
-    const many = Array.from({ length: 2_000 }, (_, at) => ({
-      ...first,
-      operation: { invocation: { ...first.operation.invocation, key: `key-${at}` } },
-    }));
-    const { keys } = columnsOf(many);
-    assert.equal(keys.length, 500);
-    assert.equal(keys.at(-1), 'other');
   });
 });
 
@@ -178,20 +133,6 @@ describe('lanes', () => {
 describe('the longest legal order', () => {
   const [found] = anomaliesOf(view);
   assert.ok(found);
-
-  it('shows steps that look the same as one row, and the last rows only', () => {
-    const polled = view.operations.filter(({ operation }) => operation.invocation.f === 'read').slice(0, 3);
-    const [read] = polled;
-    assert.ok(read);
-    const prefix = [...Array.from({ length: 5 }, () => read), ...polled].map(({ index }) => ({
-      op: index,
-      state: '1',
-    }));
-    const rows = legalRowsOf(view, { ...found, anomaly: { ...found.anomaly, prefix } });
-    assert.deepEqual([rows[0]?.from, rows[0]?.to, rows.at(-1)?.to], [1, 6, 8]);
-    assert.ok((found.anomaly.prefix?.length ?? 0) > 14);
-    assert.equal(legalRowsOf(view, found).length, 14);
-  });
 
   it('stands beside a picture of a few operations of several processes, the offending ones among them', () => {
     const { shown, offending, culprit } = violationWindowOf(view, found);

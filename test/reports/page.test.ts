@@ -1,26 +1,13 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
-import { documentOf, embeddedJson } from '../../reports/page/document.ts';
+import { documentOf } from '../../reports/page/document.ts';
 import { dark, light, type Theme } from '../../reports/page/palette.ts';
 
 const parameters = { seed: 20260101, numRuns: 200 };
 
-describe('embedded JSON', () => {
-  it('is the same value, and cannot end its element', () => {
-    fc.assert(
-      fc.property(fc.string({ unit: 'binary' }), (text) => {
-        const embedded = embeddedJson({ text: `</script>${text}` });
-        assert.doesNotMatch(embedded, /[<\u2028\u2029]/);
-        assert.deepEqual(JSON.parse(embedded), { text: `</script>${text}` });
-      }),
-      parameters,
-    );
-  });
-});
-
 describe('a document', () => {
-  it('names its style by SHA-256, and embeds its columns as base64', () => {
+  it('names its style by SHA-256, and embeds its data as base64', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 400 }), (text) => {
         const hash = createHash('sha256').update(text).digest('base64');
@@ -33,9 +20,9 @@ describe('a document', () => {
         const html = documentOf({
           title: '',
           body: '',
-          columns: { count: 0, fs: [], keys: [], nodes: [], bytes },
+          packed: bytes,
         });
-        assert(html.includes(`id="columns">${Buffer.from(bytes).toString('base64')}</script>`));
+        assert(html.includes(`id="packed">${Buffer.from(bytes).toString('base64')}</script>`));
       }),
       parameters,
     );

@@ -52,16 +52,13 @@ describe('a page made of hostile text', () => {
     assert.ok(html.length < 400_000);
   });
 
-  it('has exactly its three script elements, two of them data', () => {
+  it('has exactly its two script elements, one of them data', () => {
     const scripts = scriptsOf(html);
     assert.deepEqual(
       scripts.map(({ attributes }) => attributes),
-      [' type="application/json" id="tables"', ' type="application/octet-stream" id="columns"', ''],
+      [' type="application/octet-stream" id="packed"', ''],
     );
-    const [tables, columns] = scripts;
-    assert.ok(Array.isArray((JSON.parse(tables?.text ?? '') as { keys: unknown }).keys));
-    assert.doesNotMatch(tables?.text ?? '<', /</);
-    assert.match(columns?.text ?? '-', /^[A-Za-z0-9+/=]*$/);
+    assert.match(scripts[0]?.text ?? '-', /^[A-Za-z0-9+/=]*$/);
   });
 });
 

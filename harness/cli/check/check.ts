@@ -6,7 +6,7 @@ import { legible } from '../../../reports/data/text.ts';
 import { exitCodes, messageOf, UsageError } from '../../contract/exit.ts';
 import { worst } from '../../contract/verdict.ts';
 import { checkFile } from '../../engine/check/checkFile.ts';
-import type { CheckRow } from '../../engine/check/evaluate.ts';
+import type { CheckedFile, CheckRow } from '../../engine/check/evaluate.ts';
 import { defaultBudgetSeconds, type CheckFileOptions } from '../../engine/check/options.ts';
 import { validMapping, type Mapping } from '../../history/tables/mapping.ts';
 import { roleNamed, roles, type Columns } from '../../history/tables/roles.ts';
@@ -15,12 +15,14 @@ import { formatsTable, guaranteesTable, operationsTable, ownHistoriesText } from
 import { finished } from './interruptible.ts';
 import { progressPrinter } from './progress.ts';
 import { describeFile, verdictLine } from './report.ts';
+import { reportTo } from './reportFlag.ts';
 import { unbuffered, type Streams } from './unbuffered.ts';
 
 interface Flags extends Omit<CheckFileOptions, 'initial'> {
   readonly initial?: string;
   readonly json?: boolean;
   readonly list?: boolean;
+  readonly report?: string;
 }
 
 /** After Ctrl-C, the results so far are printed. Rejected files throw one UsageError once the others are checked. */
@@ -65,13 +67,14 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .optionsGroup('Output:')
     .option('--brief', 'print only the verdicts, which is faster')
     .option('--json', 'print the results as a JSON array')
+    .option('--report <file>', 'also write an HTML report with a history explorer')
     .option('--export-edn <file>', "also write the history in Jepsen's EDN format")
     .option('--list', 'list the specs, formats and guarantees, and exit')
     .addHelpText('after', `\n${ownHistoriesText()}\n\n${epilogue}`)
-    .action((files: readonly string[], { list, ...flags }: Flags, command: Command) => {
+    .action(async (files: readonly string[], { list, report, ...flags }: Flags, command: Command) => {
       if (list) streams.stdout.write(`${operationsTable()}\n\n${formatsTable()}\n\n${guaranteesTable()}\n`);
       else if (files.length === 0) command.error("error: missing required argument 'files'");
-      else run(files, flags, streams);
+      else run(files, flags, streams, report === undefined ? undefined : await reportTo(report, files));
     });
 }
 
@@ -95,6 +98,7 @@ function run(
   files: readonly string[],
   { initial, json, ...flags }: Flags,
   { stdout, stderr }: Streams,
+  writeReport?: (checked: CheckedFile) => void,
 ): void {
   if (flags.exportEdn !== undefined && files.length !== 1)
     throw new UsageError(`--export-edn takes one input file, not ${files.length}`);
@@ -113,6 +117,7 @@ function run(
       for (const warning of checked.row.warnings) stderr.write(`warning: ${legible(warning)}\n`);
       rows.push(checked.row);
       if (!json) stdout.write(flags.brief ? verdictLine(checked.row) : describeFile(checked));
+      writeReport?.(checked);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       errors.add(error.message);

@@ -1,0 +1,15 @@
+/** `check --report FILE`. */
+import { UsageError } from '../../contract/exit.ts';
+import { shellCommand } from '../../contract/shellQuote.ts';
+import type { CheckedFile } from '../../engine/check/evaluate.ts';
+import { spelled } from '../spelling.ts';
+
+/** What to do with the checked file once its verdict is printed. */
+export async function reportTo(
+  target: string,
+  files: readonly string[],
+): Promise<(checked: CheckedFile) => void> {
+  if (files.length !== 1) throw new UsageError(`--report takes one input file, not ${files.length}`);
+  const { reportWriter } = await import('../../engine/check/writeReport.ts');
+  return reportWriter(target, `${spelled('npm run check --')} ${shellCommand(process.argv.slice(3))}`);
+}

@@ -1,0 +1,42 @@
+/** Writes the HTML report of a checked file. Load it lazily: most checks take less time than loading the renderer. */
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { renderCheckReport } from '../../../reports/checkReport.ts';
+import { deadlineBudget } from '../../checkers/budget.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import { orElse } from '../../contract/orElse.ts';
+import { partitioned } from '../../history/partitioned.ts';
+import { linearizeBudgetMs } from '../../verdict/linearizations.ts';
+import type { CheckedFile } from './evaluate.ts';
+
+/** Throws UsageError, at once if `target` may be a history, and later if it cannot be written. */
+export function reportWriter(target: string, repro: string): (checked: CheckedFile) => void {
+  // `--report a.edn b.edn` is an easy mistake.
+  if (
+    !/\.html?$/i.test(target) &&
+    orElse(() => statSync(target).isFile() && statSync(target).size > 0, false)
+  )
+    throw new UsageError(`--report would overwrite ${target}; give the report a name that ends in .html`);
+  return ({ row, input: { spec, recording }, judgement }) => {
+    const html = renderCheckReport({
+      judgement: {
+        ...judgement,
+        history: orElse(() => partitioned(judgement.history, spec), judgement.history),
+      },
+      spec,
+      title: row.file,
+      hasOwnUnit: recording.hasOwnUnit,
+      model: recording.source.run?.model,
+      problem: row.problem,
+      warnings: row.warnings,
+      repro,
+      budget: deadlineBudget(() => performance.now(), linearizeBudgetMs),
+    });
+    try {
+      mkdirSync(dirname(target), { recursive: true });
+      writeFileSync(target, html);
+    } catch (error) {
+      throw new UsageError(`--report ${target} cannot be written: ${messageOf(error)}`);
+    }
+  };
+}

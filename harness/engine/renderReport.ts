@@ -1,0 +1,22 @@
+/** The library's `renderReport`. */
+import { renderCheckReport } from '../../reports/checkReport.ts';
+import { deadlineBudget } from '../checkers/budget.ts';
+import { unknownOption } from '../contract/optionNames.ts';
+import { CheckError, evidence, type CheckResult } from '../verdict/check.ts';
+import { linearizeBudgetMs } from '../verdict/linearizations.ts';
+
+export interface ReportOptions {
+  /** The name of the history on the page. */
+  readonly title?: string;
+}
+
+/** The HTML report of a checked history: one page that works offline. Throws CheckError unless `check` returned `result`. */
+export function renderReport(result: CheckResult, options: ReportOptions = {}): string {
+  const unknown = unknownOption(options, ['title']);
+  if (unknown !== undefined) throw new CheckError(unknown);
+  const checked = evidence.get(result);
+  if (checked === undefined)
+    throw new CheckError('renderReport takes the object that check returned, not a copy of it or a history');
+  const budget = deadlineBudget(() => performance.now(), linearizeBudgetMs);
+  return renderCheckReport({ ...checked, title: options.title ?? 'untitled', budget });
+}

@@ -1,0 +1,173 @@
+/** The explorer's input: keyboard, pointer, toolbar and links. The address always links to what is shown. */
+import { filterFields, linkTo, noFilter, parseLink } from '../explorer/filter.ts';
+import type { Model, Row } from '../explorer/model.ts';
+import type { Scene } from '../explorer/scene.ts';
+import { margin } from './clients.ts';
+import { listedRows, placeIn } from './details.ts';
+import { byId, clamp, html } from './dom.ts';
+import { Explorer } from './explorer.ts';
+
+/** Returns a function that follows a link such as `#op=12`. */
+export function startExplorer(model: Model): (link: string) => void {
+  const explorer = new Explorer(model);
+  const { scene, stage } = explorer;
+  const update = (): void => {
+    const link = linkTo(scene.selected?.id, scene.filter);
+    explorer.draw();
+    if (link !== location.hash) history.replaceState(null, '', link);
+  };
+  const open = (link: string): void => {
+    const { op, filter } = parseLink(link) ?? {};
+    if (filter === undefined) return;
+    const row = rowOfEvent(model, op);
+    scene.arrange(filter, scene.isToScale, row);
+    scene.select(row);
+    update();
+    if (op && !row)
+      byId('selected').prepend(html('p', { class: 'warning' }, `This history has no op ${op}.`));
+    byId('history').scrollIntoView();
+    stage.focus({ preventScroll: true });
+  };
+
+  showViolation(scene, explorer.blamed[0]);
+  explorer.draw();
+  open(location.hash);
+  addEventListener('hashchange', () => open(location.hash));
+  // A link to the current address causes no hashchange.
+  addEventListener('click', ({ target }) => {
+    if ((target as Element).closest('a')?.getAttribute('href') === location.hash) open(location.hash);
+  });
+  new ResizeObserver(() => {
+    explorer.measure();
+    explorer.draw();
+  }).observe(stage);
+  listenToKeys(explorer, update);
+  listenToPointer(explorer, update);
+  byId('explorer').oninput = () => {
+    const values = filterFields.map(
+      (name) => [name, byId<HTMLInputElement>(`filter-${name}`).value] as const,
+    );
+    scene.arrange({ ...noFilter, ...Object.fromEntries(values) }, byId<HTMLInputElement>('to-scale').checked);
+    update();
+  };
+  return open;
+}
+
+/** Explanations name operations by either of their events. */
+function rowOfEvent({ rows }: Model, event: string | null | undefined): Row | undefined {
+  const index = event ? Number(event) : NaN;
+  return rows.find(({ id, end, outcome }) => id === index || (end === index && outcome !== 'open'));
+}
+
+/** Shows only the key of the violation, unless its proof involves others. */
+function showViolation(scene: Scene, row: Row | undefined): void {
+  const [key = ''] = scene.hasKeys ? (row?.keys ?? []) : [];
+  const isOnKey =
+    row?.order?.key !== '' && (row?.violation?.rows ?? []).every(({ keys }) => keys.includes(key));
+  scene.arrange({ ...noFilter, key: isOnKey ? key : '' }, scene.isToScale, row);
+}
+
+function actionsOf({ scene, blamed, stage }: Explorer): Readonly<Record<string, () => void>> {
+  const move = (by: number) => (): void => scene.select(scene.rows[scene.indexOf(scene.selected) + by]);
+  const step = (by: number) => (): void => {
+    if (scene.selected === undefined) return;
+    const rows = listedRows(scene);
+    const place = placeIn(rows, scene.selected);
+    scene.select(rows[rows[place] === scene.selected || by < 0 ? place + by : place]);
+  };
+  const pan = (by: number) => (): void => scene.panTo(scene.from + by * scene.width * scene.unit);
+  const zoom = (factor: number) => (): void => {
+    const x = scene.xOf(scene.positionOf(scene.selected?.id));
+    scene.zoom(factor, x === clamp(x, 0, scene.width) ? x : scene.width / 2);
+  };
+  return {
+    ArrowLeft: move(-1),
+    ArrowRight: move(1),
+    ArrowUp: step(-1),
+    ArrowDown: step(1),
+    ShiftArrowLeft: pan(-0.5),
+    ShiftArrowRight: pan(0.5),
+    Home: () => scene.select(scene.rows[0]),
+    End: () => scene.select(scene.rows.at(-1)),
+    '+': zoom(2),
+    '=': zoom(2),
+    '-': zoom(0.5),
+    0: zoom(0),
+    v() {
+      const next = blamed[(blamed.findIndex((row) => row === scene.selected) + 1) % blamed.length];
+      if (next) showViolation(scene, next);
+    },
+    k() {
+      const key = scene.filter.key === '' ? (scene.selected?.keys[0] ?? '') : '';
+      scene.arrange({ ...scene.filter, key }, scene.isToScale);
+    },
+    '/': () => byId('filter-find').focus(),
+    Escape() {
+      scene.arrange(noFilter, scene.isToScale);
+      stage.focus({ preventScroll: true });
+    },
+  };
+}
+
+function listenToKeys(explorer: Explorer, update: () => void): void {
+  const actions = actionsOf(explorer);
+  byId('explorer').onkeydown = (event) => {
+    const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event;
+    const isTyping = (target as Element).matches('select, [type=search]') && key !== 'Escape';
+    const action = (shiftKey ? actions[`Shift${key}`] : undefined) ?? actions[key];
+    if (action === undefined || isTyping || ctrlKey || metaKey || altKey) return;
+    event.preventDefault();
+    action();
+    update();
+  };
+  byId('explorer').onclick = ({ target }) => {
+    const { key, op } = (target as Element).closest<HTMLElement>('[data-key], [data-op]')?.dataset ?? {};
+    if (key !== undefined) actions[key]?.();
+    else if (op === undefined) return;
+    else {
+      explorer.scene.select(rowOfEvent(explorer.scene.model, op));
+      explorer.stage.focus({ preventScroll: true });
+    }
+    update();
+  };
+}
+
+function listenToPointer(explorer: Explorer, update: () => void): void {
+  const { scene, minimap } = explorer;
+  const clients = byId<SVGSVGElement>('clients');
+  const pointOf = ({ clientX, clientY }: MouseEvent): [x: number, y: number] => {
+    const { left, top } = clients.getBoundingClientRect();
+    return [clientX - left - margin, clientY - top];
+  };
+  let origin = { x: 0, from: 0 };
+  clients.onpointerdown = ({ clientX, pointerId }) => {
+    origin = { x: clientX, from: scene.from };
+    clients.setPointerCapture(pointerId);
+  };
+  clients.onpointermove = ({ clientX, pointerId }) => {
+    if (!clients.hasPointerCapture(pointerId)) return;
+    scene.panTo(origin.from - (clientX - origin.x) * scene.unit);
+    explorer.draw();
+  };
+  clients.onpointerup = (event) => {
+    if (Math.abs(event.clientX - origin.x) >= 4) return;
+    scene.selected = explorer.clients?.rowAt(...pointOf(event)) ?? scene.selected;
+    update();
+  };
+  // Plain vertical scrolling is left to the page. Browsers report a pinch as Ctrl + wheel.
+  clients.onwheel = (event) => {
+    const { ctrlKey, metaKey, deltaX, deltaY } = event;
+    if (ctrlKey || metaKey) scene.zoom(2 ** (-clamp(deltaY, -50, 50) / 100), pointOf(event)[0]);
+    else if (Math.abs(deltaX) > Math.abs(deltaY)) scene.panTo(scene.from + deltaX * scene.unit);
+    else return;
+    event.preventDefault();
+    explorer.draw();
+  };
+  minimap.onpointerdown = minimap.onpointermove = ({ type, pointerId, clientX }) => {
+    if (type === 'pointerdown') minimap.setPointerCapture(pointerId);
+    if (!minimap.hasPointerCapture(pointerId)) return;
+    const { left, width } = minimap.getBoundingClientRect();
+    scene.panTo(((clientX - left) / width) * scene.extent - (scene.width * scene.unit) / 2);
+    explorer.draw();
+  };
+}

@@ -1,0 +1,140 @@
+/** The two panes under the lanes: the steps of the linearization, and everything about the selected operation. */
+import { count, duration, plural } from '../data/format.ts';
+import { linkTo } from '../explorer/filter.ts';
+import type { Order, Row } from '../explorer/model.ts';
+import type { Scene } from '../explorer/scene.ts';
+import { html, type Child } from './dom.ts';
+
+/** How many rows of a table are built on each side of the selected one. */
+const rowsAround = 60;
+const linksMax = 12;
+
+const meanings = {
+  ok: '',
+  fail: ' (did not take effect)',
+  info: ' (may take effect at any later time, or never)',
+  open: ' (still pending at the end of the history)',
+};
+
+/** What the table lists: the linearization of the selected key, or all operations shown if there is none. */
+export function listedRows({ selected, rows }: Scene): readonly Row[] {
+  const { steps, blocked } = selected?.order ?? {};
+  return steps ? [...steps.map(({ row }) => row), ...(blocked ? [blocked.row] : [])] : rows;
+}
+
+/** The position of the selected operation in that list, or of the first one invoked after it. */
+export function placeIn(rows: readonly Row[], selected: Row): number {
+  const own = rows.indexOf(selected);
+  const next = own === -1 ? rows.findIndex(({ id }) => id > selected.id) : own;
+  return next === -1 ? rows.length : next;
+}
+
+export function stepsPane(scene: Scene, selected: Row): HTMLElement[] {
+  const { order } = selected;
+  const listed = listedRows(scene);
+  const place = placeIn(listed, selected);
+  const lines = listed.slice(Math.max(0, place - rowsAround), place + rowsAround).map((row) => {
+    const cells = order
+      ? stepCells(row, order)
+      : [String(row.id), scene.labelOf(row), String(row.process), row.outcome];
+    const isBlocked = row === order?.blocked?.row;
+    const isUnchanged = order !== undefined && !isBlocked && stateBefore(row, order) === cells[3];
+    const kind = isBlocked ? 'impossible' : isUnchanged ? 'unchanged' : '';
+    const attributes = { class: kind, 'data-op': row.id, 'aria-current': String(row === selected) };
+    return html('tr', attributes, ...cells.map((cell) => html('td', {}, cell)));
+  });
+  const names = order
+    ? ['step', 'operation', 'process', 'state after']
+    : ['op', 'operation', 'process', 'outcome'];
+  const head = html('thead', {}, html('tr', {}, ...names.map((name) => html('th', { scope: 'col' }, name))));
+  return [
+    html('h3', {}, order ? titleOf(order) : 'Operations'),
+    html('div', {}, html('table', {}, head, html('tbody', {}, ...lines))),
+  ];
+}
+
+function titleOf({ key, valid, steps }: Order): string {
+  const name =
+    valid === true
+      ? 'Linearization'
+      : valid === false
+        ? 'Longest partial linearization'
+        : 'Partial linearization';
+  const note = valid === 'unknown' ? ', until the search ran out of budget' : '';
+  return `${name}${key && ` of ${key}`}: ${plural(steps.length, 'step')}${note}`;
+}
+
+function stepCells({ step, label, process }: Row, { steps }: Order): string[] {
+  return step === undefined
+    ? ['✗', label, String(process), 'impossible']
+    : [count(step + 1), label, String(process), steps[step]?.state ?? ''];
+}
+
+function stateBefore({ step = 0 }: Row, { steps, initial }: Order): string {
+  return steps[step - 1]?.state ?? initial;
+}
+
+export function selectedPane({ model, filter }: Scene, row: Row): HTMLElement[] {
+  const { id, end, outcome, violation, keys } = row;
+  const link = (to: Row): HTMLElement =>
+    html('a', { href: linkTo(to.id, filter) }, `${to.label.slice(0, 32)} (op ${to.id})`);
+  const links = (rows: readonly Row[]): Child[] => [
+    ...rows.slice(0, linksMax).map(link),
+    ...(rows.length > linksMax ? [` and ${count(rows.length - linksMax)} more`] : []),
+  ];
+  const concurrent = model.rows.filter(
+    (other) =>
+      other.id < end &&
+      id < other.end &&
+      other !== row &&
+      (keys.length === 0 || other.keys.some((key) => keys.includes(key))),
+  );
+  const [startNs = 0, endNs = 0] = [model.timesNs[id], model.timesNs[end]];
+  const time = `${(startNs / 1e9).toFixed(6)} s${outcome === 'open' ? '' : `, for ${duration(endNs - startNs)}`}`;
+  const facts: Record<string, readonly Child[]> = {
+    events: [
+      html('a', { href: linkTo(id, filter) }, outcome === 'open' ? `op ${id}` : `ops ${id}–${end}`),
+      model.isTimed ? ` at ${time}` : '',
+    ],
+    client: [`process ${row.process}${row.node && `, served by ${row.node}`}`],
+    [keys.length > 1 ? 'keys' : 'key']: keys.length > 0 ? [keys.join(', ')] : [],
+    outcome: [`${outcome}${row.error && `: ${row.error}`}${meanings[outcome]}`],
+    linearization: row.order ? placeOf(row, row.order) : [],
+    concurrent: links(concurrent),
+    ...(violation && {
+      [`violation ${violation.number}`]: [violation.explanation],
+      proof: links(violation.rows.filter((other) => other !== row).reverse()),
+    }),
+  };
+  const entries = Object.entries(facts).filter(([, children]) => children.length > 0);
+  return [
+    html('h3', {}, row.label),
+    html(
+      'dl',
+      {},
+      ...entries.flatMap(([name, children]) => [html('dt', {}, name), html('dd', {}, ...children)]),
+    ),
+  ];
+}
+
+/** What the linearization says about an operation. */
+function placeOf(row: Row, order: Order): Child[] {
+  const { steps, blocked, valid } = order;
+  const code = (state = ''): HTMLElement => html('code', {}, state);
+  if (row.step !== undefined)
+    return [
+      `step ${count(row.step + 1)}: `,
+      code(stateBefore(row, order)),
+      ' → ',
+      code(steps[row.step]?.state),
+    ];
+  if (row === blocked?.row) {
+    const states = blocked.states.flatMap((state, at) => [
+      at === 0 ? ' While it ran, the state could only be ' : ' or ',
+      code(state),
+    ]);
+    return [html('span', { class: 'bad' }, '✗ No order explains it.'), ...states];
+  }
+  if (row.outcome === 'fail') return ['left out'];
+  return [valid === true ? 'left out: no result depends on it' : 'not in the partial order'];
+}

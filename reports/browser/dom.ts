@@ -1,0 +1,42 @@
+/** Builds elements. Strings become text nodes and never markup, so text from a history cannot inject anything. */
+
+type Attributes = Readonly<Record<string, string | number>>;
+export type Child = Node | string;
+
+export function byId<E extends Element = HTMLElement>(id: string): E {
+  return document.querySelector(`#${id}`) as E;
+}
+
+export function html(name: string, attributes: Attributes, ...children: readonly Child[]): HTMLElement {
+  return filled(document.createElement(name), attributes, children);
+}
+
+export function svg(name: string, attributes: Attributes, ...children: readonly Child[]): SVGElement {
+  return filled(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, children);
+}
+
+export function rect(x: number, y: number, width: number, height: number, more: Attributes = {}): SVGElement {
+  return svg('rect', { x, y, width: Math.max(width, 1), height, ...more });
+}
+
+function filled<E extends Element>(element: E, attributes: Attributes, children: readonly Child[]): E {
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
+  element.append(...children);
+  return element;
+}
+
+export function clamp(value: number, least: number, most: number): number {
+  return Math.max(least, Math.min(most, value));
+}
+
+/** At most `count` round numbers of seconds between two times. */
+export function roundSeconds(fromNs: number, toNs: number, count: number): { ns: number; text: string }[] {
+  const least = (toNs - fromNs) / count;
+  const power = 10 ** Math.floor(Math.log10(least));
+  const step = ([1, 2, 5].find((factor) => factor * power >= least) ?? 10) * power;
+  const digits = Math.max(0, 9 - Math.floor(Math.log10(step) + 1e-9));
+  const ticks = [];
+  for (let at = Math.ceil(Math.max(0, fromNs) / step); at * step <= toNs; at++)
+    ticks.push({ ns: at * step, text: ((at * step) / 1e9).toFixed(digits) });
+  return ticks;
+}

@@ -1,0 +1,113 @@
+/** Keeps the explorer's elements in step with its scene. */
+import { count, plural } from '../data/format.ts';
+import { filterFields } from '../explorer/filter.ts';
+import { isBlamed, type Model, type Row } from '../explorer/model.ts';
+import { Scene } from '../explorer/scene.ts';
+import { Clients, margin } from './clients.ts';
+import { selectedPane, stepsPane } from './details.ts';
+import { byId, html, rect } from './dom.ts';
+import { minimapHeight, minimapOf } from './minimap.ts';
+
+/** A longer list would be slow and useless; the other values can be found by text, or linked to. */
+const choicesMax = 1_000;
+
+export class Explorer {
+  readonly scene: Scene;
+  readonly stage = byId('stage');
+  readonly minimap = byId<SVGSVGElement>('minimap');
+  /** The operations that a violation or a linearization blames, the most informative first. */
+  readonly blamed: readonly Row[];
+  clients: Clients | undefined;
+  /** What the slow parts were last drawn for. */
+  private drawn: {
+    rows?: readonly Row[];
+    width?: number;
+    selected?: Row | undefined;
+    overview?: SVGElement;
+  } = {};
+
+  constructor(model: Model) {
+    const { rows, violations } = model;
+    this.scene = new Scene(model);
+    this.blamed = [...new Set([...violations.map(({ culprit }) => culprit), ...rows.filter(isBlamed)])];
+    byId('explorer').hidden = false;
+    byId('next-violation').hidden = this.blamed.length === 0;
+    const violated = new Set(this.blamed.flatMap(({ keys }) => keys));
+    const keys = [...new Set([...violated, ...rows.flatMap((row) => row.keys)])];
+    fillChoices('key', keys, (key) => (violated.has(key) ? `${key} ✗` : key));
+    fillChoices('process', [...this.scene.laneOf.keys()].sort((a, b) => a - b).map(String));
+    fillChoices('outcome', ['ok', 'fail', 'info']);
+    this.measure();
+  }
+
+  measure(): void {
+    this.scene.width = Math.max(100, this.stage.clientWidth - margin);
+  }
+
+  draw(): void {
+    const { scene, drawn } = this;
+    const { rows, selected, width, extent, from, unit } = scene;
+    this.clients = new Clients(scene);
+    byId('clients').setAttribute('height', String(this.clients.height));
+    byId('clients').replaceChildren(...this.clients.elements());
+
+    const isArranged = drawn.rows !== rows;
+    const full = Math.max(1, Math.round(this.minimap.clientWidth));
+    const overview = (!isArranged && drawn.width === width && drawn.overview) || minimapOf(scene, full);
+    const [left, right] = [
+      Math.max(0, from / (extent || 1)),
+      Math.min(1, (from + width * unit) / (extent || 1)),
+    ];
+    const frame = rect(left * full, 1, Math.max(3, (right - left) * full), minimapHeight - 2, {
+      class: 'window',
+    });
+    this.minimap.replaceChildren(overview, frame);
+
+    if (isArranged) this.drawToolbar();
+    if (isArranged || drawn.selected !== selected) this.drawPanes();
+    this.drawn = { rows, width, selected, overview };
+  }
+
+  private drawToolbar(): void {
+    const { filter, rows, model } = this.scene;
+    for (const name of filterFields) {
+      const field = byId<HTMLSelectElement | HTMLInputElement>(`filter-${name}`);
+      if (field.value !== filter[name]) field.value = filter[name];
+      // A list lacks the value if it was cut, or if the link names something that does not exist.
+      if (field.value !== filter[name]) field.append(html('option', { selected: '' }, filter[name]));
+    }
+    const all = plural(model.rows.length, 'operation');
+    byId('matching').textContent =
+      rows.length === model.rows.length ? all : `${count(rows.length)} of ${all}`;
+  }
+
+  private drawPanes(): void {
+    const { scene } = this;
+    const { selected } = scene;
+    byId('steps').replaceChildren(...(selected ? stepsPane(scene, selected) : []));
+    byId('selected').replaceChildren(
+      ...(selected ? selectedPane(scene, selected) : ['No operation matches the filters.']),
+    );
+    const [list] = byId('steps').getElementsByTagName('div');
+    if (list === undefined) return;
+    const current = list.querySelector<HTMLElement>('[aria-current=true]');
+    list.scrollTop = current
+      ? current.offsetTop - list.clientHeight / 2
+      : (list.scrollHeight - list.clientHeight) / 2;
+    const ring = this.stage.querySelector('.ring')?.getBoundingClientRect();
+    const { top, bottom } = this.stage.getBoundingClientRect();
+    if (ring && (ring.top < top || ring.bottom > bottom))
+      this.stage.scrollTop += ring.top - (top + bottom) / 2;
+  }
+}
+
+function fillChoices(
+  name: string,
+  values: readonly string[],
+  textOf = (value: string): string => value,
+): void {
+  const options = values.slice(0, choicesMax).map((value) => html('option', { value }, textOf(value)));
+  const list = byId(`filter-${name}`);
+  list.append(html('option', { value: '' }, 'all'), ...options);
+  (list.parentElement as HTMLElement).hidden = values.length === 0;
+}

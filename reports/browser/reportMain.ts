@@ -1,0 +1,50 @@
+/** The script of a report. `npm run bundle` compiles it into page/bundle.json, which the renderer inlines. */
+import { unpack } from '../explorer/model.ts';
+import type { PackedHistory } from '../explorer/packed.ts';
+import { startExplorer } from './controls.ts';
+import { byId } from './dom.ts';
+import { startTimeline } from './timeline.ts';
+
+function startCopyButton(button: HTMLElement): void {
+  const command = byId('repro');
+  button.hidden = false;
+  button.onpointerleave = () => (button.textContent = 'Copy');
+  button.onclick = () =>
+    navigator.clipboard.writeText(command.textContent).then(
+      () => (button.textContent = 'Copied'),
+      () => getSelection()?.selectAllChildren(command),
+    );
+}
+
+/** Scrolls a wide diagram to the operation that it blames, and keeps its row labels in view. */
+function startDiagram(names: Element): void {
+  const frame = names.closest('.scroll') as HTMLElement;
+  frame.onscroll = () => {
+    if (frame.scrollLeft > 0) names.setAttribute('transform', `translate(${frame.scrollLeft})`);
+    else names.removeAttribute('transform');
+  };
+  const box = frame.getBoundingClientRect();
+  const bar = frame.querySelector('.culprit')?.getBoundingClientRect();
+  if (bar && bar.right > box.right) frame.scrollLeft = (bar.left + bar.right - box.width) / 2 - box.left;
+}
+
+async function embeddedHistory(): Promise<PackedHistory> {
+  const text = atob(byId('packed').textContent);
+  const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+  const json = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'));
+  return (await new Response(json).json()) as PackedHistory;
+}
+
+async function start(): Promise<void> {
+  const copy = document.getElementById('copy');
+  if (copy && 'clipboard' in navigator) startCopyButton(copy);
+  document.querySelectorAll('.lane-names').forEach(startDiagram);
+  if (document.getElementById('explorer')) {
+    const model = unpack(await embeddedHistory());
+    const open = startExplorer(model);
+    if (document.getElementById('scatter')) startTimeline(model, open);
+  }
+  document.documentElement.classList.add('scripted');
+}
+
+void start();

@@ -1,0 +1,145 @@
+/** Draws every operation on a canvas over the latency plot, whose SVG has only a sample of them. */
+import { atSeconds, duration } from '../data/format.ts';
+import { firstWhere, type Model, type Row } from '../explorer/model.ts';
+import { outcomes } from '../explorer/packed.ts';
+import { byId, clamp, html } from './dom.ts';
+
+/** The geometry that plots/latencyScatter.tsx drew with, in plot units. */
+type Plot = Readonly<
+  Record<'left' | 'top' | 'width' | 'height' | 'page' | 'endNs' | 'lowNs' | 'highNs', number>
+>;
+
+const shapes = {
+  ok: 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0',
+  fail: 'M-3 -3l6 6m0 -6l-6 6',
+  info: 'M0 -4.5l4.5 8h-9z',
+  open: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
+};
+const stampSize = 12;
+/** How far from a mark the pointer may be, in plot units. */
+const reach = 9;
+
+export class Scatter {
+  readonly plot: Plot;
+  fromNs = 0;
+  spanNs = 1;
+  private readonly model: Model;
+  private readonly frame = byId('scatter');
+  private readonly canvas = html('canvas', { 'aria-hidden': 'true' }) as HTMLCanvasElement;
+  private readonly tip = html('div', { class: 'tip', hidden: '' });
+
+  constructor(model: Model) {
+    this.model = model;
+    this.plot = JSON.parse(this.frame.dataset['plot'] ?? '') as Plot;
+    this.frame.append(this.canvas, this.tip);
+  }
+
+  /** Pixels for each plot unit. */
+  get scale(): number {
+    return this.frame.clientWidth / this.plot.page;
+  }
+
+  xOf(timeNs: number): number {
+    return ((timeNs - this.fromNs) / this.spanNs) * this.plot.width;
+  }
+
+  timeAt(x: number): number {
+    return this.fromNs + (x / this.plot.width) * this.spanNs;
+  }
+
+  pointOf({ clientX, clientY }: MouseEvent): { x: number; y: number } {
+    const { left, top } = this.canvas.getBoundingClientRect();
+    return { x: clamp((clientX - left) / this.scale, 0, this.plot.width), y: (clientY - top) / this.scale };
+  }
+
+  draw(): void {
+    const { plot, canvas, scale } = this;
+    for (const side of ['left', 'top', 'width', 'height'] as const)
+      canvas.style[side] = `${plot[side] * scale}px`;
+    const pixels = scale * devicePixelRatio;
+    [canvas.width, canvas.height] = [plot.width * pixels, plot.height * pixels];
+    const pen = canvas.getContext('2d');
+    const rows = this.rowsBetween(0, plot.width);
+    // Rare outcomes are drawn last, on top. A second mark on the same pixel would add nothing but time.
+    for (const outcome of outcomes) {
+      const stamp = stampOf(outcome);
+      const taken = new Uint8Array((canvas.width + 1) * (canvas.height + 1));
+      for (const row of rows) {
+        if (row.outcome !== outcome) continue;
+        const mark = this.markOf(row);
+        const [x, y] = [Math.floor(mark.x * pixels), Math.floor(mark.y * pixels)];
+        const pixel = y * (canvas.width + 1) + x;
+        if (taken[pixel] !== 1) pen?.drawImage(stamp, x - stamp.width / 2, y - stamp.width / 2);
+        taken[pixel] = 1;
+      }
+    }
+    this.tip.hidden = true;
+    document.documentElement.dataset['drawn'] = String(rows.length);
+  }
+
+  /** The operation whose mark is nearest to the pointer, if any is within reach. */
+  rowAt(event: MouseEvent): Row | undefined {
+    const { x, y } = this.pointOf(event);
+    let nearest: Row | undefined;
+    let least = reach;
+    for (const row of this.rowsBetween(x - reach, x + reach)) {
+      const mark = this.markOf(row);
+      const distance = Math.hypot(mark.x - x, mark.y - y);
+      if (distance < least) [nearest, least] = [row, distance];
+    }
+    return nearest;
+  }
+
+  showTip(row: Row | undefined): void {
+    const { tip, plot, scale } = this;
+    tip.hidden = row === undefined;
+    if (row === undefined) return;
+    const { x, y, startNs, latencyNs } = this.markOf(row);
+    tip.replaceChildren(
+      html('b', {}, `${[...row.keys, row.label].join(' ')}: ${row.outcome}`),
+      html('div', {}, `op ${row.id}${row.node && ` · ${row.node}`}`),
+      html(
+        'div',
+        {},
+        `${atSeconds(startNs)} · ${row.outcome === 'open' ? 'no response' : duration(latencyNs)}`,
+      ),
+    );
+    tip.style.left = `${(plot.left + x) * scale}px`;
+    tip.style.top = `${(plot.top + y) * scale}px`;
+    tip.style.translate = x > plot.width / 2 ? 'calc(-100% - 12px) 8px' : '12px 8px';
+  }
+
+  private markOf({ id, end }: Row): { x: number; y: number; startNs: number; latencyNs: number } {
+    const { height, lowNs, highNs } = this.plot;
+    const startNs = this.model.timesNs[id] ?? 0;
+    const latencyNs = (this.model.timesNs[end] ?? 0) - startNs;
+    const share = clamp(Math.log(latencyNs / lowNs) / Math.log(highNs / lowNs), 0, 1);
+    return { x: this.xOf(startNs), y: height * (1 - share), startNs, latencyNs };
+  }
+
+  private rowsBetween(left: number, right: number): readonly Row[] {
+    const { rows, timesNs } = this.model;
+    const xAt = (at: number): number => this.xOf(timesNs[rows[at]?.id ?? 0] ?? 0);
+    return rows.slice(
+      firstWhere(rows.length, (at) => xAt(at) >= left),
+      firstWhere(rows.length, (at) => xAt(at) > right),
+    );
+  }
+}
+
+/** One mark as a picture, which is faster to copy than a path is to draw. */
+function stampOf(outcome: Row['outcome']): HTMLCanvasElement {
+  const stamp = document.createElement('canvas');
+  stamp.width = stamp.height = Math.ceil(stampSize * devicePixelRatio);
+  const pen = stamp.getContext('2d') as CanvasRenderingContext2D;
+  const color = getComputedStyle(document.body).getPropertyValue(
+    outcome === 'open' ? '--info' : `--${outcome}`,
+  );
+  pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, stamp.width / 2, stamp.width / 2);
+  pen.fillStyle = pen.strokeStyle = color;
+  pen.lineWidth = 1.4;
+  pen.globalAlpha = outcome === 'ok' ? 0.6 : 1;
+  if (outcome === 'ok' || outcome === 'info') pen.fill(new Path2D(shapes[outcome]));
+  else pen.stroke(new Path2D(shapes[outcome]));
+  return stamp;
+}

@@ -1,0 +1,100 @@
+/** The report of a history that was checked on its own, by the `check` command or the library. */
+import { guarantees } from '../nodes/kernel/model.ts';
+import type { Budget } from '../harness/checkers/checker.ts';
+import { outcomesOf } from '../harness/checkers/stats.ts';
+import type { Op } from '../harness/contract/event.ts';
+import type { Problem } from '../harness/contract/results.ts';
+import type { SequentialSpec } from '../harness/specs/spec.ts';
+import type { Judgement } from '../harness/verdict/judgeHistory.ts';
+import { linearizationsOf } from '../harness/verdict/linearizations.ts';
+import { describerOf } from './data/describe.ts';
+import { happeningsOf, type HistoryResults } from './data/view.ts';
+import { renderPage } from './report.tsx';
+
+export interface CheckReportInput {
+  readonly judgement: Judgement;
+  readonly spec: SequentialSpec;
+  /** What was checked, such as the name of the file. */
+  readonly title: string;
+  /** For finding the linearizations. */
+  readonly budget: Budget;
+  /** Set if the timestamps have an unknown unit. */
+  readonly hasOwnUnit?: boolean | undefined;
+  /** Set if Ordeal ran this model, so that the history records its faults and a cause can be inferred. */
+  readonly model?: string | undefined;
+  /** Why the run's program could not be tested. */
+  readonly problem?: Problem | undefined;
+  readonly warnings?: readonly string[];
+  readonly repro?: string | undefined;
+}
+
+export function renderCheckReport(input: CheckReportInput): string {
+  const { judgement, spec, title, budget, hasOwnUnit = false } = input;
+  const { plan } = judgement;
+  const recorded = [...judgement.history.ops()];
+  const isTimed = !hasOwnUnit && hasTimes(recorded);
+  const history = isTimed ? fromZero(recorded) : recorded.map((op) => ({ ...op, timeNs: op.index }));
+  const results = resultsOf(input);
+  const checkers = [
+    ...plan.measures,
+    ...guarantees.flatMap((level) => plan.checkerOf(level) ?? []),
+    ...plan.always,
+  ];
+  const view = {
+    history,
+    results,
+    ...happeningsOf(history, describerOf(spec)),
+    isTimed,
+    meanings: Object.fromEntries(checkers.map(({ name, meaning }) => [name, meaning])),
+    linearizations: linearizationsOf(
+      judgement.history,
+      plan.checkerOf('linearizable'),
+      results.guarantee,
+      budget,
+    ),
+  };
+  const facts = [
+    { name: 'history', value: title },
+    { name: 'spec', value: spec.name },
+  ];
+  return renderPage(view, { title, facts });
+}
+
+function resultsOf({ judgement, model, problem, warnings = [], repro }: CheckReportInput): HistoryResults {
+  const { valid, levels, checkers, deciding, plan, history } = judgement;
+  const { held, violated, undecided, strongestHeld, impliedBy } = levels;
+  const unknown = deciding.flatMap((name) => {
+    const verdict = checkers.get(name);
+    return verdict?.valid === 'unknown' ? `${name}: ${verdict.reason ?? 'unknown'}` : [];
+  });
+  return {
+    valid,
+    reasons: [...(plan.nothing === undefined ? [] : [plan.nothing]), ...unknown],
+    ...(model === undefined ? { isRecorded: true } : { model }),
+    guarantee: {
+      ...{ claimed: [], judged: plan.levels, held, violated, undecided, strongestHeld },
+      impliedBy: Object.fromEntries(impliedBy),
+    },
+    checkers: Object.fromEntries(checkers),
+    operations: outcomesOf(history),
+    warnings,
+    ...(repro !== undefined && { repro }),
+    ...(problem && { valid: 'unknown', problem, reasons: problem.explanation.split('\n', 1) }),
+  };
+}
+
+/** Readers number the events of a file that has no times. No real clock ticks only once or twice for each event. */
+function hasTimes(history: readonly Op[]): boolean {
+  const spanNs = (history.at(-1)?.timeNs ?? 0) - (history[0]?.timeNs ?? 0);
+  return (
+    spanNs > 10 * history.length &&
+    history.every(({ timeNs }, at) => timeNs >= (history[at - 1]?.timeNs ?? timeNs))
+  );
+}
+
+/** A clock that did not start with the test, such as Unix time, would leave the plots empty. */
+function fromZero(history: readonly Op[]): readonly Op[] {
+  const [firstNs = 0, lastNs = 0] = [history[0]?.timeNs, history.at(-1)?.timeNs];
+  const isOffset = firstNs < 0 || firstNs > lastNs - firstNs;
+  return isOffset ? history.map((op) => ({ ...op, timeNs: op.timeNs - firstNs })) : history;
+}

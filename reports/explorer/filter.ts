@@ -1,0 +1,38 @@
+/** Which operations the explorer shows, and how a link such as `#op=12&key=x` says so. */
+import type { Row } from './model.ts';
+
+/** An empty field lets everything through. */
+export interface Filter {
+  readonly key: string;
+  readonly process: string;
+  readonly outcome: string;
+  /** Text in the operation, its key, its node or its error. */
+  readonly find: string;
+}
+
+export const noFilter: Filter = { key: '', process: '', outcome: '', find: '' };
+export const filterFields = ['key', 'process', 'outcome', 'find'] as const;
+
+export function matches(row: Row, { key, process, outcome, find }: Filter): boolean {
+  return (
+    (key === '' || row.keys.includes(key)) &&
+    (process === '' || String(row.process) === process) &&
+    // An open operation is as indeterminate as one that ended in info.
+    (outcome === '' || outcome === (row.outcome === 'open' ? 'info' : row.outcome)) &&
+    (find === '' ||
+      [row.label, ...row.keys, row.node, row.error].join(' ').toLowerCase().includes(find.toLowerCase()))
+  );
+}
+
+export function linkTo(op: number | undefined, filter: Partial<Filter> = {}): string {
+  const fields = Object.entries({ op: String(op ?? ''), ...filter }).filter(([, value]) => value !== '');
+  return `#${new URLSearchParams(fields).toString()}`;
+}
+
+/** Undefined if the link points to another part of the page. */
+export function parseLink(hash: string): { readonly op: string | null; readonly filter: Filter } | undefined {
+  const fields = new URLSearchParams(hash.slice(1));
+  if (!hash.includes('=')) return undefined;
+  const filter = Object.fromEntries(filterFields.map((name) => [name, fields.get(name) ?? '']));
+  return { op: fields.get('op'), filter: { ...noFilter, ...filter } };
+}

@@ -1,0 +1,109 @@
+/** The packed history as the objects that the page's script works with. Runs in the browser, but needs no DOM. */
+import { outcomes, type PackedFault, type PackedHistory, type PackedOrder } from './packed.ts';
+
+export interface Row {
+  /** The index of the invocation, by which links and explanations name the operation. */
+  readonly id: number;
+  /** The index of the completion; the last event if it is still open. */
+  readonly end: number;
+  readonly process: number;
+  readonly outcome: (typeof outcomes)[number];
+  readonly label: string;
+  readonly keys: readonly string[];
+  readonly node: string;
+  readonly error: string;
+  /** The linearization of its key, and its position there, from 0. */
+  order?: Order | undefined;
+  step?: number;
+  /** The first violation that blames it, or else the first that it helps to prove. */
+  violation?: Violation;
+}
+
+export interface Order extends Pick<PackedOrder, 'valid' | 'initial'> {
+  readonly key: string;
+  readonly steps: readonly { readonly row: Row; readonly state: string }[];
+  readonly blocked: { readonly row: Row; readonly states: readonly string[] } | undefined;
+}
+
+export interface Violation {
+  readonly number: number;
+  readonly explanation: string;
+  readonly culprit: Row;
+  readonly rows: readonly Row[];
+}
+
+export interface Model {
+  readonly isTimed: boolean;
+  /** By event; its index if the history has no times. */
+  readonly timesNs: Float64Array;
+  readonly rows: readonly Row[];
+  readonly faults: readonly PackedFault[];
+  readonly violations: readonly Violation[];
+}
+
+export function unpack(packed: PackedHistory): Model {
+  const { tickNs, names } = packed;
+  const timesNs = Float64Array.from(sumsOf(packed.timeGaps), (ticks) => ticks * (tickNs ?? 1));
+  const nameOf = (id = 0): string => names[id] ?? '';
+  const rows = sumsOf(packed.invocationGaps).map((id, at): Row => {
+    const length = packed.lengths[at] ?? 0;
+    return {
+      id,
+      end: length === 0 ? timesNs.length - 1 : id + length,
+      process: packed.processes[at] ?? 0,
+      outcome: outcomes[packed.outcomes[at] ?? 0] ?? 'open',
+      label: packed.labels[at] ?? '',
+      keys: packed.keys[at]?.map(nameOf) ?? [],
+      node: nameOf(packed.nodes[at]),
+      error: nameOf(packed.errors[at]),
+    };
+  });
+  const rowAt = (at: number): Row => rows[at] as Row;
+
+  const orders = new Map(packed.orders.map((order) => [order.key, orderOf(order, nameOf(order.key), rowAt)]));
+  // A spec that does not split the history has a single order, without a key.
+  const common = orders.size === 1 ? orders.get(0) : undefined;
+  for (const [at, row] of rows.entries()) row.order = common ?? orders.get(packed.keys[at]?.[0] ?? 0);
+
+  const violations = packed.violations.map((one) => ({
+    ...one,
+    culprit: rowAt(one.culprit),
+    rows: one.rows.map(rowAt),
+  }));
+  for (const violation of violations) violation.culprit.violation ??= violation;
+  for (const violation of violations) for (const row of violation.rows) row.violation ??= violation;
+  return { isTimed: tickNs !== null, timesNs, rows, faults: packed.faults, violations };
+}
+
+function orderOf(packed: PackedOrder, key: string, rowAt: (at: number) => Row): Order {
+  const { valid, initial, states, blocked } = packed;
+  let state = initial;
+  const steps = sumsOf(packed.rowGaps).map((at, step) => {
+    const [row, changed = 0] = [rowAt(at), states[step]];
+    row.step = step;
+    if (changed !== 0) state = changed;
+    return { row, state };
+  });
+  return { key, valid, initial, steps, blocked: blocked && { ...blocked, row: rowAt(blocked.row) } };
+}
+
+function sumsOf(gaps: readonly number[]): number[] {
+  let sum = 0;
+  return gaps.map((gap) => (sum += gap));
+}
+
+/** Whether a violation blames the operation, or the linearization of its key cannot get past it. */
+export function isBlamed(row: Row): boolean {
+  return row.violation?.culprit === row || row.order?.blocked?.row === row;
+}
+
+/** The first position, up to `length`, at which a condition that never turns false again is true. */
+export function firstWhere(length: number, isTrue: (at: number) => boolean): number {
+  let [low, high] = [0, length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isTrue(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

@@ -1,0 +1,78 @@
+/** The faults above the lanes of a violation's diagram, one row for each. */
+import type { JSX } from 'preact';
+import { activeIn, type Band } from '../data/bands.ts';
+import type { FaultPlot } from '../data/faultPlots.ts';
+import { atSeconds } from '../data/format.ts';
+import type { ViolationWindow } from '../data/violationWindow.ts';
+import { round } from './frame.tsx';
+import type { LaneLayout } from './lanes.ts';
+
+/** The space above the first row, for times. */
+export const head = 26;
+export const bandHeight = 24;
+/** An upper bound. */
+const characterWidth = 6.6;
+
+type Bands = readonly Band[];
+
+/**
+ * The fault that bears on the violation, even if it had ended, then the faults active during the diagram. At most six.
+ */
+export function bandRows(all: Bands, window: ViolationWindow, relevant: Band | undefined): Bands {
+  const [first] = window.shown;
+  const lastNs = Math.max(
+    ...window.shown.map(({ endNs, startNs, outcome }) => (outcome === 'ok' ? endNs : startNs)),
+  );
+  const active = first ? activeIn(all, first.startNs, lastNs) : [];
+  return [...new Set([...(relevant ? [relevant] : []), ...active])].slice(0, 6);
+}
+
+export function FaultRows({
+  layout,
+  bands,
+  faults,
+  said,
+  isTimed,
+}: {
+  readonly said: (english: string) => string;
+  readonly isTimed: boolean;
+  readonly layout: LaneLayout;
+  readonly bands: Bands;
+  readonly faults: ReadonlyMap<string, FaultPlot>;
+}): JSX.Element {
+  return (
+    <g>
+      {bands.map((band, at) => {
+        const [from, to] = [Math.max(0, layout.xOf(band.fromNs)), layout.xOf(band.toNs)];
+        const plot = faults.get(band.fault);
+        const label = said(plot?.label ?? band.fault);
+        const times = said(`${atSeconds(band.fromNs)} to ${atSeconds(band.toNs)}`);
+        const text = `${[label, band.shortLabel].join(' ').trim()}${isTimed ? ` (${times})` : ''}`;
+        const fits = from + 8 + text.length * characterWidth < layout.width;
+        const y = head + at * bandHeight;
+        return (
+          <g key={band.index}>
+            <rect
+              x={round(from)}
+              y={y}
+              width={round(Math.max(2, to - from))}
+              height={bandHeight - 5}
+              fill={`url(#${plot?.patternId ?? ''})`}
+              stroke={plot?.color ?? 'gray'}
+            >
+              <title>{band.detail}</title>
+            </rect>
+            <text
+              class="band-label"
+              x={fits ? round(from) + 8 : round(layout.width) - 2}
+              y={y + 14}
+              text-anchor={fits ? 'start' : 'end'}
+            >
+              {text}
+            </text>
+          </g>
+        );
+      })}
+    </g>
+  );
+}
