@@ -10,7 +10,8 @@ import type { Command } from 'commander';
 import { commandNamed } from '../harness/cli/commands.ts';
 import { settingsIn } from '../harness/cli/jepsen/flags.ts';
 import { planTest } from '../harness/engine/planTest.ts';
-import { campaignOf, type CampaignOptions } from '../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../harness/engine/sim/campaign.ts';
+import { Workers } from '../harness/engine/sim/workers.ts';
 import { cliReference, referencePage } from './cliReference.ts';
 import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
@@ -157,7 +158,8 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
       if (lackingFor(system ?? '').length === 0)
         await planTest({ ...settingsIn(command), ...(system !== undefined && { network: 'netns' }) });
     }
-    if (name === 'sim') campaignOf(command.opts<CampaignOptions>());
+    if (name === 'sim' && !args.includes('--replay') && command.getOptionValue('submission') !== '.')
+      await Workers.open(command.opts<CampaignOptions>());
     return null;
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
@@ -187,7 +189,7 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   if (command === 'bench-checkers') return runCommand([...args, '--only', 'cas-30', '--rounds', '1']);
   if (command === 'bench-sim') return runCommand([...args, '--seeds', '10', '--rounds', '1']);
   if (command === 'bench') return startAndEnd([...args, '--out', out], ' measured');
-  if (command === 'sim') return runCommand([...seeded, '--seeds', '10']);
+  if (command === 'sim') return runCommand([...seeded, '--seeds', '10', '--no-shrink']);
   if (command === 'check' && args.some((word) => word.startsWith('runs/'))) return checkAfresh(args, out);
   if (command === 'node' || command === 'cluster') return startAndEnd(args, 'curl');
   return runCommand(args);

@@ -70,6 +70,7 @@ const mayImport: Record<string, readonly string[]> = {
     ...rooms('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build'),
     'node:',
     '@grpc/proto-loader',
+    'esbuild',
     'protobufjs',
   ],
   'harness/targets': [

@@ -36,6 +36,7 @@ export const bank: Workload = {
   spec: bankSpec.name,
   // To open the accounts again changes no total, so it is tried until it succeeds.
   generator: () => concat([untilOk(delay(retryMs, repeat({ f: 'open', value: opened }))), business]),
+  precondition: ({ f }, acknowledged) => f === 'open' || acknowledged.some((op) => op.f === 'open'),
   finalGenerator: () => untilOk(limit(finalAttempts, delay(retryMs, repeat({ f: 'read', value: null })))),
   action: ({ f, value }, service) => {
     switch (f) {

@@ -43,6 +43,8 @@ export const inventory: Workload = {
       operationsMax,
       crashesMax,
     }),
+  // A product is stocked once, before anything else.
+  precondition: ({ f, key }, acknowledged) => (f !== 'restock') === acknowledged.some((op) => op.key === key),
   finalGenerator: (options, keys) =>
     finalReads(keys, options, { f: 'read', value: (key) => ({ producto_id: key }) }),
   action: firstAction,

@@ -21,6 +21,7 @@ export const kafka: Workload = {
   meaning: 'messages are appended to logs and polled by offset, and offsets are committed',
   needs: [['send', 'poll', 'commit', 'committed']],
   spec: log.name,
+  isAdaptive: true,
   generator: (options) =>
     perKeyGroups({
       groups: groupsOf(options),

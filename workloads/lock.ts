@@ -23,6 +23,7 @@ export const lock: Workload = {
   meaning: 'locks are acquired, with fencing tokens, and released',
   needs: [['acquire', 'release']],
   spec: lockSpec.name,
+  isAdaptive: true,
   generator: (options) =>
     perKeyGroups({
       groups: groupsOf(options),

@@ -29,6 +29,8 @@ export const set: Workload = {
       },
       options,
     ),
+  precondition: ({ f, key, value }, acknowledged) =>
+    f !== 'remove' || acknowledged.some((op) => op.f === 'add' && op.key === key && op.value === value),
   finalGenerator: (options, keys) =>
     finalReads(keys, options, { f: 'read', value: () => null, isUnordered: true }),
   action: ({ f, key, value }) => {

@@ -31,8 +31,8 @@ export const jobFlags: readonly string[] = [
 ];
 
 /** The file of a job of the simulator. Compiled by itself it is a tenth faster than as a part of the command line. */
-export function simJobProgram(): Promise<string> {
-  return jobProgram('harness/engine/sim/simMain');
+export function simJobProgram(name: 'simMain' | 'programMain'): Promise<string> {
+  return jobProgram(`harness/engine/sim/${name}`);
 }
 
 /** The file of a job that measures in virtual time. */

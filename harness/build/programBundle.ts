@@ -32,6 +32,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
       'cli/checkMain',
       'engine/workerMain',
       'engine/sim/simMain',
+      'engine/sim/programMain',
       'bench/simulated/benchSimMain',
     ].map((name) => `harness/${name}.ts`),
     entryNames: '[name]',

@@ -69,6 +69,15 @@ export interface Problem {
   readonly suggestion?: JsonObject;
 }
 
+/** A crash or a broken invariant in a simulated run. It ends the run, and the history need not show it. */
+export interface InternalFailure {
+  /** `crash`, or the name of the invariant. */
+  readonly kind: string;
+  readonly node: string;
+  readonly timeNs: number;
+  readonly explanation: string;
+}
+
 export interface Results {
   /** Did the system hold what it claims (or what --guarantee asked)? */
   readonly valid: Validity;
@@ -76,6 +85,7 @@ export interface Results {
   readonly reasons: readonly string[];
   /** Only where the program under test could not be judged. */
   readonly problem?: Problem;
+  readonly internalFailure?: InternalFailure;
   readonly model: string;
   /** The name of the program, if it is not the model itself. */
   readonly submission?: string;

@@ -68,9 +68,9 @@ function uncheckedResults(
 }
 
 export async function writeResults(
-  { config, model, workload }: Plan,
+  { config, model, workload }: Pick<Plan, 'config' | 'model' | 'workload'>,
   folder: RunFolder,
-  outcome: Execution | RunFailure,
+  outcome: Pick<Execution, 'history' | 'output'> | RunFailure,
   results: Results,
 ): Promise<void> {
   folder.writeResults(results);

@@ -11,26 +11,39 @@ export interface PoolWork<Task, Result> {
   /** All workers take from this one iterator. */
   readonly tasks: IterableIterator<Task>;
   readonly onResult: (result: Result, task: Task) => void;
+  /** The result of a task whose worker died, if that is an expected outcome. The worker is then replaced. */
+  readonly resultOfDeath?: (task: Task, stderr: string) => Result | undefined;
   /** Kills the workers and resolves the promise. Tasks in progress are discarded. */
   readonly signal: AbortSignal;
 }
 
-type Response<Result> = { readonly result: Result } | { readonly error: SerializedError };
+type Response<Result> =
+  | { readonly result: Result }
+  | { readonly error: SerializedError; readonly stderr?: string };
 
-/** Rejects as soon as a task throws or a worker dies. */
+/** Rejects as soon as a task throws or a worker dies unexpectedly. */
 export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Promise<void> {
   const { program, tasks, onResult, signal } = work;
   if (signal.aborted) return;
-  const workers = Array.from({ length: work.workers }, () =>
-    fork(program, { execArgv: [...jobFlags], stdio: ['ignore', 'ignore', 'pipe', 'ipc'] }),
-  );
-  const feed = async (worker: ChildProcess): Promise<void> => {
-    const request = connectTo<Task, Result>(worker);
+  const workers = new Set<ChildProcess>();
+  const start = (): ReturnType<typeof connectTo<Task, Result>> => {
+    const worker = fork(program, { execArgv: [...jobFlags], stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
+    workers.add(worker.on('close', () => workers.delete(worker)));
+    return connectTo(worker);
+  };
+  const feed = async (): Promise<void> => {
+    let request: ReturnType<typeof start> | undefined;
     for (const task of tasks) {
-      const response = await request(task);
+      const response = await (request ??= start())(task);
       if (signal.aborted) return;
-      if ('error' in response) throw deserializeError(response.error);
-      onResult(response.result, task);
+      if ('result' in response) {
+        onResult(response.result, task);
+        continue;
+      }
+      const result = response.stderr === undefined ? undefined : work.resultOfDeath?.(task, response.stderr);
+      if (result === undefined) throw deserializeError(response.error);
+      request = undefined;
+      onResult(result, task);
     }
   };
   const kill = (): void => {
@@ -40,7 +53,7 @@ export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Pro
   // A worker notices that its parent is gone only between tasks.
   process.on('exit', kill);
   try {
-    await Promise.all(workers.map(feed));
+    await Promise.all(Array.from({ length: work.workers }, feed));
   } finally {
     signal.removeEventListener('abort', kill);
     process.removeListener('exit', kill);
@@ -51,8 +64,8 @@ export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Pro
 /** One request at a time. If the worker dies, the response is an error with its stderr. */
 function connectTo<Task, Result>(worker: ChildProcess): (task: Task) => Promise<Response<Result>> {
   let respond = (_: Response<Result>): void => undefined;
-  const fail = (error: Error): void => respond({ error: serializeError(error) });
   let stderr = '';
+  const fail = (error: Error): void => respond({ error: serializeError(error), stderr });
   worker.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   worker.on('message', (response: Response<Result>) => respond(response));
   worker.on('error', fail);

@@ -8,6 +8,7 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { specNamed } from '../specs/index.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
+import type { Op } from '../contract/event.ts';
 import type { Generator, Invocation } from './generator.ts';
 import type { Action, ActionKind, Service } from '../contract/action.ts';
 
@@ -40,6 +41,10 @@ export interface Workload {
   readonly name: string;
   readonly meaning: string;
   generator(options: WorkloadOptions): Generator;
+  /** Whether a replayed operation may be invoked after these acknowledged ones. By default it always may. */
+  readonly precondition?: (invocation: Invocation, acknowledged: readonly Op[]) => boolean;
+  /** Its operations are valid only in response to earlier outcomes, so a recorded list of them cannot be replayed. */
+  readonly isAdaptive?: true;
   /** The kinds of actions that it takes: one of these lists must be known to the service. */
   readonly needs: readonly (readonly ActionKind[])[];
   /** Why a service that can do this and claims that would look wrong though it is right; null, or absent, where none would. */

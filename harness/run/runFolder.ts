@@ -26,7 +26,7 @@ import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import { describeTarget, type TargetConfig } from '../contract/target.ts';
 import { HistoryWriter } from '../history/historyWriter.ts';
 import { makeFolder } from './makeFolder.ts';
-import type { Problem, Results } from '../contract/results.ts';
+import type { Results } from '../contract/results.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 
 /** Paths of a run folder, absolute. */
@@ -121,16 +121,15 @@ export function readConfig(folder: string): RunConfig | undefined {
   return config as RunConfig;
 }
 
-/**
- * Why nothing could be judged in the run of this folder; undefined where something could. A history can be judged without
- * its old results, so none that cannot be read stand in the way.
- */
-export function readProblem(folder: string): Problem | undefined {
+/** What the results of a run say that its history does not. A history can be checked without them, so they may be missing. */
+export function readFindings(folder: string): Pick<Results, 'problem' | 'internalFailure'> {
   try {
     const results: unknown = JSON.parse(textOf(readFileSync(runPaths(folder).results)));
-    return schemaProblems('results', results).length === 0 ? (results as Results).problem : undefined;
+    if (schemaProblems('results', results).length > 0) return {};
+    const { problem, internalFailure } = results as Results;
+    return { ...(problem && { problem }), ...(internalFailure && { internalFailure }) };
   } catch {
-    return undefined;
+    return {};
   }
 }
 

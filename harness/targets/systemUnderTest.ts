@@ -15,6 +15,7 @@ import type { Run } from '../contract/world.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { RunPaths } from '../run/runFolder.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
+import type { VirtualProgram } from '../runtime/guest/transport.ts';
 import type { RunJob } from '../runtime/process/job.ts';
 import type { NodeClient } from '../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../runtime/process/processCluster.ts';
@@ -61,6 +62,8 @@ export interface SystemUnderTest<Model extends System = System> {
 
   /** Resolves once all nodes are ready. Throws ProgramError if they do not start, and then leaves nothing running. */
   start(config: RunConfig, context: StartContext): Promise<RunningSystem>;
+  /** For a user's program: how to run it in virtual time. */
+  virtual?(): Promise<VirtualProgram>;
   /** Timeouts that differ from the defaults, the leader if it is fixed, and the nodes that clients use if not all. */
   runnerOptions?(config: RunConfig): Pick<RunnerOptions, 'timings' | 'leader' | 'entrances'>;
   /** For programs that may not speak the protocol that they were declared to. */
@@ -112,5 +115,5 @@ export interface Preflight {
   /** The original run, which now ends early if its history could not be checked. */
   readonly run: Run;
   /** Why the history cannot be checked, or null if it can. Call it when the run has ended. */
-  diagnose(history: readonly Op[], cluster: RunningCluster): Problem | null;
+  diagnose(history: readonly Op[], cluster: Pick<RunningCluster, 'url'>): Problem | null;
 }

@@ -4,7 +4,21 @@ import type { SimOptions, SimProgress } from '../../engine/sim/simulate.ts';
 
 const clearLine = '\r\x1b[K';
 
-export function progressPrinter({ profile, bug }: SimOptions): (progress: SimProgress) => void {
+export function progressPrinter(
+  options: SimOptions,
+): Pick<SimOptions, 'onProgress' | 'onShrink' | 'onWarning'> {
+  const print = (line: string): void => {
+    clearProgress();
+    process.stderr.write(`${line}\n`);
+  };
+  return {
+    onProgress: seedsPrinter(options),
+    onShrink: (seed) => print(`shrinking seed ${seed} (Ctrl-C skips this)`),
+    onWarning: (warning) => print(`warning: ${warning}`),
+  };
+}
+
+function seedsPrinter({ profile, bug }: SimOptions): (progress: SimProgress) => void {
   const { isTTY } = process.stderr;
   let printedMs = 0;
   return ({ model, workload, seeds: { first, count }, done, failures, elapsedMs }) => {

@@ -9,6 +9,7 @@ import { simProfiles } from '../../runtime/sim/profiles.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
 import { addModelFlags } from '../modelFlags.ts';
 import { shardOption } from '../shard.ts';
+import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { clearProgress, progressPrinter } from './progress.ts';
 import { printCampaign } from './summary.ts';
@@ -22,6 +23,9 @@ export function simCommand(): Command {
     'Simulate many runs in virtual time; each seed is exactly reproducible',
   );
   addModelFlags(command.optionsGroup('System under test:'))
+    .option('--submission <folder>', 'a JavaScript or TypeScript program with a submission.json')
+    .option('--maelstrom <program>', 'a JavaScript or TypeScript program written for Maelstrom')
+    .argument('[args...]', 'after --: the arguments of a Maelstrom program')
     .option('--nodes <n>', 'cluster size (default: random)', wholeNumber(...simBounds.nodes))
     .option('--guarantee <level>', 'check this guarantee instead of the claimed ones')
     .optionsGroup('Seeds:')
@@ -30,8 +34,11 @@ export function simCommand(): Command {
     .option('--profile <name>', `${namesOf(simProfiles)} (default: all, in rotation)`)
     .option('--jobs <n>', 'worker processes (default: one per core)', wholeNumber(...simBounds.jobs))
     .addOption(shardOption('run only part i of n; combine the parts with merge'))
+    .option('--replay <folder>', 'repeat the run in this folder with the current code')
     .optionsGroup('Workload:')
     .option('--workload <name>', "client workload (default: the model's)")
+    .option('--challenge <name>', 'the workload, faults and cluster of a Gossip Glomers challenge')
+    .option('--topology <name>', 'the neighbours of broadcast nodes (default: grid)')
     .option(
       '--concurrency <n>',
       'concurrent clients (default: random)',
@@ -56,6 +63,8 @@ export function simCommand(): Command {
     .option('--schedule <file>', 'load the fault schedule from a file')
     .option('--latency <network>', 'latency between nodes, such as 5ms or wan (default: random)')
     .optionsGroup('Output:')
+    .option('--out <folder>', 'where to store the first failure (default: runs)')
+    .option('--no-shrink', 'do not shrink and store the first failure')
     .option('--json', 'print the summary as JSON')
     .addHelpText('after', `\n${examples}`)
     .action(simulateCampaign);
@@ -66,21 +75,26 @@ export function simCommand(): Command {
 const examples = `Examples:
   npm run sim -- --model raft --seeds 1000
   npm run sim -- --model raft --seeds 300 --bug ack-before-commit
-  npm run sim -- --model raft --seeds 1 --seed 123 --profile crash
+  npm run sim -- --submission test/submissions/quorum-node-forgets
+  npm run sim -- --replay runs/latest
   npm run -s sim -- --model raft --seeds 9000 --seed 1 --shard 1/3 --json >1.json
   npm run sim -- merge 1.json 2.json 3.json
 
-Exit codes: 0 no violation, 1 violation, 2 unknown, 130 interrupted, 254 usage error, 255 internal error.
+Exit codes: 0 no violation, 1 violation, 2 unknown, 3 the program does not start, 130 interrupted, 254 usage error,
+255 internal error.
 Models, options and bugs: npm run jepsen -- list
 Manual: harness/docs/simulation.md`;
 
-async function simulateCampaign({ json = false, ...options }: Flags): Promise<void> {
+async function simulateCampaign(args: readonly string[], { json = false, ...flags }: Flags): Promise<void> {
+  const options = { ...flags, ...(args.length > 0 && { args }) };
   const stop = stopOnSignals(clearProgress);
   const { signal } = stop;
-  const result = await simulate({ ...options, signal, onProgress: progressPrinter(options) }).finally(() => {
-    stop.release();
-    clearProgress();
-  });
+  const result = await simulate({ ...options, ...progressPrinter(options), signal, spell: spelled }).finally(
+    () => {
+      stop.release();
+      clearProgress();
+    },
+  );
   printCampaign(result, json);
   if (signal.aborted) process.exitCode = exitCodes.interrupted;
 }

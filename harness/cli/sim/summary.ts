@@ -1,7 +1,8 @@
 /** Prints the result of a campaign, as text or as JSON. */
 import { plural } from '../../../reports/data/format.ts';
 import { exitCodes } from '../../contract/exit.ts';
-import type { SimResult } from '../../engine/sim/result.ts';
+import type { SimFailure, SimResult } from '../../engine/sim/result.ts';
+import { runPaths } from '../../run/runFolder.ts';
 import { spelled } from '../spelling.ts';
 import { marked } from '../summary.ts';
 
@@ -10,7 +11,11 @@ const failuresShown = 5;
 
 /** Also sets the exit code. */
 export function printCampaign(result: SimResult, isJson: boolean): void {
-  const failures = result.failures.map((failure) => ({ ...failure, repro: spelled(failure.repro) }));
+  const failures = result.failures.map(({ shrunk, ...failure }) => ({
+    ...failure,
+    repro: spelled(failure.repro),
+    ...(shrunk && { shrunk: { ...shrunk, repro: spelled(shrunk.repro) } }),
+  }));
   const shown = { ...result, failures };
   const json = { ...shown, valid: undefined, firstUnknown: undefined };
   process.stdout.write(isJson ? `${JSON.stringify(json)}\n` : campaignSummary(shown));
@@ -40,7 +45,21 @@ export function campaignSummary(result: SimResult): string {
     ...(unknown > 0 ? [`${unknown} unknown`] : []),
     ...(vacuous > 0 ? [`${vacuous} with nothing to check`] : []),
   ];
-  return [...lines, `  ${counts.join(', ')}`, `hash ${hash}`, ''].join('\n');
+  return [...lines, `  ${counts.join(', ')}`, ...failures.flatMap(shrunkLines), `hash ${hash}`, ''].join(
+    '\n',
+  );
+}
+
+function shrunkLines({ seed, folder, shrunk, explanation }: SimFailure): readonly string[] {
+  if (folder === undefined || shrunk === undefined) return [];
+  const { faults, operations, nodes, repro } = shrunk;
+  const story = shrunk.explanation === explanation ? [] : shrunk.explanation.split('\n');
+  return [
+    '',
+    `Seed ${seed}, shrunk to ${plural(faults, 'fault')} and ${plural(operations, 'operation')} on ${plural(nodes, 'node')}:`,
+    ...[...story, `report  ${runPaths(folder).report}`, `replay  ${repro}`].map((line) => `  ${line}`),
+    '',
+  ];
 }
 
 function headline({ valid, failures, seeds, vacuous }: SimResult): string {

@@ -17,6 +17,7 @@ import mappingSchema from './mapping.schema.json' with { type: 'json' };
 import messageSchema from './message.schema.json' with { type: 'json' };
 import resultsSchema from './results.schema.json' with { type: 'json' };
 import rubricSchema from './rubric.schema.json' with { type: 'json' };
+import scenarioSchema from './scenario.schema.json' with { type: 'json' };
 import scheduleSchema from './schedule.schema.json' with { type: 'json' };
 import simSchema from './sim.schema.json' with { type: 'json' };
 import maelstromSubmissionSchema from './maelstromSubmission.schema.json' with { type: 'json' };
@@ -38,6 +39,7 @@ const schemas = {
   message: messageSchema,
   results: resultsSchema,
   rubric: rubricSchema,
+  scenario: scenarioSchema,
   schedule: scheduleSchema,
   sim: simSchema,
   submission: submissionSchema,

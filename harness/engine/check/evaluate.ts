@@ -60,11 +60,14 @@ interface Evaluation {
 
 export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
-  const { problem } = given.recording.source;
+  const { problem, internalFailure: failure } = given.recording.source;
   // If clients could not talk to the program properly, their history says nothing about it.
   const { input, judgement } = inProvenOrder(problem ? { ...given, history: History.of([]) } : given, effort);
   const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
-  const hints = hintsOn(input, judgement.valid, effort).map(
+  const ended =
+    failure &&
+    `the simulator ended this run (${failure.kind}: ${failure.explanation}); the verdict covers only the history`;
+  const hints = [...(ended ? [ended] : []), ...hintsOn(input, judgement.valid, effort)].map(
     (hint) => `${input.recording.source.path}: ${hint}`,
   );
   const result = checked({ ...input, warnings: [...input.warnings, ...hints] }, judgement, milliseconds);

@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import { choose } from '../../contract/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { Problem } from '../../contract/results.ts';
+import type { InternalFailure, Problem } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -18,7 +18,7 @@ import { inferMapping } from '../../history/tables/infer.ts';
 import type { MappedTable } from '../../history/tables/mapping.ts';
 import { Table } from '../../history/tables/table.ts';
 import { isRead, possibleOutput } from '../../history/tables/unmapped.ts';
-import { readProblem } from '../../run/runFolder.ts';
+import { readFindings } from '../../run/runFolder.ts';
 import { locate } from './locate.ts';
 import type { InputOptions } from './options.ts';
 import { runOf, type StoredRun } from './storedRun.ts';
@@ -33,6 +33,7 @@ export interface Source {
   readonly run?: StoredRun | undefined;
   /** Why the run's program could not be tested. */
   readonly problem?: Problem | undefined;
+  readonly internalFailure?: InternalFailure;
   readonly onBytes?: OnBytes | undefined;
 }
 
@@ -50,7 +51,7 @@ export function sourceAt(path: string, formatName: string, onBytes?: OnBytes): S
     file,
     format,
     onBytes,
-    ...(config && { run: runOf(config), problem: readProblem(dirname(file)) }),
+    ...(config && { run: runOf(config), ...readFindings(dirname(file)) }),
   };
 }
 

@@ -1,16 +1,24 @@
 /** Turns options into a campaign, and a failed trial into the command that reproduces it. */
+import type { System } from '../../../nodes/kernel/model.ts';
 import { flagWords } from '../../contract/flags.ts';
 import { simProfiles } from '../../runtime/sim/profiles.ts';
 import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
 import { choose } from '../../contract/choice.ts';
 import { shellCommand } from '../../contract/shellQuote.ts';
-import { planRun } from '../plan.ts';
+import type { RunSettings } from '../../contract/runOptions.ts';
+import { planRun, type Plan } from '../plan.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 import { optionName } from '../../targets/modelOptions.ts';
 
 /** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
 export interface CampaignOptions {
   readonly model?: string;
+  readonly submission?: string;
+  readonly maelstrom?: string;
+  /** Of a Maelstrom program. */
+  readonly args?: readonly string[];
+  readonly challenge?: string;
+  readonly topology?: string;
   /** Model options, as `name=value`. */
   readonly set: readonly string[];
   readonly bug?: string;
@@ -29,17 +37,24 @@ export interface CampaignOptions {
 
 export const simDefaults = { seeds: 100, timeLimit: 8 } as const;
 
-/** Validates the options as a real run does. Throws UsageError. */
+export function selectsProgram({ submission, maelstrom }: Partial<CampaignOptions>): boolean {
+  return submission !== undefined || maelstrom !== undefined;
+}
+
+/** The campaign of a reference model. Validates the options as a real run does, and throws UsageError. */
 export function campaignOf(flags: CampaignOptions): Campaign {
-  const { model, workload, config } = planRun(
-    referenceTarget({
-      ...flags,
-      concurrency: flags.concurrency ?? 1,
-      faultInterval: flags.faultInterval ?? 1,
-      network: 'links',
-      seed: 0,
-    }),
-  );
+  return campaignFrom(planRun(referenceTarget(settingsOf(flags))), flags);
+}
+
+/** A real run with these options, with placeholders for what each seed decides. */
+export function settingsOf(flags: CampaignOptions): RunSettings {
+  return { concurrency: 1, faultInterval: 1, ...flags, network: 'links', seed: 0 };
+}
+
+export function campaignFrom<Model extends System>(
+  { model, workload, config }: Plan<Model>,
+  flags: CampaignOptions,
+): Campaign<Model> {
   const given = new Set(flags.set.map(optionName));
   return {
     model,
@@ -66,19 +81,11 @@ export function simReproLine(
   { seed, profile }: Pick<Trial, 'seed' | 'profile'>,
 ): string {
   const timeLimit = flags.timeLimit === simDefaults.timeLimit ? undefined : flags.timeLimit;
+  const { args = [] } = flags;
   const words = flagWords({ ...flags, seeds: 1, seed, profile, timeLimit }, [
-    ...([
-      'model',
-      'seeds',
-      'seed',
-      'profile',
-      'workload',
-      'nodes',
-      'concurrency',
-      'rate',
-      'timeLimit',
-    ] as const),
+    ...(['model', 'submission', 'maelstrom', 'challenge', 'seeds', 'seed', 'profile'] as const),
+    ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
     ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
   ]);
-  return `npm run sim -- ${shellCommand(words)}`;
+  return `npm run sim -- ${shellCommand([...words, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

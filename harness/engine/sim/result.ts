@@ -12,6 +12,18 @@ export interface SeedRange {
 export interface SimFailure extends Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation'> {
   /** The command that reproduces it. */
   readonly repro: string;
+  /** Of the first failure: the run folder of its shrunk form. */
+  readonly folder?: string;
+  readonly shrunk?: ShrunkFailure;
+}
+
+export interface ShrunkFailure {
+  readonly nodes: number;
+  readonly faults: number;
+  readonly operations: number;
+  readonly explanation: string;
+  /** The command that replays it. */
+  readonly repro: string;
 }
 
 /** What `mergeShards` needs from one part of a campaign. */

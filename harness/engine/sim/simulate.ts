@@ -1,16 +1,16 @@
 /** Runs a campaign: many seeds in virtual time, each checked like a real run. */
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
-import { simJobProgram } from '../../build/processes.ts';
 import { release } from '../../build/release.ts';
-import { UsageError } from '../../contract/exit.ts';
+import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { Tally } from '../../runtime/sim/summary.ts';
 import type { Trial } from '../../runtime/sim/trial.ts';
-import { runInPool } from '../workerPool.ts';
-import { campaignOf, simDefaults, type CampaignOptions } from './campaign.ts';
-import { simResultOf, type SeedRange, type SimResult } from './result.ts';
+import { simDefaults, type CampaignOptions } from './campaign.ts';
+import { simResultOf, type SeedRange, type SimFailure, type SimResult } from './result.ts';
 import { seedsOfShard } from './shards.ts';
-import type { Batch } from './simMain.ts';
+import { readScenario, replayLine, writeRunFolder } from './failureFolder.ts';
+import type { RecordedRun } from './serve.ts';
+import { Workers } from './workers.ts';
 
 /** The flags of `sim` in camel case, plus `signal` and `onProgress`. */
 export interface SimOptions extends Partial<CampaignOptions> {
@@ -22,9 +22,20 @@ export interface SimOptions extends Partial<CampaignOptions> {
   readonly jobs?: number;
   /** Run only part `number` (from 1) of `of`. Needs `seed`. */
   readonly shard?: { readonly number: number; readonly of: number };
+  /** Shrink the first failure and store it as a run folder. A shard never does. */
+  readonly shrink?: boolean;
+  /** The parent of that folder. */
+  readonly out?: string;
+  /** Run the scenario of this run folder instead of seeds. */
+  readonly replay?: string;
+  /** Adapts a stored command to how the user started Ordeal. */
+  readonly spell?: (command: string) => string;
   /** Stops the campaign. The result then covers the seeds that have finished. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: SimProgress) => void;
+  readonly onShrink?: (seed: number) => void;
+  /** The result stands, but its first failure could not be shrunk or stored. */
+  readonly onWarning?: (warning: string) => void;
 }
 
 /** Reported once before the first seed, and after every seed. */
@@ -50,19 +61,21 @@ export const simBounds = {
 /** The upper bound of `timeLimit` and `faultInterval`. */
 export const simSecondsMax = 3600;
 
-/** Small enough for steady progress reports, large enough that workers rarely wait for the parent. */
-const seedsPerBatch = 8;
+/** Failures that cannot be run a second time. */
+const unshrinkable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
 
 /** Rejects with UsageError for invalid options. A violation is a result, not an error. */
 export async function simulate(options: SimOptions): Promise<SimResult> {
   validate(options);
-  const { seeds = simDefaults.seeds, seed, jobs, shard, signal, onProgress, ...given } = options;
+  const { seeds = simDefaults.seeds, seed, jobs, shard, shrink, replay, ...rest } = options;
+  const { out: _out, spell: _spell, onShrink, onWarning, signal, onProgress, ...given } = rest;
+  if (replay !== undefined) return replayFolder(replay, options);
   const flags = { ...given, set: given.set ?? [], timeLimit: given.timeLimit ?? simDefaults.timeLimit };
   if (shard !== undefined && (seed === undefined || shard.of > seeds))
     throw new UsageError(
       '--shard needs --seed (the same for all shards) and at least as many seeds as shards',
     );
-  const { model, workload } = campaignOf(flags);
+  const workers = await Workers.open(flags, signal);
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };
   const range = shard === undefined ? all : seedsOfShard(all, shard);
   const tally = new Tally();
@@ -70,37 +83,71 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   const startedMs = performance.now();
   const report = (): void =>
     onProgress?.({
-      model: model.name,
-      workload: workload.name,
+      model: workers.name,
+      workload: workers.campaign.workload.name,
       seeds: range,
       done: tally.seeds,
       failures: tally.failureCount,
       elapsedMs: performance.now() - startedMs,
     });
   report();
-  await runInPool<Batch, readonly Trial[]>({
-    program: await simJobProgram(),
-    workers: Math.min(jobs ?? availableParallelism(), Math.ceil(range.count / seedsPerBatch)),
-    tasks: batchesOf(flags, range),
-    signal: signal ?? new AbortController().signal,
-    onResult: (batch) => {
-      for (const trial of batch) {
-        tally.add(trial);
-        if (shard !== undefined) trials.push(trial);
-        report();
-      }
-    },
+  await workers.runSeeds(range, jobs ?? availableParallelism(), (trial) => {
+    tally.add(trial);
+    if (shard !== undefined) trials.push(trial);
+    report();
   });
-  const seedsPerMinute = Math.round((tally.seeds / (performance.now() - startedMs)) * 60_000);
-  const result = simResultOf(tally.summary(), seedsPerMinute, flags);
-  return shard ? { ...result, shard: { ...shard, release: release(), flags, seeds: all, trials } } : result;
+  const result = simResultOf(tally.summary(), perMinute(tally.seeds, startedMs), flags);
+  if (shard) return { ...result, shard: { ...shard, release: release(), flags, seeds: all, trials } };
+  const [first, ...others] = result.failures;
+  if (shrink !== true || first === undefined || unshrinkable.has(first.kind ?? '') || signal?.aborted)
+    return result;
+  onShrink?.(first.seed);
+  try {
+    const run = await workers.record({ kind: 'shrink', seed: first.seed });
+    return run ? { ...result, failures: [await stored(first, run, workers, options), ...others] } : result;
+  } catch (error) {
+    if (!(error instanceof HarnessError)) throw error;
+    onWarning?.(`seed ${first.seed} was not shrunk: ${error.message}`);
+    return result;
+  }
 }
 
-function* batchesOf(options: CampaignOptions, { first, count }: SeedRange): Generator<Batch> {
-  for (let done = 0; done < count; done += seedsPerBatch) {
-    const length = Math.min(seedsPerBatch, count - done);
-    yield { options, seeds: Array.from({ length }, (_, at) => first + done + at) };
-  }
+/** Runs today's code, so a fixed program passes. A run that still fails is stored again, with its new logs. */
+async function replayFolder(folder: string, options: SimOptions): Promise<SimResult> {
+  const { options: flags, scenario } = readScenario(folder);
+  const workers = await Workers.open(flags, options.signal);
+  const startedMs = performance.now();
+  const run = await workers.record({ kind: 'replay', scenario });
+  const tally = new Tally();
+  if (run !== undefined) tally.add(run.trial);
+  const result = simResultOf(tally.summary(), perMinute(tally.seeds, startedMs), flags);
+  const [failure] = result.failures;
+  if (run === undefined || failure === undefined) return result;
+  return {
+    ...result,
+    failures: [await stored({ ...failure, repro: replayLine(folder) }, run, workers, options)],
+  };
+}
+
+async function stored(
+  failure: SimFailure,
+  run: RecordedRun,
+  workers: Workers,
+  options: SimOptions,
+): Promise<SimFailure> {
+  const { out, spell = (command) => command } = options;
+  const folder = await writeRunFolder(workers.campaign, workers.options, run, { out, spell });
+  const { operations, explanation } = run.trial;
+  const { nodes, schedule } = run.scenario;
+  return {
+    ...failure,
+    folder,
+    shrunk: { nodes, faults: schedule.length, operations, explanation, repro: replayLine(folder) },
+  };
+}
+
+function perMinute(seeds: number, sinceMs: number): number {
+  return Math.round((seeds / (performance.now() - sinceMs)) * 60_000);
 }
 
 function validate(options: SimOptions): void {

@@ -173,7 +173,10 @@ class Connection {
 }
 
 /** JSON that cannot be stored in a history, for example because it is nested too deeply, counts as no JSON. */
-function outcomeOf({ status, body: text }: Answer, head: string): WireOutcome {
+export function outcomeOf(
+  { status, body: text }: Pick<Answer, 'status' | 'body'>,
+  head: string,
+): WireOutcome {
   // Frameworks use the status text as the body of an empty response.
   const isEmpty = text === '' || text === STATUS_CODES[status];
   const body = isEmpty ? undefined : jsonIn(text);

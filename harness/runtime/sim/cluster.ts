@@ -9,8 +9,7 @@ import { rosterOf, seatOf, type Roster, type Seat } from '../../../nodes/kernel/
 import type { NodeEvent, Protocol } from '../../../nodes/kernel/protocol.ts';
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import type { Leg } from '../../contract/latency.ts';
-import type { ClusterAction, Damage, WireOutcome } from '../../contract/world.ts';
-import { assertNever } from '../../../nodes/kernel/assert.ts';
+import type { WireOutcome } from '../../contract/world.ts';
 import { SimCarrier } from './carrier.ts';
 import type { HostFlaw } from './flaws.ts';
 import { type HostPorts, SimHost } from './host.ts';
@@ -19,6 +18,8 @@ import { SimNetwork } from './network.ts';
 import type { Personality } from './personality.ts';
 import type { Scheduler } from './scheduler.ts';
 import { answerOfHost, toCore } from './requests.ts';
+import type { Trace } from './trace.ts';
+import { ClusterActions, type VirtualCluster } from './virtualCluster.ts';
 
 export interface ClusterSetup {
   readonly model: NodeModel;
@@ -32,9 +33,10 @@ export interface ClusterSetup {
   readonly personality: Personality;
   readonly scheduler: Scheduler;
   readonly prng: Prng;
+  readonly trace?: Trace | undefined;
 }
 
-/** What whoever runs the cluster gets to know, in the order in which it happens. */
+/** Receives the events of all hosts, in order. */
 export interface ClusterObserver {
   stepping(node: NodeId, event: NodeEvent<Protocol>): void;
   released(node: NodeId, incarnation: number, status: unknown): void;
@@ -58,16 +60,14 @@ function endCall({ call, outcome }: { call: Call; outcome: WireOutcome }): void 
   call.done(outcome);
 }
 
-export class SimCluster {
+export class SimCluster implements VirtualCluster {
   readonly network: SimNetwork;
+  readonly perform: VirtualCluster['perform'];
   private readonly hosts = new Map<NodeId, SimHost>();
   private readonly ports: HostPorts;
   private readonly setup: ClusterSetup;
   private readonly clientPrng: Prng;
   private readonly startPrng: Prng;
-  /** Starts under way; a kill before the node is ready takes its start back. */
-  private readonly starts = new Map<NodeId, number>();
-  private startCount = 0;
   private readonly roster: Roster;
 
   constructor(setup: ClusterSetup, observer: ClusterObserver) {
@@ -85,6 +85,7 @@ export class SimCluster {
       },
     );
     const { network } = this;
+    network.trace = setup.trace;
     const legOf = this.legOf.bind(this);
     const carrier = new SimCarrier({
       network,
@@ -102,18 +103,24 @@ export class SimCluster {
       probe: observer.probe.bind(observer),
       failed: observer.failed.bind(observer),
     };
-    for (const id of [...this.roster.all, ...(setup.joining ?? [])]) {
-      this.hosts.set(id, new SimHost(this.hostSetup(id), this.ports));
-    }
+    const create = (id: NodeId): void => void this.hosts.set(id, new SimHost(this.hostSetup(id), this.ports));
+    for (const id of [...this.roster.all, ...(setup.joining ?? [])]) create(id);
+    this.perform = new ClusterActions({
+      ...{ scheduler, network, create },
+      start: personality.start,
+      prng: this.startPrng,
+      nodeOf: (id) => this.host(id),
+    }).perform;
   }
 
-  /** Starts every node; members of a real cluster do not come up in the same microsecond either. */
-  startAll(): void {
+  /** Nodes start within two milliseconds, as in a real cluster. Clients retry, so the run need not wait. */
+  startAll(ready?: () => void): void {
     for (const host of this.hosts.values()) {
       this.setup.scheduler.after(this.startPrng.int(0, 2000), () => {
         host.start();
       });
     }
+    ready?.();
   }
 
   host(id: NodeId): SimHost {
@@ -124,38 +131,6 @@ export class SimCluster {
 
   get all(): readonly SimHost[] {
     return [...this.hosts.values()];
-  }
-
-  /**
-   * Carries out actions; `done` is called when all have taken effect, with what went wrong, and `damaged` before that for
-   * every disk that was damaged.
-   */
-  perform(
-    actions: readonly ClusterAction[],
-    done: (problems: readonly string[]) => void,
-    damaged: (node: NodeId, what: string) => void,
-  ): void {
-    let open = 1;
-    const problems: string[] = [];
-    const finish = (problem: string | null): void => {
-      if (problem !== null) problems.push(problem);
-      if (--open === 0) done(problems);
-    };
-    for (const action of actions) {
-      if (action.kind !== 'start' && action.kind !== 'create') {
-        if (action.kind === 'kill' && action.damage !== undefined)
-          this.losePower(action.node, action.damage, damaged);
-        else this.act(action);
-        continue;
-      }
-      open++;
-      if (action.kind === 'create')
-        this.hosts.set(action.node, new SimHost(this.hostSetup(action.node), this.ports));
-      this.start(action.node, finish);
-    }
-    this.setup.scheduler.after(1, () => {
-      finish(null);
-    });
   }
 
   /** One attempt of a client to ask a node. `done` is called once. */
@@ -203,58 +178,6 @@ export class SimCluster {
         const { status, body } = model.toAnswer(response);
         back({ kind: 'answer', status, body });
       }
-    });
-  }
-
-  private act(action: Exclude<ClusterAction, { kind: 'start' | 'create' }>): void {
-    switch (action.kind) {
-      case 'custom':
-        throw new Error('the faults of a user’s test cannot be simulated');
-      case 'link':
-        this.network.setRule(action.from, action.to, action.rule);
-        return;
-      case 'kill':
-      case 'stop':
-        this.starts.delete(action.node);
-        if (action.kind === 'kill') this.host(action.node).kill();
-        else this.host(action.node).stop();
-        return;
-      case 'clock':
-        this.host(action.node).clockOffsetMs = action.offsetMs;
-        return;
-      case 'discard':
-        this.starts.delete(action.node);
-        this.host(action.node).discard();
-        return;
-      case 'pause':
-        this.host(action.node).pause();
-        return;
-      case 'resume':
-        this.host(action.node).resume();
-        return;
-      default:
-        assertNever(action);
-    }
-  }
-
-  private losePower(node: NodeId, damage: Damage, damaged: (node: NodeId, what: string) => void): void {
-    this.starts.delete(node);
-    const records = this.host(node).kill(damage);
-    // Not now: whoever asked for it is still giving orders.
-    if (records > 0)
-      this.setup.scheduler.after(0, () => damaged(node, `${damage}: ${records} records were not synced`));
-  }
-
-  private start(node: NodeId, finish: (problem: string | null) => void): void {
-    const token = ++this.startCount;
-    this.starts.set(node, token);
-    this.setup.scheduler.after(drawUs(this.setup.personality.start, this.startPrng), () => {
-      const isCurrent = this.starts.get(node) === token;
-      if (isCurrent) {
-        this.starts.delete(node);
-        this.host(node).start();
-      }
-      finish(isCurrent ? null : `${node} was killed before it was ready`);
     });
   }
 

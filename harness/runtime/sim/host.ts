@@ -1,7 +1,6 @@
 /**
- * The simulated host of one node: runs a protocol core in virtual time and keeps the five host laws
- * (nodes/kernel/protocol.ts). Steps take no time; what takes time is the disk. While a sync runs, further batches gather
- * and share the next one (group commit), and a batch is released when all records up to its own are durable.
+ * Runs one protocol core in virtual time, under the five host laws (nodes/kernel/protocol.ts). Only the disk takes time. Batches
+ * that arrive during a sync share the next one (group commit), and each is released once its records are durable.
  */
 import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
 import { requestId } from '../../../nodes/kernel/ids.ts';
@@ -15,6 +14,7 @@ import type { HostFlaw } from './flaws.ts';
 import { type Latency, drawUs } from './latency.ts';
 import type { Scheduler } from './scheduler.ts';
 import { SimTimers } from './timers.ts';
+import type { VirtualNode } from './virtualCluster.ts';
 
 export interface HostSetup {
   readonly id: NodeId;
@@ -65,7 +65,7 @@ interface Life {
 
 const epochMs = 1_750_000_000_000;
 
-export class SimHost {
+export class SimHost implements VirtualNode {
   readonly id: NodeId;
   readonly model: NodeModel;
   readonly disk = new SimDisk();
@@ -120,7 +120,7 @@ export class SimHost {
     for (const life of held ?? []) this.endSync(life);
   }
 
-  /** Lets a timer run out now, whenever it is due. */
+  /** Fires a timer now, whenever it is due. */
   fire(timer: string): void {
     this.life?.timers.set(timer, null);
     this.hear({ kind: 'timeout', timer });
@@ -131,9 +131,12 @@ export class SimHost {
     this.life?.timers.postpone(byMs);
   }
 
-  /** Brings the node to life from what its disk holds. */
-  start(): void {
-    if (this.life !== null) return;
+  start(ready?: (problem: null) => void): void {
+    if (this.life === null) this.recover();
+    ready?.(null);
+  }
+
+  private recover(): void {
     const { setup } = this;
     const incarnation = ++this.incarnations;
     try {
@@ -146,8 +149,7 @@ export class SimHost {
       });
       this.life = this.newLife(core, incarnation);
     } catch (error) {
-      this.ports.failed(this.id, error);
-      return;
+      return this.ports.failed(this.id, error);
     }
     this.step({ kind: 'start' });
   }
@@ -244,8 +246,7 @@ export class SimHost {
       status = life.core.status();
     } catch (error) {
       this.endLife();
-      this.ports.failed(this.id, error);
-      return;
+      return this.ports.failed(this.id, error);
     } finally {
       this.isStepping = false;
     }
@@ -317,15 +318,8 @@ export class SimHost {
         if (timers.take(timer)) this.step({ kind: 'timeout', timer });
       });
     });
-    return {
-      core,
-      incarnation,
-      timers,
-      open: new Map(),
-      commit: new OutputCommit(),
-      lastRequest: 0,
-      released: null,
-    };
+    const commit = new OutputCommit<Batch>();
+    return { core, incarnation, timers, open: new Map(), commit, lastRequest: 0, released: null };
   }
 
   private endLife(): void {

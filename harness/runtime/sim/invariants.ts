@@ -2,16 +2,6 @@
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 
-/** What went wrong inside the cluster, as opposed to what clients saw. */
-export interface Failure {
-  /** `crash` for a core that threw, else the name of the invariant. */
-  readonly kind: string;
-  readonly node: NodeId;
-  readonly timeNs: number;
-  /** A sentence for a person. */
-  readonly explanation: string;
-}
-
 function observersOf({ invariants }: NodeModel): readonly {
   readonly name: string;
   readonly observe: ReturnType<NodeModel['invariants'][number]['observer']>;

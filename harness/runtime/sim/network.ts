@@ -6,6 +6,7 @@
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import type { CarriedMessage } from '../../contract/carriedMessage.ts';
 import type { Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
 import { type LinkRule, openLink } from '../../contract/world.ts';
 import { drawUs as drawTravelUs } from '../../latency/draw.ts';
@@ -13,6 +14,7 @@ import { legsBetween } from '../../latency/networks.ts';
 import type { MessageGate } from '../messageGate.ts';
 import { type Latency, drawUs } from './latency.ts';
 import type { Scheduler } from './scheduler.ts';
+import type { Trace } from './trace.ts';
 
 export interface NetworkPersonality {
   readonly latency: Latency;
@@ -51,6 +53,7 @@ interface Parcel {
   readonly link: Link;
   readonly content: unknown;
   readonly leg: Leg;
+  readonly sentUs: number;
   readonly arrive: Deliver;
 }
 
@@ -80,6 +83,7 @@ export class SimNetwork {
   private gate: MessageGate | null = null;
   /** Messages that a rule held, dropped or reset: whether cuts met any traffic. */
   cutCount = 0;
+  trace: Trace | undefined;
 
   constructor(
     scheduler: Scheduler,
@@ -103,13 +107,12 @@ export class SimNetwork {
   /** Sends what is no message of a core; `arrive` is called each time that it arrives. */
   dispatch(from: NodeId, to: NodeId, content: unknown, arrive: Deliver, leg: Leg = 'other'): void {
     const link = this.link(from, to);
-    const parcel: Parcel = { link, content, leg, arrive };
+    const parcel: Parcel = { link, content, leg, sentUs: this.scheduler.nowUs, arrive };
     const { prng, rule } = link;
     if (this.scheduler.nowUs >= this.quietFromUs) this.quieten();
     const { lossRatio, duplicateRatio } = this.personality;
-    if (lossRatio > 0 && prng.chance(lossRatio)) return;
-    if (rule.resetRatio > 0 && prng.chance(rule.resetRatio))
-      return this.onFault(from, to, 'dropped', content);
+    if (lossRatio > 0 && prng.chance(lossRatio)) return this.note('dropped', parcel);
+    if (rule.resetRatio > 0 && prng.chance(rule.resetRatio)) return this.stop('dropped', parcel);
     this.carry(parcel);
     if (duplicateRatio > 0 && prng.chance(duplicateRatio)) this.carry(parcel);
     if (rule.duplicateRatio > 0 && prng.chance(rule.duplicateRatio)) {
@@ -130,7 +133,19 @@ export class SimNetwork {
     if (rule.mode === 'hold') return;
     const held = link.held;
     link.held = [];
-    if (rule.mode === 'pass') for (const parcel of held) this.carry(parcel);
+    for (const parcel of held) {
+      if (rule.mode === 'pass') this.carry(parcel);
+      else this.stop('dropped', parcel);
+    }
+  }
+
+  private stop(fate: 'held' | 'dropped', parcel: Parcel): void {
+    this.note(fate, parcel);
+    this.onFault(parcel.link.from, parcel.link.to, fate, parcel.content);
+  }
+
+  private note(fate: CarriedMessage['fate'], { link, sentUs, content }: Parcel): void {
+    this.trace?.message(fate, link.from, link.to, sentUs, content);
   }
 
   /** Null releases the messages that the last gate held. */
@@ -151,11 +166,12 @@ export class SimNetwork {
     if (mode === 'pass') {
       if (this.gate?.holds(link.from, link.to) === true) return void link.held.push(parcel);
       this.gate?.count(link.from, link.to, { name: nameOf(content) });
+      this.note('arrived', parcel);
       parcel.arrive(link.from, link.to, content);
       return;
     }
     this.cutCount++;
-    this.onFault(link.from, link.to, mode === 'hold' ? 'held' : 'dropped', content);
+    this.stop(mode === 'hold' ? 'held' : 'dropped', parcel);
     if (mode === 'hold') link.held.push(parcel);
   };
 

@@ -1,133 +1,164 @@
-/**
- * One simulated run from its start to its end: a cluster, a run that drives it, the invariants that watch it, and the
- * hash of its trace. A pure function of its setup.
- */
+/** One simulated run: a cluster, the run that drives it, and the hash of its trace. A pure function of its setup. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import type { NodeEvent, Protocol } from '../../../nodes/kernel/protocol.ts';
+import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import type { Op } from '../../contract/event.ts';
+import type { InternalFailure } from '../../contract/results.ts';
 import type { Run } from '../../contract/world.ts';
 import { type ClusterObserver, SimCluster } from './cluster.ts';
 import type { HostFlaw } from './flaws.ts';
-import { type Failure, type InvariantWatch, watchInvariants } from './invariants.ts';
+import { type InvariantWatch, watchInvariants } from './invariants.ts';
 import type { Personality } from './personality.ts';
 import { Scheduler } from './scheduler.ts';
+import type { Trace } from './trace.ts';
 import { TraceHash } from './traceHash.ts';
+import type { VirtualCluster } from './virtualCluster.ts';
 import { SimWorld } from './world.ts';
 
-export interface SimulationSetup {
+export interface RunSetup {
+  readonly run: Run;
+  readonly personality: Personality;
+  /** The source of all randomness in the cluster and its network. */
+  readonly prng: Prng;
+  /** A run that is not over by then is stuck. */
+  readonly limitMs: number;
+  /** Records what happens, for a report. It does not change the run. */
+  readonly trace?: Trace | undefined;
+  /** Skips invariants and the hash, which latency measurements do not need. */
+  readonly isUnwatched?: true;
+}
+
+export interface SimulationSetup extends RunSetup {
   readonly model: NodeModel;
   readonly options: OptionValues;
   readonly bug: string | null;
   readonly flaw?: HostFlaw;
   readonly nodes: readonly NodeId[];
-  readonly personality: Personality;
-  readonly run: Run;
-  /** The stream of everything that the simulated world draws. */
-  readonly prng: Prng;
-  /** A run that is not over by then is stuck. */
-  readonly limitMs: number;
-  /** No invariant watches the cores, and nothing is hashed: who measures how long things take needs neither. */
-  readonly isUnwatched?: true;
 }
 
 export interface Simulated {
   readonly history: readonly Op[];
   /** What broke inside the cluster; the run ends there. */
-  readonly failure: Failure | null;
-  /** Noteworthy things that cores did, counted. */
+  readonly failure: InternalFailure | null;
+  /** Why the run was abandoned without a verdict. */
+  readonly abandoned?: string;
+  /** Protocol errors of a user's program. */
+  readonly warnings?: readonly string[];
+  /** Counts of protocol events, such as elections. */
   readonly probes: ReadonlyMap<string, number>;
-  /** Events that cores took. */
+  /** Events that nodes handled. */
   readonly steps: number;
   readonly hash: string;
   /** How much virtual time it took. */
   readonly timeNs: number;
-  /** Whether any cut link had a message to stop. */
+  /** Messages that a partition held or dropped. */
   readonly cutMessages: number;
 }
 
-/** Thousands of times what a busy cluster does; only a run that goes round in circles, without time going by, gets there. */
+/** Thousands of times the rate of a busy cluster. Only a loop in which no time passes gets there. */
 const plannedPerMsMax = 50;
 
-/** A run that neither finished nor failed within its limit: a mistake of the run, not of the system under test. */
+/** A run that neither finished nor failed within its limit: a bug in the harness, not in the system under test. */
 export class StuckRun extends Error {
   override name = 'StuckRun';
 }
 
-export function simulate(setup: SimulationSetup): Simulated {
-  const scheduler = new Scheduler();
-  const hash = new TraceHash();
-  const monitor = new Monitor(setup, scheduler, hash);
-  const cluster = new SimCluster({ scheduler, flaw: null, ...setup }, monitor);
-  const world = new SimWorld(setup.run, cluster, scheduler, (op) => {
-    if (setup.isUnwatched !== true) hash.value(op, 4);
-  });
-  world.start();
-  const limitUs = setup.limitMs * 1000;
-  const plannedMax = setup.limitMs * plannedPerMsMax;
-  while (!world.isFinished && monitor.failure === null) {
-    if (!scheduler.step()) throw new StuckRun('the run has not finished, but no events are scheduled');
-    if (scheduler.count > plannedMax)
-      throw new StuckRun(`the run has not finished after ${plannedMax} events`);
-    if (scheduler.nowUs > limitUs) throw new StuckRun(`the run has not finished after ${setup.limitMs} ms`);
+/** The caller runs it step by step, so that users' programs can settle their promises in between. */
+export class Simulation {
+  readonly scheduler = new Scheduler();
+  readonly hash = new TraceHash();
+  readonly probes = new Map<string, number>();
+  steps = 0;
+  failure: InternalFailure | null = null;
+  private readonly limitMs: number;
+  private readonly cluster: VirtualCluster;
+  private readonly world: SimWorld;
+
+  constructor(setup: RunSetup, createCluster: (simulation: Simulation) => VirtualCluster) {
+    const { run, limitMs, trace, isUnwatched } = setup;
+    this.limitMs = limitMs;
+    this.cluster = createCluster(this);
+    this.world = new SimWorld(run, this.cluster, this.scheduler, (op) => {
+      if (isUnwatched !== true) this.hash.value(op, 4);
+    });
+    trace?.attach(this.scheduler, this.world);
+    this.world.start();
   }
-  return {
-    history: world.history,
-    failure: monitor.failure,
-    probes: monitor.probes,
-    steps: monitor.steps,
-    hash: hash.digest(),
-    timeNs: scheduler.nowUs * 1000,
-    cutMessages: cluster.network.cutCount,
-  };
+
+  get isOver(): boolean {
+    return this.world.isFinished || this.failure !== null;
+  }
+
+  /** Handles the next event. Throws StuckRun. */
+  step(): void {
+    const { scheduler, limitMs } = this;
+    if (!scheduler.step()) throw new StuckRun('the run has not finished, but no events are scheduled');
+    if (scheduler.count > limitMs * plannedPerMsMax)
+      throw new StuckRun(`the run has not finished after ${limitMs * plannedPerMsMax} events`);
+    if (scheduler.nowUs > limitMs * 1000) throw new StuckRun(`the run has not finished after ${limitMs} ms`);
+  }
+
+  /** Ends the run. Only the first failure counts. */
+  fail(kind: string, node: NodeId, explanation: string): void {
+    if (this.failure !== null) return;
+    this.failure = { kind, node, timeNs: this.world.nowNs, explanation };
+    this.hash.text(kind);
+    this.hash.text(explanation);
+  }
+
+  result(): Simulated {
+    const { world, failure, probes, steps } = this;
+    const { history, nowNs: timeNs } = world;
+    const cutMessages = this.cluster.network.cutCount;
+    return { history, failure, probes, steps, hash: this.hash.digest(), timeNs, cutMessages };
+  }
 }
 
-/** Counts, hashes and watches what the cores do. */
-class Monitor implements ClusterObserver {
-  failure: Failure | null = null;
-  steps = 0;
-  readonly probes = new Map<string, number>();
-  private readonly watch: InvariantWatch | null;
-  private readonly scheduler: Scheduler;
-  private readonly hash: TraceHash;
+/** Runs a reference model to the end. */
+export function simulate(setup: SimulationSetup): Simulated {
+  const simulation = new Simulation(
+    setup,
+    (own) => new SimCluster({ scheduler: own.scheduler, flaw: null, ...setup }, new Monitor(setup, own)),
+  );
+  while (!simulation.isOver) simulation.step();
+  return simulation.result();
+}
 
-  constructor(setup: SimulationSetup, scheduler: Scheduler, hash: TraceHash) {
-    const { model, options, nodes, isUnwatched = false } = setup;
+/** Counts and hashes the steps of protocol cores, and checks their invariants. */
+class Monitor implements ClusterObserver {
+  private readonly watch: InvariantWatch | null;
+  private readonly simulation: Simulation;
+
+  constructor({ model, options, nodes, isUnwatched }: SimulationSetup, simulation: Simulation) {
     this.watch = isUnwatched ? null : watchInvariants(model, rosterOf(model, options, nodes.length).fronts);
-    this.scheduler = scheduler;
-    this.hash = hash;
+    this.simulation = simulation;
   }
 
   stepping(node: NodeId, event: NodeEvent<Protocol>): void {
-    this.steps++;
+    const { simulation } = this;
+    simulation.steps++;
     if (this.watch === null) return;
-    const { hash } = this;
-    hash.number(this.scheduler.nowUs);
+    const { hash, scheduler } = simulation;
+    hash.number(scheduler.nowUs);
     hash.text(node);
     hash.value(event, 5);
   }
 
   released(node: NodeId, incarnation: number, status: unknown): void {
-    if (this.failure !== null || this.watch === null) return;
+    if (this.simulation.failure !== null || this.watch === null) return;
     const broken = this.watch(node, incarnation, status);
-    if (broken !== null) this.fail(broken.name, node, broken.explanation);
+    if (broken !== null) this.simulation.fail(broken.name, node, broken.explanation);
   }
 
   probe(name: string): void {
-    this.probes.set(name, (this.probes.get(name) ?? 0) + 1);
+    const { probes } = this.simulation;
+    probes.set(name, (probes.get(name) ?? 0) + 1);
   }
 
   failed(node: NodeId, error: unknown): void {
-    if (this.failure !== null) return;
     const why = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-    this.fail('crash', node, `the core of ${node} threw ${why}`);
-  }
-
-  private fail(kind: string, node: NodeId, explanation: string): void {
-    this.failure = { kind, node, timeNs: this.scheduler.nowUs * 1000, explanation };
-    this.hash.text(kind);
-    this.hash.text(explanation);
+    this.simulation.fail('crash', node, `the core of ${node} threw ${why}`);
   }
 }

@@ -1,9 +1,8 @@
 /**
- * A trial is one seed of a campaign: what the seed decides is drawn, the run is simulated, and its history is judged.
- * Pure: the same campaign and seed give the same trial in any process, on any machine.
+ * A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. The same campaign and seed give
+ * the same trial in any process, on any machine.
  */
-import type { Guarantee, NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { Guarantee, NodeModel, OptionValues, System } from '../../../nodes/kernel/model.ts';
 import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
@@ -13,7 +12,7 @@ import { judge } from '../../run/judgeRun.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { Results } from '../../contract/results.ts';
 import { Runner } from '../../run/runner.ts';
-import type { RunTimings } from '../../run/runnerOptions.ts';
+import type { RunnerOptions, RunTimings } from '../../run/runnerOptions.ts';
 import { survivedBy } from '../../faults/index.ts';
 import { drawSchedule, withoutLeader, type ScheduleOptions } from '../../faults/schedule.ts';
 import type { Workload } from '../../generator/workload.ts';
@@ -21,13 +20,16 @@ import { networkNamed } from '../../latency/networks.ts';
 import type { HostFlaw } from './flaws.ts';
 import type { Personality } from './personality.ts';
 import { simProfiles, type SimProfile } from './profiles.ts';
-import { simulate, type Simulated } from './simulation.ts';
+import { simulate, type RunSetup, type Simulated } from './simulation.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
+import type { Trace } from './trace.ts';
 import { settlingFor } from '../../run/sessions.ts';
 
 /** What all seeds of a campaign share. What is null or absent is decided by each seed. */
-export interface Campaign {
-  readonly model: NodeModel;
+export interface Campaign<Model extends System = NodeModel> {
+  readonly model: Model;
+  /** For a user's program: the fields of config.json that identify it. */
+  readonly program?: Pick<RunConfig, 'submission' | 'maelstrom'>;
   readonly workload: Workload;
   readonly profile: SimProfile | null;
   readonly nodes: number | null;
@@ -68,36 +70,37 @@ export interface Trial {
 /** Search nodes that all checkers of a run may spend together: many times what a run takes. */
 const searchNodesMax = 2_000_000;
 
-/**
- * Clients in the simulator are less patient than real ones: elections take half a second here too. On a named network they
- * are as patient, since an answer may have a long way. Nobody watches who leads.
- */
+/** Shorter than in real runs, since no machine is overloaded here. With `--latency`, the real timeouts apply. */
 const timings: Partial<RunTimings> = { attemptTimeoutMs: 400, operationTimeoutMs: 1200, leaderPollMs: 1000 };
 
 /** How long recovery and final reads may take on top of the time limit. */
 const afterwardsMs = 60_000;
 
-/**
- * A network may be so bad that clients give up before any answer comes. So long after the time limit it has been that for long
- * enough: else a seed in some thousands would be undecided, for all its final reads failed.
- */
+/** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
 const quietAfterMs = 5_000;
 
-/** What a seed plays: everything that it decides. */
+/** Everything that a seed decides. */
 export interface Plan {
   readonly profile: SimProfile;
   readonly config: RunConfig;
   readonly personality: Personality;
+  readonly workload: Workload;
+  /** The source of the latencies and timeouts. */
+  readonly prng: Prng;
 }
 
-export function profileOf(campaign: Campaign, seed: number): SimProfile {
-  const profiles = simProfiles.filter(({ changesMembers }) => !changesMembers || campaign.model.membership);
+export function profileOf(campaign: Campaign<System>, seed: number): SimProfile {
+  const { model, program, options } = campaign;
+  // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
+  const isIdle = ({ name }: SimProfile): boolean =>
+    name === 'crash' && program !== undefined && !model.survives(options).includes('crashes');
+  const profiles = simProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
   const turn = profiles[seed % profiles.length];
   if (turn === undefined) throw new RangeError('there are no profiles');
   return campaign.profile ?? turn;
 }
 
-export function planTrial(campaign: Campaign, seed: number): Plan {
+export function planTrial(campaign: Campaign<System>, seed: number): Plan {
   const profile = profileOf(campaign, seed);
   const prng = streamOf(seed, profile);
   const character = profile.draw(prng.fork('character'));
@@ -135,84 +138,99 @@ export function planTrial(campaign: Campaign, seed: number): Plan {
     options,
     guarantee: campaign.guarantee,
     bug: campaign.bug,
+    ...campaign.program,
     schedule,
   };
-  const { personality } = character;
+  const personality = campaign.program ? forPrograms(character.personality) : character.personality;
   const network = {
     ...personality.network,
     quietFromMs: timeLimitSeconds * 1000 + quietAfterMs,
     ...(campaign.latency !== undefined && { travel: networkNamed(campaign.latency) }),
   };
-  return { profile, config, personality: { ...personality, network } };
+  const { workload } = campaign;
+  return { profile, config, personality: { ...personality, network }, workload, prng: prng.fork('world') };
+}
+
+/** Users' programs may rely on what real runs give them: without a fault, no loss, no duplicates and no clock skew. */
+function forPrograms(personality: Personality): Personality {
+  return {
+    ...personality,
+    network: { ...personality.network, lossRatio: 0, duplicateRatio: 0 },
+    wallSkewMs: 0,
+  };
 }
 
 function scheduleOf(
-  campaign: Campaign,
+  campaign: Campaign<System>,
   profile: SimProfile,
   prng: Prng,
   options: ScheduleOptions,
 ): readonly ScheduleEntry[] {
-  const drawn = drawSchedule(prng.fork('schedule'), { ...options, duplicates: true });
+  const drawn = drawSchedule(prng.fork('schedule'), {
+    ...options,
+    duplicates: campaign.program === undefined,
+  });
   // Faults that somebody chose are carried out as they are in a real run.
   const isTuned = campaign.faults === null && profile.tune !== undefined;
   const schedule = isTuned ? (profile.tune?.(drawn, prng.fork('tune'), options) ?? drawn) : drawn;
   return campaign.model.leaderless ? withoutLeader(schedule) : schedule;
 }
 
-/** Runs one seed to its verdict. */
+/** Runs one seed of a reference model to its verdict. */
 export function runTrial(campaign: Campaign, seed: number): Trial {
   const plan = planTrial(campaign, seed);
-  const simulated = simulatePlan(campaign, plan);
+  return trialOf(campaign, plan, simulatePlan(campaign, plan));
+}
+
+export function trialOf(campaign: Campaign<System>, plan: Plan, simulated: Simulated): Trial {
+  const { history, hash, probes, failure, abandoned } = simulated;
   const shared = {
-    seed,
+    seed: plan.config.seed,
     profile: plan.profile.name,
-    operations: simulated.history.filter(({ type }) => type === 'invoke').length,
-    hash: simulated.hash,
-    probes: Object.fromEntries(simulated.probes),
+    operations: history.filter(({ type }) => type === 'invoke').length,
+    hash,
+    probes: Object.fromEntries(probes),
   };
-  const { failure } = simulated;
   if (failure !== null) {
-    const explanation = `${failure.explanation} (at ${Math.round(failure.timeNs / 1e6)} ms)`;
+    const [first, ...more] = failure.explanation.split('\n');
+    const explanation = [`${first} (at ${Math.round(failure.timeNs / 1e6)} ms)`, ...more].join('\n');
     return { ...shared, kind: failure.kind, explanation, unknown: null, vacuous: false };
   }
-  return { ...shared, ...verdictOf(judgePlan(campaign, plan, simulated.history)) };
+  if (abandoned !== undefined)
+    return { ...shared, kind: null, explanation: '', unknown: abandoned, vacuous: false };
+  return { ...shared, ...verdictOf(judgePlan(campaign, plan, history)) };
 }
 
-export function simulatePlan(campaign: Campaign, { config, personality, profile }: Plan): Simulated {
-  const { model, workload, flaw } = campaign;
+export function simulatePlan(campaign: Campaign, plan: Plan, trace?: Trace): Simulated {
+  const { model, flaw } = campaign;
+  const { options, bug, nodes, latency } = plan.config;
+  const clients = { profile: apiProfileOf(model, options), ...(latency === undefined && { timings }) };
   return simulate({
-    model,
-    options: config.options,
-    bug: config.bug,
+    ...runSetupOf(model, plan, clients),
+    ...{ model, options, bug, trace },
     ...(flaw !== undefined && { flaw }),
-    nodes: members(config.nodes),
-    personality,
-    run: new Runner({
-      config,
-      workload,
-      model,
-      profile: apiProfileOf(model, config.options),
-      ...(config.latency === undefined && { timings }),
-    }),
-    prng: streamOf(config.seed, profile).fork('world'),
-    limitMs:
-      config.timeLimitSeconds * 1000 +
-      afterwardsMs +
-      (settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0),
+    nodes: rosterOf(model, options, nodes).nodes,
   });
 }
 
-export function judgePlan({ model, workload }: Campaign, { config }: Plan, history: readonly Op[]): Results {
-  return judge({
-    history,
-    config,
-    claim: model.claim(config.options),
-    workload,
-    budget: nodeBudget(searchNodesMax),
-    isBrief: true,
-    faults: {},
-    model,
-  });
+export function runSetupOf(
+  model: System,
+  { config, workload, personality, prng }: Plan,
+  clients: Pick<RunnerOptions, 'profile' | 'timings' | 'leader'>,
+): RunSetup {
+  const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
+  const limitMs = config.timeLimitSeconds * 1000 + afterwardsMs + settlingMs;
+  return { run: new Runner({ config, workload, model, ...clients }), personality, prng, limitMs };
+}
+
+export function judgePlan(
+  { model }: Campaign<System>,
+  { config, workload }: Plan,
+  history: readonly Op[],
+): Results {
+  const claim = model.claim(config.options);
+  const budget = nodeBudget(searchNodesMax);
+  return judge({ history, config, claim, workload, budget, isBrief: true, faults: {}, model });
 }
 
 function verdictOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'unknown' | 'vacuous'> {
@@ -228,7 +246,11 @@ function verdictOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'unkn
 }
 
 /** Options that the model lets a simulation vary, unless they were given. */
-function drawOptions({ model, workload, options }: Campaign, nodes: number, prng: Prng): OptionValues {
+function drawOptions(
+  { model, workload, options }: Campaign<System>,
+  nodes: number,
+  prng: Prng,
+): OptionValues {
   const values: Record<string, string | number> = {};
   const needed = model.defaultsFor?.(workload.name) ?? {};
   for (const option of model.options) {
@@ -240,8 +262,4 @@ function drawOptions({ model, workload, options }: Campaign, nodes: number, prng
 
 function streamOf(seed: number, profile: SimProfile): Prng {
   return createPrng(`sim/${seed}/${profile.name}`);
-}
-
-function members(count: number): readonly NodeId[] {
-  return Array.from({ length: count }, (_, at) => nodeId(at + 1));
 }

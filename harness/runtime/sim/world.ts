@@ -1,27 +1,26 @@
-/**
- * The simulated world: carries out the commands of a run on a simulated cluster, and tells it what happened, all in
- * virtual time. The counterpart of the world of real processes.
- */
+/** Executes the commands of a run on a simulated cluster, and reports their outcomes. The counterpart of processDriver.ts. */
 import type { Breakpoint } from '../../contract/breakpoint.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Command, Report, Run } from '../../contract/world.ts';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
 import { MessageGate } from '../messageGate.ts';
-import type { SimCluster } from './cluster.ts';
 import type { Scheduler } from './scheduler.ts';
+import type { VirtualCluster } from './virtualCluster.ts';
 
 export class SimWorld {
   readonly history: Op[] = [];
   private readonly run: Run;
-  private readonly cluster: SimCluster;
+  private readonly cluster: VirtualCluster;
   private readonly scheduler: Scheduler;
   private readonly onRecord: (op: Op) => void;
   /** When the run wants to be woken; null when it does not. */
   private wakeUs: number | null = null;
   private plannedWakeUs: number | null = null;
   private finished = false;
+  /** When all nodes were ready. The run's clock starts there. */
+  private startedUs = Infinity;
 
-  constructor(run: Run, cluster: SimCluster, scheduler: Scheduler, onRecord: (op: Op) => void) {
+  constructor(run: Run, cluster: VirtualCluster, scheduler: Scheduler, onRecord: (op: Op) => void) {
     this.run = run;
     this.cluster = cluster;
     this.scheduler = scheduler;
@@ -34,13 +33,24 @@ export class SimWorld {
   }
 
   start(): void {
-    this.cluster.startAll();
-    this.tell({ kind: 'start' });
+    this.cluster.startAll(() => {
+      this.startedUs = this.scheduler.nowUs;
+      this.report({ kind: 'start' });
+    });
   }
 
-  private tell(report: Report): void {
+  get nowNs(): number {
+    return this.timeNsOf(this.scheduler.nowUs);
+  }
+
+  /** Converts from the scheduler's clock to the run's. */
+  timeNsOf(atUs: number): number {
+    return Math.max(0, atUs - this.startedUs) * 1000;
+  }
+
+  private report(report: Report): void {
     if (this.finished) return;
-    const commands = this.run.on(report, this.scheduler.nowUs * 1000);
+    const commands = this.run.on(report, this.nowNs);
     for (const command of commands) this.execute(command);
   }
 
@@ -53,7 +63,7 @@ export class SimWorld {
       case 'send': {
         const { id } = command;
         this.cluster.ask(command.node, command.request, command.timeoutMs, (outcome) => {
-          this.tell({ kind: 'outcome', id, outcome });
+          this.report({ kind: 'outcome', id, outcome });
         });
         return;
       }
@@ -62,10 +72,10 @@ export class SimWorld {
         this.cluster.perform(
           command.actions,
           (problems) => {
-            this.tell({ kind: 'performed', id, problems });
+            this.report({ kind: 'performed', id, problems });
           },
           (node, what) => {
-            this.tell({ kind: 'damaged', node, what });
+            this.report({ kind: 'damaged', node, what });
           },
         );
         return;
@@ -73,7 +83,7 @@ export class SimWorld {
       case 'breakpoint':
         return this.setBreakpoint(command.breakpoint);
       case 'wake':
-        this.wakeUs = Math.max(this.scheduler.nowUs, Math.ceil(command.atNs / 1000));
+        this.wakeUs = Math.max(this.scheduler.nowUs, this.startedUs + Math.ceil(command.atNs / 1000));
         this.planWake();
         return;
       case 'finish':
@@ -86,7 +96,7 @@ export class SimWorld {
 
   private setBreakpoint(breakpoint: Breakpoint | null): void {
     // The run is still issuing commands, or the network is delivering, so reports wait for their own event.
-    const report = (what: Report): void => this.scheduler.after(0, () => this.tell(what));
+    const report = (what: Report): void => this.scheduler.after(0, () => this.report(what));
     const gate = breakpoint && new MessageGate(breakpoint, (message) => report({ kind: 'message', message }));
     this.cluster.network.setGate(gate);
     if (gate !== null) report({ kind: 'breakpoint-set' });
@@ -106,6 +116,6 @@ export class SimWorld {
     if (this.wakeUs === null) return;
     if (this.wakeUs > this.scheduler.nowUs) return this.planWake();
     this.wakeUs = null;
-    this.tell({ kind: 'wake' });
+    this.report({ kind: 'wake' });
   };
 }

@@ -13,7 +13,8 @@ import type { LinkRule } from '../../contract/world.ts';
 import { drawUs } from '../../latency/draw.ts';
 import type { LinkTraffic } from '../process/links/link.ts';
 import type { RealTime } from '../process/links/realTime.ts';
-import { SimNetwork } from '../sim/network.ts';
+import { drawUs as drawSimulatedUs } from '../sim/latency.ts';
+import { SimNetwork, type NetworkPersonality } from '../sim/network.ts';
 import { calm } from '../sim/personality.ts';
 import type { Journal, Letter } from './journal.ts';
 import { exactBody, lineFor, messageIn } from './message.ts';
@@ -28,9 +29,11 @@ export type Answer = JsonObject | 'refused' | null;
 
 export interface SwitchboardParts {
   readonly prng: Prng;
-  readonly time: RealTime;
+  readonly time: Pick<RealTime, 'scheduler' | 'now'>;
   /** Null for no latency. */
   readonly latency: NetworkLatency | null;
+  /** In the simulator: the network that the seed chose. Timeouts then pass in virtual time. */
+  readonly simulated?: NetworkPersonality;
 }
 
 export interface SwitchboardReport {
@@ -58,8 +61,8 @@ const stormMin = 50_000;
 const unreadMax = 100_000;
 
 export class Switchboard {
+  readonly network: SimNetwork;
   private readonly parts: SwitchboardParts;
-  private readonly network: SimNetwork;
   private readonly seats = new Map<string, Seat>();
   private readonly services: ReadonlyMap<string, Service>;
   /** Pending requests by msg_id. Ids are never reused, because some programs deduplicate by them. */
@@ -68,7 +71,7 @@ export class Switchboard {
   private asked = 0;
   private between = 0;
   private firstBetween: string | undefined;
-  private journal: Journal | undefined;
+  private journal: Pick<Journal, 'nowNs' | 'note'> | undefined;
   private readonly done = { held: 0, dropped: 0, duplicated: 0, delayed: 0, reset: 0 };
   private readonly problems = new Map<string, { count: number; first: string }>();
 
@@ -78,7 +81,7 @@ export class Switchboard {
     const travel = latency === null ? {} : { travel: latency };
     this.network = new SimNetwork(
       time.scheduler,
-      { ...calm.network, latency: { minUs: 0, meanUs: 0, tailRatio: 0 }, ...travel },
+      parts.simulated ?? { ...calm.network, latency: { minUs: 0, meanUs: 0, tailRatio: 0 }, ...travel },
       prng.fork('messages'),
       (_from, _to, letter) => this.deliver(letter as Letter),
       (_from, _to, what, letter) => {
@@ -91,7 +94,7 @@ export class Switchboard {
   }
 
   /** Starts logging messages. */
-  keep(journal: Journal): void {
+  keep(journal: Pick<Journal, 'nowNs' | 'note'>): void {
     this.journal = journal;
   }
 
@@ -107,11 +110,11 @@ export class Switchboard {
     this.asked += 1;
     return new Promise((resolve) => {
       const end = (answer: Answer): void => {
-        clearTimeout(timer);
+        cancel();
         this.waiting.delete(id);
         resolve(answer);
       };
-      const timer = setTimeout(() => end(null), timeoutMs);
+      const cancel = this.timeout(timeoutMs, () => end(null));
       this.waiting.set(id, end);
       const client = `c${id}`;
       const line = lineFor(id, client, node, { ...body, msg_id: id });
@@ -161,6 +164,14 @@ export class Switchboard {
     };
   }
 
+  /** Returns a function that cancels the timeout. */
+  private timeout(ms: number, expire: () => void): () => void {
+    if (this.parts.simulated === undefined) return clearTimeout.bind(null, setTimeout(expire, ms));
+    let isCancelled = false;
+    this.parts.time.scheduler.after(Math.round(ms * 1000), () => isCancelled || expire());
+    return () => void (isCancelled = true);
+  }
+
   /** Registers nodes that have not started yet. Messages to them are held until their `init`. */
   private expect(nodes: readonly NodeId[]): void {
     for (const node of nodes) if (!this.seats.has(node)) this.seat(node, () => null);
@@ -187,7 +198,9 @@ export class Switchboard {
 
   /** Applies the latency to or from a service. */
   private travel(arrive: () => void): void {
-    const { time, latency, prng } = this.parts;
+    const { time, latency, prng, simulated } = this.parts;
+    if (simulated && latency === null)
+      return time.scheduler.after(drawSimulatedUs(simulated.latency, prng), arrive);
     const legs = latency === null ? undefined : anyLegs(latency);
     if (legs === undefined) return arrive();
     time.now(() => time.scheduler.at(time.scheduler.nowUs + drawUs(legs.other, prng), arrive));

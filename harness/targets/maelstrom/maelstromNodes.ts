@@ -15,12 +15,12 @@ import type { Answer, SwitchboardReport } from '../../runtime/switchboard/switch
 
 export class MaelstromNodes implements Wiring, NodeClient {
   readonly network = undefined;
-  private readonly supervisor: SupervisorClient;
+  private readonly supervisor: Pick<SupervisorClient, 'order'>;
   private readonly dialect: Dialect;
   private readonly journal: string;
 
   /** `journal` is the path of messages.jsonl. */
-  constructor(supervisor: SupervisorClient, dialect: Dialect, journal: string) {
+  constructor(supervisor: Pick<SupervisorClient, 'order'>, dialect: Dialect, journal: string) {
     this.supervisor = supervisor;
     this.dialect = dialect;
     this.journal = journal;
@@ -57,12 +57,8 @@ export class MaelstromNodes implements Wiring, NodeClient {
     return this.supervisor.order({ kind: 'messages' });
   }
 
-  /** One warning for each kind of protocol error. */
   async problems(): Promise<readonly string[]> {
-    return Object.entries((await this.report()).problems).map(
-      ([what, { count, first }]) =>
-        `${what} (${count} ${count === 1 ? 'message' : 'messages'}). First example: ${first}`,
-    );
+    return problemsIn(await this.report());
   }
 
   /** Sends `init`, then `topology` if the workload uses it. Returns whether the node responded to both. */
@@ -71,14 +67,14 @@ export class MaelstromNodes implements Wiring, NodeClient {
     all: readonly NodeId[],
     neighbours: Readonly<Record<string, readonly NodeId[]>>,
     readyMs: number,
-    isOver: () => boolean,
+    isOver?: () => boolean,
   ): Promise<boolean> {
     const init = { type: 'init', node_id: node, node_ids: all };
     const response = await this.askUntil(node, init, readyMs, isOver);
     if (response === null || response['type'] === 'error') return false;
     if (this.dialect.hasTopology !== true) return true;
     const topology = { type: 'topology', topology: neighbours };
-    return (await this.askUntil(node, topology, readyMs, isOver)) !== null && !isOver();
+    return (await this.askUntil(node, topology, readyMs, isOver)) !== null && isOver?.() !== true;
   }
 
   async send({ host }: Endpoint, { path, body }: WireRequest, timeoutMs: number): Promise<WireOutcome> {
@@ -105,15 +101,24 @@ export class MaelstromNodes implements Wiring, NodeClient {
     node: NodeId,
     body: JsonObject,
     readyMs: number,
-    isOver: () => boolean,
+    isOver?: () => boolean,
   ): Promise<JsonObject | null> {
     // Stop polling after the response, or the timer would keep this process alive.
     let isAnswered = false;
     const answer = this.ask(node, body, readyMs).finally(() => (isAnswered = true));
-    const over = within(readyMs, () => isAnswered || isOver()).then(() => (isAnswered ? answer : null));
-    const response = await Promise.race([answer, over]);
+    const over =
+      isOver && within(readyMs, () => isAnswered || isOver()).then(() => (isAnswered ? answer : null));
+    const response = await Promise.race([answer, over ?? answer]);
     return response === 'refused' ? null : response;
   }
+}
+
+/** One warning for each kind of protocol error. */
+export function problemsIn({ problems }: SwitchboardReport): readonly string[] {
+  return Object.entries(problems).map(
+    ([what, { count, first }]) =>
+      `${what} (${count} ${count === 1 ? 'message' : 'messages'}). First example: ${first}`,
+  );
 }
 
 function resultIn(answer: JsonObject, { type, result, parse }: Phrase, action: JsonObject): WireOutcome {

@@ -105,6 +105,13 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
         close: () => cluster.close(),
       };
     },
+    virtual: async () =>
+      (await import('./virtual.ts')).virtualMaelstrom({
+        dialect,
+        command,
+        topology,
+        folder: submission?.folder,
+      }),
     runnerOptions: () => ({
       timings:
         dialect.isImpatient === true && latency === undefined ? timings : { ...timings, ...clientTimeouts },

@@ -64,7 +64,7 @@ export function submissionPreflight(
     readyMs: readyMsOf(manifest),
   });
 
-  function diagnose(history: readonly Op[], cluster: RunningCluster): Problem | null {
+  function diagnose(history: readonly Op[], cluster: Pick<RunningCluster, 'url'>): Problem | null {
     const { mismatches, unresponsive: silence } = check;
     // A directed test may have contacted only the node that exited.
     if (silence !== null) return noSuccess(exitIn(history) === undefined ? silence : 'ended', history);

@@ -117,7 +117,7 @@ export function workingCopyOf({ sharedFolder }: Manifest, runFolder: string, nod
  * The cluster as one process sees it. Fixed addresses lead to its links too, and are preferred because they are the same
  * on every node. Proxies are numbered after the nodes and are never listed as peers.
  */
-function viewFrom(place: NodePlace, nodes: number, addresses: FixedAddresses): ClusterPlace {
+export function viewFrom(place: NodePlace, nodes: number, addresses: FixedAddresses): ClusterPlace {
   const { host, port } = addresses.get(place.node) ?? place;
   const others = place.peers.map((peer) => {
     const fixed = uniqueAddress(peer.node, addresses);

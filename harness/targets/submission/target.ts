@@ -69,6 +69,7 @@ export function submissionTarget(
     describe: () => ({ submission }),
     start: (config, context) =>
       start({ submission, adapter, model, profile: profile(config.options) }, config, context),
+    virtual: async () => (await import('./virtual.ts')).virtualSubmission(submission),
     runnerOptions: () => ({
       timings: {
         performTimeoutMs: timingsDefault.performTimeoutMs + startupMs,

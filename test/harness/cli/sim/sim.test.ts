@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { SimResult } from '../../../../harness/engine/sim/result.ts';
 import { exitCodes } from '../../../../harness/contract/exit.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { runCommand, startCommand } from '../../../command.ts';
@@ -17,7 +18,7 @@ interface SimJson {
   readonly hash: string;
 }
 
-const short = ['sim', '--model', 'raft', '--time-limit', '2', '--json'];
+const short = ['sim', '--model', 'raft', '--time-limit', '2', '--json', '--no-shrink'];
 
 async function simulate(...args: readonly string[]): Promise<{ code: number | null; json: SimJson }> {
   const { code, stdout, stderr } = await runCommand([...short, ...args]);
@@ -50,10 +51,50 @@ describe('npm run sim', () => {
     assert(failure);
     assert.match(failure.repro, /^npm run sim -- --model raft --seeds 1 --seed \d+ --profile \w+ /);
     const words = failure.repro.slice('npm run '.length).split(' ');
-    const again = await runCommand([...words.filter((word) => word !== '--'), '--json']);
+    const again = await runCommand([...words.filter((word) => word !== '--'), '--json', '--no-shrink']);
     assert.equal(again.code, exitCodes.invalid);
     const [same] = (JSON.parse(again.stdout) as SimJson).failures;
     assert.deepEqual(same, failure);
+  });
+
+  describe('with a broken invariant', () => {
+    const out = temporaryFolder();
+
+    it('stores its shrunk form, which check mentions, and keeps the hash of the campaign', async () => {
+      const args = [
+        'sim',
+        '--model',
+        'quorum',
+        '--bug',
+        'ack-before-write',
+        '--profile',
+        'crash',
+        '--seed',
+        '1',
+      ];
+      const run = async (...more: string[]): Promise<SimResult> => {
+        const { stdout } = await runCommand([
+          ...args,
+          '--seeds',
+          '1',
+          '--time-limit',
+          '2',
+          '--json',
+          ...more,
+        ]);
+        assert.deepEqual(schemaProblems('sim', JSON.parse(stdout)), []);
+        return JSON.parse(stdout) as SimResult;
+      };
+      const { failures, hash } = await run('--out', out());
+      const [{ kind, folder = '', shrunk } = assert.fail()] = failures;
+      assert.deepEqual([kind, shrunk?.faults, shrunk?.operations], ['replica-forward', 1, 1]);
+      assert.equal(shrunk?.repro, `npm run sim -- --replay ${folder}`);
+      assert.equal((await run('--no-shrink')).hash, hash);
+
+      const checked = await runCommand(['check', folder]);
+      assert.notEqual(checked.code, exitCodes.invalid);
+      assert.match(checked.stdout + checked.stderr, /the simulator ended this run \(replica-forward: /);
+    });
   });
 
   describe('in shards', () => {

@@ -1,0 +1,116 @@
+/** Stores a simulated run as an ordinary run folder, plus the scenario.json that `sim --replay` reads back. */
+import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { System } from '../../../nodes/kernel/model.ts';
+import { deadlineBudget } from '../../checkers/budget.ts';
+import { textOf } from '../../contract/encoding.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import type { InternalFailure, Results } from '../../contract/results.ts';
+import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { shellQuote } from '../../contract/shellQuote.ts';
+import { faultReports } from '../../faults/faultReports.ts';
+import { judge } from '../../run/judgeRun.ts';
+import { createRunFolder, writeWhole } from '../../run/runFolder.ts';
+import type { Scenario } from '../../runtime/sim/scenario.ts';
+import type { Campaign } from '../../runtime/sim/trial.ts';
+import { NodeOutput } from '../nodeOutput.ts';
+import { writeResults } from '../results.ts';
+import type { CampaignOptions } from './campaign.ts';
+import type { RecordedRun } from './serve.ts';
+
+export interface ScenarioFile {
+  readonly version: 1;
+  readonly options: CampaignOptions;
+  readonly scenario: Scenario;
+}
+
+const checkBudgetMs = 60_000;
+
+export function replayLine(folder: string): string {
+  return `npm run sim -- --replay ${shellQuote(folder)}`;
+}
+
+/** Returns the folder. `spell` adapts a command to how the user started Ordeal. Throws HarnessError. */
+export async function writeRunFolder(
+  { model, workload }: Campaign<System>,
+  options: CampaignOptions,
+  run: RecordedRun,
+  { out, spell }: { readonly out: string | undefined; readonly spell: (command: string) => string },
+): Promise<string> {
+  const { config, history, scenario, failure, warnings } = run;
+  const folder = createRunFolder(config, { ...(out !== undefined && { out }), startedAt: new Date() });
+  const { paths } = folder;
+  folder.writeConfig(config);
+  const writer = folder.openHistory();
+  for (const op of history) writer.append(op);
+  writer.close();
+  writeWhole(paths.messages, run.messages.map((message) => `${JSON.stringify(message)}\n`).join(''));
+  const stored: ScenarioFile = { version: 1, options: portable(options, run), scenario };
+  writeWhole(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
+
+  const checked = judge({
+    ...{ history, config, model, workload, warnings },
+    claim: model.claim(config.options),
+    budget: deadlineBudget(() => performance.now(), checkBudgetMs),
+    faults: faultReports(history, config),
+    probes: run.trial.probes,
+  });
+  const results = { ...withFailure(checked, failure), repro: spell(replayLine(paths.folder)) };
+  await writeResults(
+    { config, model, workload },
+    folder,
+    { history, output: writeLogs(paths.nodes, run) },
+    results,
+  );
+  return paths.folder;
+}
+
+/** Throws UsageError. */
+export function readScenario(folder: string): ScenarioFile {
+  const file = scenarioPath(folder);
+  let stored: unknown;
+  try {
+    stored = JSON.parse(textOf(readFileSync(file)));
+  } catch (error) {
+    throw new UsageError(`--replay needs a run folder that sim wrote: ${messageOf(error)}`);
+  }
+  const problems = schemaProblems('scenario', stored);
+  if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);
+  return stored as ScenarioFile;
+}
+
+function scenarioPath(folder: string): string {
+  return join(folder, 'scenario.json');
+}
+
+/** Independent of the working directory, and of a schedule file, which the scenario replaces. */
+function portable(
+  { schedule: _schedule, ...options }: CampaignOptions,
+  { config }: RecordedRun,
+): CampaignOptions {
+  const { submission, maelstrom } = options;
+  return {
+    ...options,
+    ...(submission !== undefined && { submission: resolve(submission) }),
+    ...(maelstrom !== undefined &&
+      config.maelstrom && { maelstrom: config.maelstrom.program, args: config.maelstrom.args }),
+  };
+}
+
+function withFailure(results: Results, failure: InternalFailure | null): Results {
+  if (failure === null) return results;
+  const reason = `${failure.kind}: ${failure.explanation}`;
+  const reasons = [reason, ...(results.valid === false ? results.reasons : [])];
+  return { ...results, valid: false, reasons, internalFailure: failure };
+}
+
+function writeLogs(nodes: string, { logs }: RecordedRun): NodeOutput {
+  const output = new NodeOutput(nodes);
+  for (const [at, { timeNs, node, stream, text }] of logs.entries()) {
+    mkdirSync(join(nodes, node), { recursive: true });
+    appendFileSync(join(nodes, node, `${stream}.log`), text);
+    if (Math.floor(timeNs / 1e8) !== Math.floor((logs[at + 1]?.timeNs ?? Infinity) / 1e8))
+      output.note(timeNs);
+  }
+  return output;
+}

@@ -1,0 +1,71 @@
+/** The worker process of a campaign with a user's program. The program runs here, never in the caller's process. */
+import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { flagWords } from '../../contract/flags.ts';
+import { ProgramError, UsageError } from '../../contract/exit.ts';
+import { shellCommand } from '../../contract/shellQuote.ts';
+import { runPaths } from '../../run/runFolder.ts';
+import { Unsupported } from '../../runtime/guest/machine.ts';
+import { ProgramSimulator } from '../../runtime/guest/simulateProgram.ts';
+import { Watchdog } from '../../runtime/guest/watchdog.ts';
+import { calm } from '../../runtime/sim/personality.ts';
+import type { RunSetup, Simulated } from '../../runtime/sim/simulation.ts';
+import { planTrial, runSetupOf, type Plan } from '../../runtime/sim/trial.ts';
+import type { CampaignOptions } from './campaign.ts';
+import { openProgram } from './programCampaign.ts';
+import { serveCampaign } from './serve.ts';
+
+/** Enough for every kind of operation to succeed once, also after a slow first election. */
+const firstRun = { rate: 4, timeLimitSeconds: 15, faults: [], schedule: [] } as const;
+
+serveCampaign(async (options) => {
+  const { campaign, target, program } = await openProgram(options);
+  const { model, workload } = campaign;
+  const simulator = new ProgramSimulator(program, new Watchdog());
+  const profile = target.profile(campaign.options);
+  const setupOf = (plan: Plan): RunSetup =>
+    runSetupOf(model, plan, { profile, ...target.runnerOptions?.(plan.config) });
+
+  const simulate = ({ config }: Plan, setup: RunSetup): Promise<Simulated> =>
+    simulator
+      .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
+      .catch((error: unknown) => {
+        if (!(error instanceof Unsupported)) throw error;
+        throw new UsageError(
+          `sim does not support ${error.message}. Test the program as real processes:\n  ${realRun(options)}`,
+        );
+      });
+
+  // A program that does not start or does not understand its requests would fail every seed, for the wrong reason.
+  const plan = { ...planTrial({ ...campaign, ...firstRun }, 0), personality: calm };
+  const setup = setupOf(plan);
+  const preflight = target.preflight?.(
+    setup.run,
+    { model, workload, profile, config: plan.config },
+    runPaths('.'),
+  );
+  const {
+    history,
+    failure,
+    warnings = [],
+  } = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
+  if (failure !== null && history.length === 0)
+    throw new ProgramError({ kind: 'start', explanation: [failure.explanation, ...warnings].join('\n  ') });
+  const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
+  if (problem?.kind === 'api') throw new ProgramError(problem);
+
+  return { campaign, simulate: (each, trace) => simulate(each, { ...setupOf(each), trace }) };
+});
+
+function realRun(options: CampaignOptions): string {
+  const { args = [] } = options;
+  const flags = flagWords(options, [
+    'submission',
+    'maelstrom',
+    'challenge',
+    'workload',
+    'topology',
+    'nodes',
+    'set',
+  ]);
+  return `npm run jepsen -- ${shellCommand([...flags, ...(args.length > 0 ? ['--', ...args] : [])])}`;
+}

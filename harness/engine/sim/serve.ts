@@ -1,0 +1,130 @@
+/** What a worker process of a campaign does: it runs seeds, shrinks a failure, or replays a scenario. */
+import type { System } from '../../../nodes/kernel/model.ts';
+import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import type { RunConfig } from '../../contract/config.ts';
+import type { Op } from '../../contract/event.ts';
+import { HarnessError, stackOf, UsageError } from '../../contract/exit.ts';
+import type { InternalFailure } from '../../contract/results.ts';
+import { sessionsFor } from '../../run/sessions.ts';
+import type { Constraints } from '../../runtime/sim/reductions.ts';
+import { planScenario, recordSeed, type Scenario } from '../../runtime/sim/scenario.ts';
+import { shrink, type Attempt } from '../../runtime/sim/shrink.ts';
+import type { Simulated } from '../../runtime/sim/simulation.ts';
+import { Trace, type Traced } from '../../runtime/sim/trace.ts';
+import {
+  planTrial,
+  profileOf,
+  trialOf,
+  type Campaign,
+  type Plan,
+  type Trial,
+} from '../../runtime/sim/trial.ts';
+import { serveTasks } from '../workerPool.ts';
+import { simReproLine, type CampaignOptions } from './campaign.ts';
+
+/** A reference model or a user's program, ready to run. */
+export interface Subject {
+  readonly campaign: Campaign<System>;
+  simulate(plan: Plan, trace?: Trace): Simulated | Promise<Simulated>;
+}
+
+export type Work =
+  | { readonly kind: 'seeds'; readonly seeds: readonly number[] }
+  | { readonly kind: 'shrink'; readonly seed: number }
+  | { readonly kind: 'replay'; readonly scenario: Scenario };
+
+/** The options are the same in every task of a worker. */
+export type Task = Work & { readonly options: CampaignOptions };
+
+/** One run with everything that its run folder needs. */
+export interface RecordedRun extends Traced {
+  readonly scenario: Scenario;
+  readonly trial: Trial;
+  readonly config: RunConfig;
+  readonly history: readonly Op[];
+  readonly failure: InternalFailure | null;
+  readonly warnings: readonly string[];
+}
+
+/** About ten seconds of one core. A step of a user's program costs ten times as much as one of a reference model. */
+const shrinkBudget = { attempts: 1500, steps: 2_000_000 };
+const programStepCost = 10;
+
+export function serveCampaign(open: (options: CampaignOptions) => Promise<Subject>): void {
+  let opened: Promise<Subject> | undefined;
+  serveTasks(async (task: Task): Promise<readonly Trial[] | RecordedRun> => {
+    const subject = await (opened ??= open(task.options));
+    if (task.kind === 'replay') return record(subject, task.scenario);
+    if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
+    const trials: Trial[] = [];
+    for (const seed of task.seeds)
+      trials.push(
+        await runSeed(subject, seed).catch((error: unknown) => blame(error, subject, task.options, seed)),
+      );
+    return trials;
+  });
+}
+
+async function runSeed(subject: Subject, seed: number): Promise<Trial> {
+  const { campaign } = subject;
+  const plan = planTrial(campaign, seed);
+  const trial = trialOf(campaign, plan, await subject.simulate(plan));
+  // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
+  if (trial.kind === null || campaign.program === undefined) return trial;
+  if ((await subject.simulate(plan)).hash === trial.hash) return trial;
+  const explanation = `two runs of this seed differed, so it cannot be replayed: the program depends on something that is not simulated\nThe first run failed (${trial.kind}): ${trial.explanation}`;
+  return { ...trial, kind: 'nondeterminism', explanation };
+}
+
+function blame(error: unknown, { campaign }: Subject, options: CampaignOptions, seed: number): never {
+  if (error instanceof UsageError || error instanceof HarnessError) throw error;
+  const repro = simReproLine(options, { seed, profile: profileOf(campaign, seed).name });
+  throw new HarnessError(
+    `the simulator itself failed at seed ${seed}; reproduce it with\n  ${repro}\n${stackOf(error)}`,
+  );
+}
+
+/** The seed must fail. */
+export async function shrinkSeed(subject: Subject, seed: number, budget = shrinkBudget): Promise<Scenario> {
+  const { campaign } = subject;
+  const { plan, scenarioOf } = recordSeed(campaign, seed);
+  const original = await subject.simulate(plan);
+  const wanted = signatureOf(trialOf(campaign, plan, original));
+  const attempt = async (scenario: Scenario): Promise<Attempt> => {
+    const candidate = planScenario(campaign, scenario);
+    const simulated = await subject.simulate(candidate);
+    const hasFailed = signatureOf(trialOf(campaign, candidate, simulated)) === wanted;
+    const steps = simulated.steps * (campaign.program === undefined ? 1 : programStepCost);
+    return { hasFailed, history: simulated.history, steps };
+  };
+  const scripted = scenarioOf(original.history);
+  // A script draws no random numbers, so the final reads may go to other nodes than in the original.
+  const isFaithful = (await attempt(scripted)).hasFailed;
+  const scenario = isFaithful ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
+  return shrink({ scenario, history: original.history }, constraintsOf(campaign, plan), attempt, budget);
+}
+
+/** Two crashes are the same kind of failure only if their messages match, apart from numbers. */
+function signatureOf({ kind, explanation }: Trial): string | null {
+  return kind === 'crash' ? explanation.replace(/\d+/g, '') : kind;
+}
+
+function constraintsOf({ model, nodes }: Campaign<System>, { config }: Plan): Constraints {
+  const { options, guarantee } = config;
+  return {
+    // Options such as quorum sizes were validated only for the sizes that seeds choose.
+    sizes: nodes === null ? [3] : [],
+    entrances: (size) => rosterOf(model, options, size).entrances,
+    isRoaming: sessionsFor(model.claim(options), guarantee) === 'roaming',
+  };
+}
+
+export async function record(subject: Subject, scenario: Scenario): Promise<RecordedRun> {
+  const { campaign } = subject;
+  const plan = planScenario(campaign, scenario);
+  const trace = new Trace();
+  const simulated = await subject.simulate(plan, trace);
+  const { history, failure, warnings = [] } = simulated;
+  const trial = trialOf(campaign, plan, simulated);
+  return { scenario, trial, config: plan.config, history, failure, warnings, ...trace.recorded() };
+}

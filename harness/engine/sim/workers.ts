@@ -1,0 +1,94 @@
+/** The worker processes of a campaign, as its parent sees them. */
+import type { System } from '../../../nodes/kernel/model.ts';
+import { simJobProgram } from '../../build/processes.ts';
+import { describeTarget } from '../../contract/target.ts';
+import { HarnessError } from '../../contract/exit.ts';
+import { watchdogReportIn } from '../../runtime/guest/watchdog.ts';
+import { profileOf, type Campaign, type Trial } from '../../runtime/sim/trial.ts';
+import { runInPool } from '../workerPool.ts';
+import { campaignOf, selectsProgram, type CampaignOptions } from './campaign.ts';
+import type { SeedRange } from './result.ts';
+import type { RecordedRun, Task, Work } from './serve.ts';
+
+type SeedsTask = Extract<Task, { kind: 'seeds' }>;
+
+/** Small enough for steady progress reports, large enough that workers rarely wait for the parent. */
+const seedsPerBatch = 8;
+
+export class Workers {
+  readonly campaign: Campaign<System>;
+  readonly options: CampaignOptions;
+  private readonly signal: AbortSignal;
+
+  private constructor(campaign: Campaign<System>, options: CampaignOptions, signal: AbortSignal) {
+    this.campaign = campaign;
+    this.options = options;
+    this.signal = signal;
+  }
+
+  /** Starts nothing yet. Throws UsageError. */
+  static async open(options: CampaignOptions, signal = new AbortController().signal): Promise<Workers> {
+    if (!selectsProgram(options)) return new Workers(campaignOf(options), options, signal);
+    const { openProgram } = await import('./programCampaign.ts');
+    return new Workers((await openProgram(options)).campaign, options, signal);
+  }
+
+  get name(): string {
+    return describeTarget({ model: this.campaign.model.name, ...this.campaign.program }).name;
+  }
+
+  async runSeeds(range: SeedRange, jobs: number, onTrial: (trial: Trial) => void): Promise<void> {
+    const { campaign, options, signal } = this;
+    // A program can take its worker down, which must cost only the seed that it was running.
+    const size = campaign.program === undefined ? seedsPerBatch : 1;
+    await runInPool<SeedsTask, readonly Trial[]>({
+      program: await this.program(),
+      workers: Math.min(jobs, Math.ceil(range.count / seedsPerBatch)),
+      tasks: batchesOf(options, range, size),
+      signal,
+      onResult: (trials) => trials.forEach(onTrial),
+      resultOfDeath({ seeds: [seed = 0] }, stderr) {
+        const report = watchdogReportIn(stderr);
+        const nothing = { unknown: null, vacuous: false, operations: 0, probes: {} };
+        return (
+          report && [
+            { ...report, ...nothing, seed, profile: profileOf(campaign, seed).name, hash: report.kind },
+          ]
+        );
+      },
+    });
+  }
+
+  /** Undefined if the campaign was stopped. */
+  async record(work: Exclude<Work, { kind: 'seeds' }>): Promise<RecordedRun | undefined> {
+    let recorded: RecordedRun | undefined;
+    await runInPool<Task, RecordedRun>({
+      program: await this.program(),
+      workers: 1,
+      tasks: [{ ...work, options: this.options }].values(),
+      signal: this.signal,
+      onResult: (run) => void (recorded = run),
+      resultOfDeath(_, stderr) {
+        const report = watchdogReportIn(stderr);
+        if (report !== undefined) throw new HarnessError(report.explanation);
+        return undefined;
+      },
+    });
+    return recorded;
+  }
+
+  private program(): Promise<string> {
+    return simJobProgram(this.campaign.program === undefined ? 'simMain' : 'programMain');
+  }
+}
+
+function* batchesOf(
+  options: CampaignOptions,
+  { first, count }: SeedRange,
+  size: number,
+): Generator<SeedsTask> {
+  for (let done = 0; done < count; done += size) {
+    const seeds = Array.from({ length: Math.min(size, count - done) }, (_, at) => first + done + at);
+    yield { kind: 'seeds', options, seeds };
+  }
+}

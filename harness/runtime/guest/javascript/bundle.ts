@@ -1,0 +1,132 @@
+/** Compiles a program and its packages into one script, which runs in many contexts. */
+import { readFileSync } from 'node:fs';
+import { isBuiltin, SourceMap, type SourceMapPayload } from 'node:module';
+import { dirname, extname, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Script } from 'node:vm';
+import * as esbuild from 'esbuild';
+import type { BuildFailure, Loader, Plugin, PluginBuild } from 'esbuild';
+import { ProgramError } from '../../../contract/exit.ts';
+import { Unsupported } from '../machine.ts';
+import { isSimulated } from './modules.ts';
+
+export interface Bundle {
+  /** Evaluates to `async function (builtIn)`. */
+  readonly script: Script;
+  /** The frames of a stack trace that are in the program, as `file:line:column`. */
+  readonly framesIn: (stack: string) => readonly string[];
+}
+
+const filename = 'ordeal:program';
+
+/** Throws Unsupported, or ProgramError if it does not compile. */
+export async function bundle(entry: string): Promise<Bundle> {
+  const folder = dirname(entry);
+  const rejected: string[] = [];
+  const built = esbuild.build({
+    // Imported from a stub, because the bundle becomes a function body and must not export anything.
+    stdin: { contents: `import ${JSON.stringify(entry)};`, resolveDir: folder },
+    ...{
+      bundle: true,
+      write: false,
+      format: 'esm',
+      platform: 'node',
+      target: `node${process.versions.node}`,
+    },
+    ...{ sourcemap: 'external', sourcesContent: false, outfile: 'program.js', logLevel: 'silent' },
+    absWorkingDir: folder,
+    ignoreAnnotations: true,
+    plugins: [builtIns(folder, rejected), fileIdentity(entry)],
+  });
+  const { outputFiles = [] } = await built
+    .catch((error: unknown) => {
+      throw rejected[0] === undefined ? compileError(error as BuildFailure) : new Unsupported(rejected[0]);
+    })
+    .finally(() => void esbuild.stop());
+  if (rejected[0] !== undefined) throw new Unsupported(rejected[0]);
+  const [map = '', code = ''] = ['.map', '.js'].map(
+    (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text,
+  );
+  // Not strict, because CommonJS programs may assign to undeclared variables.
+  const source = `(async function (require) { const __builtIn = require;\n${code}\n})`;
+  return {
+    script: new Script(source, { filename, lineOffset: -1 }),
+    framesIn: (stack) => framesIn(stack, map),
+  };
+}
+
+/** Packages often import modules that they never use here, so for them only a call is rejected. */
+function builtIns(folder: string, rejected: string[]): Plugin {
+  const setup = (build: PluginBuild): void => {
+    build.onResolve({ filter: /^[^./]/ }, ({ path, importer }) => {
+      const where = relative(folder, importer);
+      if (/^(https?|jsr|npm|bun):/.test(path)) rejected.push(`${path}, which ${where} imports`);
+      if (!isBuiltin(path) && !path.startsWith('node:')) return undefined;
+      const name = path.replace(/^node:/, '');
+      if (!isSimulated(name) && !importer.includes('node_modules'))
+        rejected.push(`node:${name}, which ${where} imports`);
+      return { path: name, namespace: 'node' };
+    });
+    build.onLoad({ filter: /./, namespace: 'node' }, ({ path }) => ({
+      contents: `module.exports = __builtIn(${JSON.stringify(path)});`,
+    }));
+  };
+  return { name: 'built-ins', setup };
+}
+
+/** Bundling erases which file is which, so each file is given its own path and told whether it is the entry point. */
+function fileIdentity(entry: string): Plugin {
+  const setup = (build: PluginBuild): void =>
+    build.onLoad({ filter: /./, namespace: 'file' }, async ({ path }) => {
+      if (/\.(json|node)$/.test(path)) return undefined;
+      const text = readFileSync(path, 'utf8');
+      const loader: Loader = /^\.[cm]?ts$/.test(extname(path)) ? 'ts' : 'js';
+      if (!/__dirname|__filename|import\.meta|require\.main/.test(text)) return { contents: text, loader };
+      const [file, directory] = [JSON.stringify(path), JSON.stringify(dirname(path))];
+      const meta = {
+        url: pathToFileURL(path).href,
+        filename: path,
+        dirname: dirname(path),
+        main: path === entry,
+      };
+      const define = {
+        __filename: file,
+        __dirname: directory,
+        'import.meta': JSON.stringify(meta),
+        'require.main': path === entry ? 'module' : 'null',
+      };
+      const { code } = await build.esbuild.transform(text, {
+        loader,
+        define,
+        sourcefile: path,
+        sourcemap: 'inline',
+      });
+      return { contents: code, loader: 'js' };
+    });
+  return { name: 'file-identity', setup };
+}
+
+function compileError({ errors = [], message }: Partial<BuildFailure>): ProgramError {
+  const lines = errors.slice(0, 5).map(({ location, text }) => {
+    const isInFile = location !== null && location.file !== '<stdin>';
+    return `  ${isInFile ? `${location.file}:${location.line}: ` : ''}${text}`;
+  });
+  const hint = errors.some(({ text }) => text.startsWith('Could not resolve'))
+    ? ['  hint: sim runs no build step. Install the packages and build the program first']
+    : [];
+  const explanation = [
+    'the program does not compile:',
+    ...(lines.length > 0 ? lines : [`  ${message}`]),
+    ...hint,
+  ];
+  return new ProgramError({ kind: 'build', explanation: explanation.join('\n') });
+}
+
+function framesIn(stack: string, payload: string): readonly string[] {
+  const map = new SourceMap(JSON.parse(payload) as SourceMapPayload);
+  return [...stack.matchAll(/ordeal:program:(\d+):(\d+)\)?$/gm)].flatMap(([, line, column]) => {
+    const entry = map.findEntry(Number(line) - 1, Number(column) - 1);
+    if (!('originalSource' in entry) || !/\.\w+$/.test(entry.originalSource)) return [];
+    return [`${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`];
+  });
+}

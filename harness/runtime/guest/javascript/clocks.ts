@@ -1,0 +1,199 @@
+/** Virtual clocks and timers: `Date`, `performance`, `process.hrtime`, `node:timers` and `AbortSignal.timeout`. */
+import { promisify } from 'node:util';
+import type { Machine } from '../machine.ts';
+import type { Global } from './realm.ts';
+
+type Callback = (...args: unknown[]) => void;
+
+/** A turn of the event loop. It is not free, so that a loop of immediates lets time pass. */
+const immediateUs = 20;
+/** After this many reads at one instant, the program is waiting for the clock in a loop, and each further read advances it. */
+const spinningReads = 10_000;
+const spinUs = 10;
+
+export class Clocks {
+  private readonly machine: Machine;
+  /** Real timers fire a little late. Without that, the intervals of all nodes would stay in step. */
+  private readonly lateUs: number;
+  /** Timers that the program has converted to numbers. */
+  private readonly numbered: Timer[] = [];
+  private readAtUs = -1;
+  private reads = 0;
+  private spunUs = 0;
+
+  constructor(machine: Machine) {
+    this.machine = machine;
+    this.lateUs = machine.prng.fork('timers').int(1, 500);
+  }
+
+  uptimeUs(): number {
+    const nowUs = this.machine.uptimeUs();
+    this.reads = nowUs === this.readAtUs ? this.reads + 1 : 0;
+    this.readAtUs = nowUs;
+    if (this.reads > spinningReads) this.spunUs += spinUs;
+    return nowUs + this.spunUs;
+  }
+
+  readonly now = (): number => {
+    this.uptimeUs();
+    return Math.floor(this.machine.wallMs() + this.spunUs / 1000);
+  };
+
+  readonly hrtime = Object.assign(
+    ([seconds, nanoseconds] = [0, 0]): number[] => {
+      const ns = this.uptimeUs() * 1000 - seconds * 1e9 - nanoseconds;
+      return [Math.floor(ns / 1e9), ns % 1e9];
+    },
+    { bigint: (): bigint => BigInt(this.uptimeUs()) * 1000n },
+  );
+
+  readonly clear = (timer: unknown): void =>
+    void (timer instanceof Timer ? timer : this.numbered[Number(timer) - 1])?.close();
+
+  readonly promises = {
+    setTimeout: (ms?: number, value?: unknown, options?: Abortable) =>
+      this.sleep(this.usOf(ms), value, options),
+    setImmediate: (value?: unknown, options?: Abortable) => this.sleep(immediateUs, value, options),
+    setInterval: (ms?: number, value?: unknown, options?: Abortable) => this.every(ms, value, options),
+    scheduler: {
+      wait: (ms: number, options?: Abortable) => this.sleep(this.usOf(ms), undefined, options),
+      yield: () => this.sleep(immediateUs),
+    },
+  };
+
+  readonly timers = {
+    setTimeout: Object.assign(
+      (run: Callback, ms?: number, ...args: unknown[]) => this.start(run, args, this.usOf(ms)),
+      {
+        [promisify.custom]: this.promises.setTimeout,
+      },
+    ),
+    setImmediate: Object.assign((run: Callback, ...args: unknown[]) => this.start(run, args, immediateUs), {
+      [promisify.custom]: this.promises.setImmediate,
+    }),
+    setInterval: (run: Callback, ms?: number, ...args: unknown[]) =>
+      this.start(run, args, this.usOf(ms), true),
+    clearTimeout: this.clear,
+    clearInterval: this.clear,
+    clearImmediate: this.clear,
+  };
+
+  install(global: Global): void {
+    const { now, timers } = this;
+    const date: DateConstructor = new Proxy(Object.assign(global.Date, { now }), {
+      construct: (target, args, subclass) =>
+        Reflect.construct(target, args.length > 0 ? args : [now()], subclass) as Date,
+      apply: () => String(new date()),
+    });
+    const timeout = (ms: number): AbortSignal => {
+      const controller = new AbortController();
+      const message = 'The operation was aborted due to timeout';
+      timers.setTimeout(() => controller.abort(new DOMException(message, 'TimeoutError')), ms);
+      return controller.signal;
+    };
+    Object.assign(global, timers, {
+      Date: date,
+      AbortSignal: new Proxy(AbortSignal, {
+        get: (target, name): unknown => (name === 'timeout' ? timeout : Reflect.get(target, name)),
+      }),
+      performance: { now: () => this.uptimeUs() / 1000, timeOrigin: this.machine.wallMs() },
+    });
+  }
+
+  private start(run: Callback, args: unknown[], delayUs: number, repeats = false): Timer {
+    if (typeof run !== 'function') throw new TypeError('The "callback" argument must be of type function');
+    return new Timer({
+      machine: this.machine,
+      numbered: this.numbered,
+      run,
+      args,
+      delayUs,
+      repeats,
+    }).refresh();
+  }
+
+  /** Node treats a delay that is out of range as 1 ms. */
+  private usOf(ms: unknown): number {
+    const given = Number(ms);
+    return (given >= 1 && given < 2 ** 31 ? Math.floor(given) : 1) * 1000 + this.lateUs;
+  }
+
+  private sleep(delayUs: number, value?: unknown, { signal }: Abortable = {}): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const abort = (): void => reject(abortError(signal));
+      if (signal?.aborted) return abort();
+      signal?.addEventListener('abort', abort);
+      this.machine.schedule(delayUs, () => {
+        signal?.removeEventListener('abort', abort);
+        resolve(value);
+      });
+    });
+  }
+
+  private async *every(ms: unknown, value: unknown, options?: Abortable): AsyncGenerator {
+    for (;;) yield await this.sleep(this.usOf(ms), value, options);
+  }
+}
+
+interface Abortable {
+  readonly signal?: AbortSignal;
+}
+
+export function abortError(signal: AbortSignal | undefined): Error {
+  const error = new Error('The operation was aborted', { cause: signal?.reason });
+  return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
+}
+
+interface TimerSetup {
+  readonly machine: Machine;
+  readonly numbered: Timer[];
+  readonly run: Callback;
+  readonly args: unknown[];
+  readonly delayUs: number;
+  readonly repeats: boolean;
+}
+
+class Timer {
+  readonly #setup: TimerSetup;
+  /** The scheduler cannot cancel, so an event for an earlier round does nothing. */
+  #round = 0;
+  #isClosed = false;
+  #number: number | undefined;
+
+  constructor(setup: TimerSetup) {
+    this.#setup = setup;
+  }
+
+  refresh(): this {
+    const { machine, run, args, delayUs, repeats } = this.#setup;
+    const round = ++this.#round;
+    machine.schedule(delayUs, () => {
+      if (round !== this.#round || this.#isClosed) return;
+      if (repeats) this.refresh();
+      run.apply(this, args);
+    });
+    return this;
+  }
+
+  close(): this {
+    this.#isClosed = true;
+    return this;
+  }
+
+  /** A simulated process never exits for lack of work, so references do not matter. */
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+
+  hasRef(): boolean {
+    return true;
+  }
+
+  [Symbol.toPrimitive](): number {
+    return (this.#number ??= this.#setup.numbered.push(this));
+  }
+}

@@ -1,0 +1,78 @@
+/** Everything that one guest sees of Node: its globals, its `process` object and its built-in modules. */
+import { EventEmitter } from 'node:events';
+import type { Machine } from '../machine.ts';
+import { Clocks } from './clocks.ts';
+import { createFetch } from './fetch.ts';
+import { createModule, type ModuleParts } from './modules.ts';
+import { Realm } from './realm.ts';
+import { createStdio, type Stdio } from './stdio.ts';
+import { unsupportedValue } from './unsupported.ts';
+
+/** Globals that do real I/O or finish in real time. */
+const unsupportedGlobals = ['WebSocket', 'Blob', 'MessageChannel', 'BroadcastChannel', 'Deno', 'Bun'];
+
+export class Environment implements ModuleParts {
+  readonly machine: Machine;
+  readonly realm = new Realm();
+  readonly clocks: Clocks;
+  readonly stdio: Stdio;
+  readonly process: EventEmitter;
+  private readonly modules = new Map<string, unknown>();
+
+  constructor(machine: Machine) {
+    const { realm } = this;
+    const { global } = realm;
+    this.machine = machine;
+    this.clocks = new Clocks(machine);
+    this.stdio = createStdio(machine);
+    this.process = this.createProcess();
+    this.clocks.install(global);
+    const prng = machine.prng.fork('Math.random');
+    global.Math.random = () => prng.next() + prng.next() / 2 ** 32;
+    Object.assign(global, { process: this.process, console: this.stdio.console });
+    realm.defineLazily('crypto', () => (this.require('crypto') as { webcrypto: unknown }).webcrypto);
+    realm.defineLazily('fetch', () => createFetch(machine, global));
+    for (const name of unsupportedGlobals.filter((one) => one in globalThis))
+      realm.defineLazily(name, () => unsupportedValue(machine, name));
+  }
+
+  readonly require = (specifier: string): unknown => {
+    const name = specifier.replace(/^node:/, '');
+    if (!this.modules.has(name)) this.modules.set(name, createModule(name, this));
+    return this.modules.get(name);
+  };
+
+  private createProcess(): EventEmitter {
+    const { machine, clocks } = this;
+    const { stdin, stdout, stderr } = this.stdio;
+    const { platform, arch, version, versions, release, execPath } = process;
+    const own = new EventEmitter();
+    const exit = (code: unknown = 0): never => {
+      own.emit('exit', code);
+      machine.exit(`exited with code ${String(code)}`);
+      // Unwinds the guest's stack. Whatever still runs has no effect.
+      throw new Error('the process has exited');
+    };
+    const memory = { rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 };
+    return Object.assign(own, {
+      ...{ stdin, stdout, stderr, platform, arch, version, versions, release, execPath, exit },
+      argv: [execPath, machine.script, ...machine.args],
+      execArgv: [],
+      env: { ...machine.env },
+      pid: machine.prng.fork('pid').int(2, 32_768),
+      cwd: () => machine.workingDirectory,
+      hrtime: clocks.hrtime,
+      uptime: () => clocks.uptimeUs() / 1e6,
+      nextTick: process.nextTick.bind(process),
+      memoryUsage: () => memory,
+      emitWarning: (warning: unknown) => machine.write('stderr', `Warning: ${String(warning)}\n`),
+      getBuiltinModule: this.require,
+      ...Object.fromEntries(
+        ['kill', 'chdir', 'abort', 'cpuUsage', 'loadEnvFile'].map((name) => [
+          name,
+          unsupportedValue(machine, `process.${name}`),
+        ]),
+      ),
+    });
+  }
+}

@@ -1,0 +1,113 @@
+/**
+ * `node:fs` in its synchronous, callback, promise and stream forms. An asynchronous call takes effect after a random delay, so
+ * concurrent calls may finish in any order, as they do in Node's thread pool.
+ */
+import realFs from 'node:fs';
+import { promisify } from 'node:util';
+import { drawUs, type Latency } from '../../sim/latency.ts';
+import type { Machine } from '../machine.ts';
+import { SyncFs } from './fsSync.ts';
+import { unsupportedValue } from './unsupported.ts';
+import type { Stdio } from './stdio.ts';
+
+type Call = (...args: unknown[]) => unknown;
+
+const latency: Latency = { minUs: 50, meanUs: 100, tailRatio: 0 };
+const syncLatency: Latency = { minUs: 200, meanUs: 800, tailRatio: 0.01 };
+
+const names = Object.getOwnPropertyNames(SyncFs.prototype).filter((name) => name !== 'constructor');
+/** The functions that transfer data, with the names of their results in the promise API. */
+const transfers: Readonly<Record<string, string>> = {
+  read: 'bytesRead',
+  write: 'bytesWritten',
+  writev: 'bytesWritten',
+};
+/** The methods of a FileHandle, and the functions that they call with its descriptor. */
+const handleMethods = {
+  ...{
+    read: 'read',
+    write: 'write',
+    writev: 'writev',
+    close: 'close',
+    readFile: 'readFile',
+    writeFile: 'writeFile',
+  },
+  ...{ appendFile: 'appendFile', sync: 'fsync', datasync: 'fdatasync', truncate: 'ftruncate', stat: 'fstat' },
+};
+
+export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown> {
+  const core = new SyncFs(machine) as unknown as Readonly<Record<string, Call>>;
+  const prng = machine.prng.fork('files');
+  const fs: Record<string, unknown> = {};
+
+  const later = (
+    name: string,
+    args: readonly unknown[],
+    done: (error: unknown, result?: unknown) => void,
+  ): void =>
+    machine.schedule(drawUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
+      let result: unknown;
+      try {
+        result = core[name]?.(...args);
+      } catch (error) {
+        return done(error);
+      }
+      done(null, result);
+    });
+
+  const promised = (name: string, ...args: unknown[]): Promise<unknown> =>
+    new Promise((resolve, reject) =>
+      later(name, args, (error, result) => {
+        const field = transfers[name];
+        if (error === null) resolve(field === undefined ? result : { [field]: result, buffer: args[1] });
+        else reject(error as Error);
+      }),
+    );
+
+  for (const name of names) {
+    const withCallback: Call = (...args) => {
+      const callback = typeof args.at(-1) === 'function' ? (args.pop() as Call) : undefined;
+      later(name, args, (error, result) =>
+        name === 'exists'
+          ? callback?.(result)
+          : callback?.(error, result, ...(name in transfers ? [args[1]] : [])),
+      );
+    };
+    fs[name] = Object.assign(withCallback, { [promisify.custom]: promised.bind(null, name) });
+    fs[`${name}Sync`] = core[name]?.bind(core);
+  }
+
+  const streams = {
+    createReadStream: (path: string, options?: { fd?: number } | BufferEncoding) =>
+      path === '/dev/stdin' || (typeof options === 'object' && options.fd === 0)
+        ? stdio.stdin
+        : realFs.createReadStream(path, streamOptions(options)),
+    createWriteStream: (path: string, options?: object | BufferEncoding) =>
+      realFs.createWriteStream(path, streamOptions(options)),
+  };
+  const streamOptions = (options: object | BufferEncoding | undefined): object => ({
+    ...(typeof options === 'string' ? { encoding: options } : options),
+    fs,
+  });
+
+  const handleOf = (fd: unknown): object => ({
+    fd,
+    ...Object.fromEntries(
+      Object.entries(handleMethods).map(([method, name]) => [method, promised.bind(null, name, fd)]),
+    ),
+    createWriteStream: (options?: object) => streams.createWriteStream('', { ...options, fd }),
+    createReadStream: (options?: object) => streams.createReadStream('', { ...options, fd: fd as number }),
+    readLines: unsupportedValue(machine, 'FileHandle.readLines'),
+  });
+  const promises = {
+    ...Object.fromEntries(
+      Object.keys(realFs.promises).map((name) => [
+        name,
+        names.includes(name) ? promised.bind(null, name) : unsupportedValue(machine, `fs.promises.${name}`),
+      ]),
+    ),
+    constants: realFs.constants,
+    open: (...args: unknown[]) => promised('open', ...args).then(handleOf),
+  };
+  return Object.assign(fs, streams, { promises });
+}

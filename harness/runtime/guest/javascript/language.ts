@@ -1,0 +1,50 @@
+/** JavaScript and TypeScript on Node's API. Each incarnation of a node gets a fresh `node:vm` context. */
+import { inspect } from 'node:util';
+import type { Guest, Language, Machine } from '../machine.ts';
+import { bundle, type Bundle } from './bundle.ts';
+import { parseCommand } from './command.ts';
+import { Environment } from './environment.ts';
+
+export const javascript: Language = {
+  name: 'JavaScript and TypeScript for Node',
+  parse: parseCommand,
+  async load(script) {
+    const bundled = await bundle(script);
+    return (machine) => guestOf(bundled, machine);
+  },
+};
+
+/** How many frames of a stack trace explain a crash. */
+const framesShown = 4;
+
+function guestOf({ script, framesIn }: Bundle, machine: Machine): Guest {
+  const environment = new Environment(machine);
+  const { process, realm, stdio } = environment;
+
+  function crash(error: unknown): void {
+    const { stack, name, message } = (error ?? {}) as Partial<Error>;
+    const what =
+      typeof message === 'string' ? `${name}: ${message}` : inspect(error, { breakLength: Infinity });
+    const frames = typeof stack === 'string' ? framesIn(stack).slice(0, framesShown) : [];
+    machine.exit([`crashed with ${what}`, ...frames.map((frame) => `  at ${frame}`)].join('\n'));
+  }
+
+  const uncaught: Guest['uncaught'] = (error, origin) => {
+    try {
+      const isHandled = origin === 'unhandledRejection' && process.emit(origin, error);
+      if (!isHandled && !process.emit('uncaughtException', error, origin)) crash(error);
+    } catch (fromHandler) {
+      crash(fromHandler);
+    }
+  };
+
+  return {
+    run() {
+      const main = script.runInContext(realm.global) as (require: (name: string) => unknown) => Promise<void>;
+      main(environment.require).catch((error: unknown) => uncaught(error, 'uncaughtException'));
+    },
+    input: (bytes) => void stdio.stdin.push(bytes),
+    terminate: () => process.emit('SIGTERM', 'SIGTERM'),
+    uncaught,
+  };
+}

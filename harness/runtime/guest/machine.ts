@@ -1,0 +1,80 @@
+/** The interface between the simulator and a language. A guest is one incarnation of a user's program, in virtual time. */
+import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { VirtualFiles } from './files.ts';
+
+export interface Language {
+  readonly name: string;
+  /** The script that a command runs, and its arguments. Null if the command belongs to another language. */
+  parse(command: readonly string[], folder: string): Launch | null;
+  /** Throws Unsupported, or ProgramError if the script does not compile. */
+  load(script: string): Promise<(machine: Machine) => Guest>;
+}
+
+export interface Launch {
+  /** Absolute. */
+  readonly script: string;
+  readonly args: readonly string[];
+}
+
+/** The simulator calls these only while the process is alive and not paused. */
+export interface Guest {
+  run(): void;
+  /** One read from stdin. */
+  input(bytes: Buffer): void;
+  /** Delivers SIGTERM. Returns whether the program handles it. */
+  terminate(): boolean;
+  /** An error escaped from the program's code, or one of its promises was rejected without a handler. */
+  uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
+}
+
+export type OutputStream = 'stdout' | 'stderr';
+
+/** Everything that a guest can observe or change. After the process has ended, nothing has an effect. */
+export interface Machine extends Launch {
+  readonly env: Readonly<Record<string, string>>;
+  readonly hostname: string;
+  readonly workingDirectory: string;
+  readonly prng: Prng;
+  /** Throws once the process has ended. */
+  files(): VirtualFiles;
+  /** Monotonic, since the process started. */
+  uptimeUs(): number;
+  /** The wall clock, since the Unix epoch. */
+  wallMs(): number;
+  /** Runs guest code later. */
+  schedule(delayUs: number, run: () => void): void;
+  /** False if what is written to the stream is discarded, so that it need not be formatted. */
+  isRead(stream: OutputStream): boolean;
+  write(stream: OutputStream, text: string): void;
+  /** Null closes the port. */
+  listen(port: number, serve: HttpHandler | null): void;
+  request(host: string, port: number, request: HttpRequest, done: (result: HttpResult) => void): void;
+  /** `why` completes "n1 …". */
+  exit(why: string): void;
+  /** Ends the campaign, even if the program catches the error that this throws. */
+  unsupported(feature: string): never;
+}
+
+/** Header names are in lower case. */
+export interface HttpMessage {
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: Buffer;
+}
+
+export interface HttpRequest extends HttpMessage {
+  readonly method: string;
+  /** With its query. */
+  readonly path: string;
+}
+
+export interface HttpResponse extends HttpMessage {
+  readonly status: number;
+}
+
+export type HttpResult = HttpResponse | 'ECONNREFUSED' | 'ECONNRESET' | 'ENOTFOUND';
+export type HttpHandler = (request: HttpRequest, respond: (result: HttpResult) => void) => void;
+
+/** The program needs something that is not simulated. The message names it. */
+export class Unsupported extends Error {
+  override name = 'Unsupported';
+}

@@ -1,0 +1,124 @@
+/** Runs a user's program in virtual time, on the same scheduler, network and faults as a reference model. */
+import { basename } from 'node:path';
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { RunConfig } from '../../contract/config.ts';
+import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts';
+import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/virtualCluster.ts';
+import { javascript } from './javascript/language.ts';
+import { Unsupported, type Language } from './machine.ts';
+import type { Transport, VirtualProgram } from './transport.ts';
+import { Turns } from './turns.ts';
+import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
+import type { Watchdog } from './watchdog.ts';
+
+const languages: readonly Language[] = [javascript];
+
+/** Per virtual second of the time limit: a hundred times what a busy five-node cluster does. */
+const stepsPerSecondMax = 25_000;
+
+type LoadedNode = Pick<ProcessSetup, 'node' | 'script' | 'args' | 'env' | 'stdin' | 'create'>;
+
+interface StartPlan {
+  readonly readyMs: number;
+  readonly waves: readonly (readonly NodeId[])[];
+}
+
+export class ProgramSimulator {
+  private readonly program: VirtualProgram;
+  private readonly watchdog: Watchdog | undefined;
+  /** By script. */
+  private readonly loaded = new Map<string, ReturnType<Language['load']>>();
+
+  constructor(program: VirtualProgram, watchdog?: Watchdog) {
+    this.program = program;
+    this.watchdog = watchdog;
+  }
+
+  /** Throws Unsupported. Only one run may be in progress in a process. */
+  async simulate(config: RunConfig, nodes: readonly NodeId[], setup: RunSetup): Promise<Simulated> {
+    if (this.program.unsupported !== undefined) throw new Unsupported(this.program.unsupported);
+    const loaded = await Promise.all(nodes.map((node) => this.load(node, config)));
+    const turns = new Turns(this.watchdog);
+    const { personality, prng, trace } = setup;
+    const { readyMs } = this.program;
+    const waves = this.program.startWaves?.(config) ?? [nodes];
+    let transport: Transport | undefined;
+    const simulation = new Simulation({ ...setup, limitMs: setup.limitMs + 3 * readyMs }, (own) => {
+      transport = this.program.connect({ config, simulation: own, personality, prng, trace });
+      const shared = { simulation: own, transport, turns, trace, workingDirectory: this.program.folder };
+      const processes = loaded.map(
+        (one) => new VirtualProcess({ ...one, ...shared, prng: prng.fork(one.node) }),
+      );
+      return clusterOf(processes, transport, own, { ...setup, readyMs, waves });
+    });
+    const stepsMax = stepsPerSecondMax * Math.max(8, config.timeLimitSeconds);
+    await turns.run(() => {
+      if (simulation.isOver || simulation.steps > stepsMax) return false;
+      simulation.step();
+      return true;
+    });
+    const result = { ...simulation.result(), warnings: transport?.problems?.() ?? [] };
+    if (simulation.isOver) return result;
+    const abandoned = `stopped after ${stepsMax} messages and timers. Check whether nodes forward what they have already seen, or retry without a delay`;
+    return { ...result, abandoned };
+  }
+
+  private async load(node: NodeId, config: RunConfig): Promise<LoadedNode> {
+    const { command, env = {}, stdin } = this.program.programOf(node, config);
+    for (const language of languages) {
+      const launch = language.parse(command, this.program.folder);
+      if (launch === null) continue;
+      const loading = this.loaded.get(launch.script) ?? language.load(launch.script);
+      this.loaded.set(launch.script, loading);
+      return { ...launch, node, env, stdin, create: await loading };
+    }
+    const names = languages.map(({ name }) => name).join(', ');
+    throw new Unsupported(`${basename(command[0] ?? '')} (it runs only ${names})`);
+  }
+}
+
+function clusterOf(
+  processes: readonly VirtualProcess[],
+  transport: Transport,
+  simulation: Simulation,
+  { personality, prng, readyMs, waves }: RunSetup & StartPlan,
+): VirtualCluster {
+  const { scheduler } = simulation;
+  const { network } = transport;
+  const nodeOf = (id: NodeId): VirtualNode => {
+    const found = processes.find(({ node }) => node === id);
+    if (found === undefined) throw new RangeError(`there is no node ${id}`);
+    return found;
+  };
+  const actions = new ClusterActions({
+    scheduler,
+    network,
+    nodeOf,
+    start: personality.start,
+    prng: prng.fork('starts'),
+  });
+
+  function startFrom(wave: number, ready: () => void): void {
+    const nodes = waves[wave];
+    if (nodes === undefined) return ready();
+    const starting = new Set(nodes);
+    for (const node of nodes) {
+      const onStarted = (problems: readonly string[]): void => {
+        if (problems.length === 0 && starting.delete(node) && starting.size === 0) startFrom(wave + 1, ready);
+      };
+      actions.perform([{ kind: 'start', node }], onStarted, () => undefined);
+    }
+    if (nodes.length === 0) startFrom(wave + 1, ready);
+    scheduler.after(readyMs * 1000, () => {
+      for (const node of starting)
+        simulation.fail('crash', node, `${node} did not ${transport.readiness} within ${readyMs / 1000} s`);
+    });
+  }
+
+  return {
+    network,
+    perform: actions.perform,
+    ask: transport.ask.bind(transport),
+    startAll: (ready) => startFrom(0, ready),
+  };
+}

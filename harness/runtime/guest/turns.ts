@@ -1,0 +1,68 @@
+/**
+ * Runs a simulation with guests on this process's event loop, one step per turn.
+ *
+ * Node empties its promise and nextTick queues between two immediates. So each step's consequences are complete before the next
+ * step, at the same virtual time, and an error that surfaces in between belongs to the guest that ran last. This lets guests use
+ * Node's own streams, events and readline, which would escape a private promise queue.
+ */
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import { Unsupported, type Guest } from './machine.ts';
+import type { Watchdog } from './watchdog.ts';
+
+/** Immediates that are queued together run in one iteration of the event loop, which saves a poll for each step. */
+const turnsAhead = 64;
+
+export class Turns {
+  private readonly watchdog: Watchdog | undefined;
+  private guest: Guest | null = null;
+  private fatal: Error | null = null;
+
+  constructor(watchdog?: Watchdog) {
+    this.watchdog = watchdog;
+  }
+
+  enter(node: NodeId, guest: Guest, run: () => void): void {
+    this.guest = guest;
+    this.watchdog?.enter(node);
+    try {
+      run();
+    } catch (error) {
+      guest.uncaught(error, 'uncaughtException');
+    }
+  }
+
+  unsupported(feature: string): never {
+    this.fatal ??= new Unsupported(feature);
+    throw new Unsupported(feature);
+  }
+
+  /** Calls `step` until it returns false. Rejects if it throws, or if a guest uses something unsupported. */
+  async run(step: () => boolean): Promise<void> {
+    const handlers = (['uncaughtException', 'unhandledRejection'] as const).map((origin) => {
+      const handle = (error: unknown): void => {
+        if (this.guest === null) this.fatal ??= error as Error;
+        else this.guest.uncaught(error, origin);
+      };
+      process.on(origin, handle);
+      return () => process.off(origin, handle);
+    });
+    await new Promise<void>((resolve) => {
+      let isOver = false;
+      const turn = (): void => {
+        if (isOver) return;
+        this.guest = null;
+        this.watchdog?.leave();
+        try {
+          isOver = this.fatal !== null || !step();
+        } catch (error) {
+          this.fatal ??= error as Error;
+        }
+        if (isOver) resolve();
+        else setImmediate(turn);
+      };
+      for (let ahead = 0; ahead < turnsAhead; ahead++) setImmediate(turn);
+    });
+    for (const remove of handlers) remove();
+    if (this.fatal !== null) throw this.fatal;
+  }
+}

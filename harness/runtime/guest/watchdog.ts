@@ -1,0 +1,46 @@
+/** Ends this process if a guest never returns or uses too much memory. A second thread watches, since the first is stuck then. */
+import { Worker } from 'node:worker_threads';
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import { projectFile } from '../../build/projectFile.ts';
+
+/** CPU time, so that a busy machine does not trigger it. The wall-clock limit is for a guest that blocks. */
+export const guestLimits = { stepCpuMs: 3_000, stepWallMs: 60_000, memoryBytes: 2 ** 30 } as const;
+
+export interface WatchdogReport {
+  readonly kind: 'endless-loop' | 'out-of-memory';
+  readonly explanation: string;
+}
+
+export class Watchdog {
+  /** The number of the current step, 0 outside guests; and the number of the node that ran last. */
+  private readonly shared = new Int32Array(new SharedArrayBuffer(8));
+  private steps = 0;
+
+  constructor() {
+    const workerData = { shared: this.shared, limits: guestLimits };
+    new Worker(projectFile('harness/runtime/guest/watchdogThread.js'), { workerData, execArgv: [] }).unref();
+  }
+
+  enter(node: NodeId): void {
+    this.steps = (this.steps % 2 ** 30) + 1;
+    this.shared[0] = this.steps;
+    this.shared[1] = Number(node.slice(1));
+  }
+
+  leave(): void {
+    this.shared[0] = 0;
+  }
+}
+
+/** Finds the watchdog's last words in the stderr of a dead process. */
+export function watchdogReportIn(stderr: string): WatchdogReport | undefined {
+  const [, kind, node] = /^watchdog: (endless-loop|out-of-memory) (n\d+)$/m.exec(stderr) ?? [];
+  if (kind === 'out-of-memory')
+    return {
+      kind,
+      explanation: `the nodes used more than ${guestLimits.memoryBytes / 2 ** 30} GiB of memory; ${node} ran last`,
+    };
+  if (kind !== 'endless-loop') return undefined;
+  const explanation = `${node} ran for ${guestLimits.stepCpuMs / 1000} s without returning to the event loop. Look for a loop that waits for a message or a timer without await`;
+  return { kind, explanation };
+}

@@ -1,0 +1,27 @@
+/** The thread of watchdog.ts. It is plain JavaScript so that it starts without being compiled. */
+import { writeSync } from 'node:fs';
+import { workerData } from 'node:worker_threads';
+
+/** @type {{ shared: Int32Array, limits: typeof import('./watchdog.ts').guestLimits }} */
+const { shared, limits } = workerData;
+const intervalMs = 50;
+
+const cpuMs = () => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
+
+/** @param {import('./watchdog.ts').WatchdogReport['kind']} kind */
+function end(kind) {
+  try {
+    writeSync(2, `\nwatchdog: ${kind} n${Atomics.load(shared, 1)}\n`);
+  } finally {
+    process.kill(process.pid, 'SIGKILL');
+  }
+}
+
+let seen = { step: 0, cpuMs: 0, ticks: 0 };
+setInterval(() => {
+  if (process.memoryUsage.rss() > limits.memoryBytes) end('out-of-memory');
+  const step = Atomics.load(shared, 0);
+  if (step === 0 || step !== seen.step) seen = { step, cpuMs: cpuMs(), ticks: 0 };
+  else if (cpuMs() - seen.cpuMs > limits.stepCpuMs || ++seen.ticks * intervalMs > limits.stepWallMs)
+    end('endless-loop');
+}, intervalMs);

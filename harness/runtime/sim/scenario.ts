@@ -1,0 +1,92 @@
+/** A scenario spells out the faults and operations of one seed, so that they can be edited, stored and replayed. */
+import type { System } from '../../../nodes/kernel/model.ts';
+import { choose } from '../../contract/choice.ts';
+import type { Op } from '../../contract/event.ts';
+import type { ScheduleEntry } from '../../contract/schedule.ts';
+import type { Invocation } from '../../generator/generator.ts';
+import { exhausted } from '../../generator/leaves.ts';
+import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
+import { quietNetwork } from './network.ts';
+import { simProfiles } from './profiles.ts';
+import { planTrial, type Campaign, type Plan } from './trial.ts';
+
+export interface Scenario {
+  /** With the profile, it decides the model's options and the speeds of the network and the disks. */
+  readonly seed: number;
+  readonly profile: string;
+  /** Selects the random latencies and timeouts. 0 selects those of the seed. */
+  readonly timing: number;
+  readonly nodes: number;
+  readonly concurrency: number;
+  readonly timeLimitMs: number;
+  readonly schedule: readonly ScheduleEntry[];
+  /** Null if the workload's generator produces them, at `rate` per second. */
+  readonly operations: readonly ScriptedOperation[] | null;
+  readonly rate: number | null;
+  readonly hasFinalReads: boolean;
+  /** The network loses, duplicates and reorders messages only when a fault says so. */
+  readonly hasQuietNetwork: boolean;
+}
+
+/** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */
+export function recordSeed(
+  campaign: Campaign<System>,
+  seed: number,
+): { readonly plan: Plan; readonly scenarioOf: (history: readonly Op[]) => Scenario } {
+  const plan = planTrial(campaign, seed);
+  const { workload, config } = plan;
+  const invocations: Invocation[] = [];
+  const generator: typeof workload.generator = (options) =>
+    recording(workload.generator(options), (invocation) => invocations.push(invocation));
+  const scriptOf = (history: readonly Op[]): ScriptedOperation[] =>
+    history
+      .filter(({ type }) => type === 'invoke')
+      .flatMap(({ timeNs, process }, at) => {
+        const invocation = invocations[at];
+        const thread = Number(process) % config.concurrency;
+        return invocation === undefined ? [] : [{ ...invocation, atUs: timeNs / 1000, thread }];
+      });
+  return {
+    plan: { ...plan, workload: { ...workload, generator } },
+    scenarioOf: (history) => ({
+      seed,
+      profile: plan.profile.name,
+      timing: 0,
+      nodes: config.nodes,
+      concurrency: config.concurrency,
+      timeLimitMs: config.timeLimitSeconds * 1000,
+      schedule: config.schedule,
+      operations: workload.isAdaptive ? null : scriptOf(history),
+      rate: workload.isAdaptive ? config.rate : null,
+      hasFinalReads: true,
+      hasQuietNetwork: false,
+    }),
+  };
+}
+
+export function planScenario(campaign: Campaign<System>, scenario: Scenario): Plan {
+  const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
+  const plan = planTrial(
+    {
+      ...campaign,
+      ...{ nodes, concurrency, rate, schedule },
+      profile: choose('profile', simProfiles, scenario.profile),
+      faults: [...new Set(schedule.map(({ fault }) => fault))],
+      timeLimitSeconds: scenario.timeLimitMs / 1000,
+    },
+    seed,
+  );
+  const { workload, personality, prng } = plan;
+  return {
+    ...plan,
+    workload: {
+      ...workload,
+      ...(operations !== null && { generator: () => scripted(operations, workload.precondition) }),
+      ...(!scenario.hasFinalReads && { finalGenerator: () => exhausted }),
+    },
+    personality: scenario.hasQuietNetwork
+      ? { ...personality, network: { ...personality.network, ...quietNetwork } }
+      : personality,
+    prng: timing === 0 ? prng : prng.fork(`timing-${timing}`),
+  };
+}

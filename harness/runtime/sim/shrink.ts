@@ -1,0 +1,103 @@
+/**
+ * Shrinks a failing scenario: fewer faults, operations, keys, clients and nodes, with the same kind of failure.
+ *
+ * Removing one event shifts every later timeout and latency, so a candidate often passes by luck although the bug needs
+ * nothing that was removed. Later rounds therefore retry each candidate with other random timings. The budget counts attempts
+ * and simulated steps, never time, so the result is the same on every machine.
+ */
+import type { Op } from '../../contract/event.ts';
+import {
+  directRequests,
+  endEarlier,
+  fewerClients,
+  fewerFaults,
+  fewerKeys,
+  fewerNodes,
+  fewerOperations,
+  lessLoad,
+  lessNoise,
+  shorterPauses,
+  type Constraints,
+  type Current,
+  type Reduction,
+} from './reductions.ts';
+import type { Scenario } from './scenario.ts';
+
+export interface Attempt {
+  /** It failed in the same way as the original. */
+  readonly hasFailed: boolean;
+  readonly history: readonly Op[];
+  /** Its cost, in the unit of the budget's `steps`. */
+  readonly steps: number;
+}
+
+export interface ShrinkBudget {
+  readonly attempts: number;
+  readonly steps: number;
+}
+
+/** Those that make later attempts cheapest come first. */
+const reductions: readonly Reduction[] = [
+  endEarlier,
+  lessNoise,
+  fewerKeys,
+  fewerFaults,
+  fewerNodes,
+  lessLoad,
+  directRequests,
+  fewerOperations,
+  shorterPauses,
+  fewerClients,
+];
+
+/** How many other timings each candidate gets. A round is repeated while it makes progress. */
+const retriesByRound = [0, 2, 8, 24];
+
+export async function shrink(
+  failing: Current,
+  constraints: Constraints,
+  attempt: (scenario: Scenario) => Promise<Attempt>,
+  budget: ShrinkBudget,
+): Promise<Scenario> {
+  const current = { ...failing };
+  let { attempts, steps } = budget;
+  let lastTiming = 0;
+
+  /** Returns false once the budget is spent. */
+  async function consider(candidate: Scenario, retries: number): Promise<boolean> {
+    for (let retry = 0; retry <= retries; retry++) {
+      if (attempts <= 0 || steps <= 0) return false;
+      const scenario = retry === 0 ? candidate : retimed(candidate, ++lastTiming);
+      const result = await attempt(scenario);
+      attempts -= 1;
+      steps -= result.steps;
+      if (!result.hasFailed) continue;
+      Object.assign(current, { scenario, history: result.history });
+      break;
+    }
+    return true;
+  }
+
+  for (const retries of retriesByRound)
+    for (let before = Infinity; sizeOf(current) < before;) {
+      before = sizeOf(current);
+      for (const reduce of reductions) {
+        // Retries are spent on what a reader has to follow, not on how long it takes.
+        const isCosmetic = reduce === shorterPauses || reduce === endEarlier || reduce === fewerClients;
+        for (const candidate of reduce(current, constraints))
+          if (!(await consider(candidate, isCosmetic ? Math.min(retries, 2) : retries)))
+            return current.scenario;
+      }
+    }
+  return current.scenario;
+}
+
+/** Every other timing also aims the faults at other nodes, since the cluster or its leader may have changed. */
+function retimed(scenario: Scenario, timing: number): Scenario {
+  const reaimed = scenario.schedule.map((entry) => ({ ...entry, seed: `${timing}/${entry.id}` }));
+  return { ...scenario, timing, schedule: timing % 2 === 0 ? reaimed : scenario.schedule };
+}
+
+function sizeOf({ scenario, history }: Current): number {
+  return scenario.nodes + scenario.schedule.length + history.filter(({ type }) => type === 'invoke').length;
+}

@@ -1,0 +1,114 @@
+/** A Maelstrom program in virtual time. The switchboard, its services and the client are those of a real run. */
+import { dirname, isAbsolute } from 'node:path';
+import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireOutcome } from '../../contract/world.ts';
+import type {
+  GuestProcess,
+  Transport,
+  TransportParts,
+  VirtualProgram,
+} from '../../runtime/guest/transport.ts';
+import { lineReader, type Order } from '../../runtime/process/supervisor/control.ts';
+import type { SupervisorClient } from '../../runtime/process/supervisorClient.ts';
+import { drawUs } from '../../runtime/sim/latency.ts';
+import type { SimNetwork } from '../../runtime/sim/network.ts';
+import { Switchboard } from '../../runtime/switchboard/switchboard.ts';
+import { firstNumber } from './asSystem.ts';
+import { MaelstromNodes, problemsIn } from './maelstromNodes.ts';
+import { readyMs, type MaelstromOptions } from './start.ts';
+import { neighboursIn } from './topology.ts';
+
+interface VirtualOptions extends Pick<MaelstromOptions, 'dialect' | 'command' | 'topology'> {
+  /** Of a submission. */
+  readonly folder: string | undefined;
+}
+
+export function virtualMaelstrom(options: VirtualOptions): VirtualProgram {
+  const { command, folder = dirname(command.find((word) => isAbsolute(word)) ?? '/') } = options;
+  return {
+    folder,
+    isResizable: true,
+    readyMs,
+    programOf: () => ({ command }),
+    connect: (parts) => new StdioTransport(options, parts),
+  };
+}
+
+class StdioTransport implements Transport {
+  readonly network: SimNetwork;
+  readonly readiness = 'respond to init';
+  private readonly parts: TransportParts;
+  private readonly switchboard: Switchboard;
+  private readonly client: MaelstromNodes;
+  private readonly handshake: (node: NodeId) => Promise<boolean>;
+  private readonly readers = new Map<NodeId, (text: string) => void>();
+  private readonly clientPrng: Prng;
+
+  constructor({ dialect, topology }: VirtualOptions, parts: TransportParts) {
+    const { config, simulation, personality, prng, trace } = parts;
+    const { scheduler } = simulation;
+    const switchboard = new Switchboard({
+      prng: prng.fork('network'),
+      time: { scheduler, now: (act) => act?.() },
+      latency: personality.network.travel ?? null,
+      simulated: personality.network,
+    });
+    if (trace !== undefined)
+      switchboard.keep({
+        nowNs: () => scheduler.nowUs * 1000,
+        note: (fate, { from, to, sentNs, line }) =>
+          trace.message(fate, from, to, sentNs / 1000, JSON.parse(line)),
+      });
+    const order = ({ node, body, timeoutMs }: Extract<Order, { kind: 'ask' }>): unknown =>
+      switchboard.ask(node, body, timeoutMs);
+    const names = Array.from({ length: config.nodes }, (_, at) => nodeId(firstNumber + at));
+    const neighbours = neighboursIn(topology, names);
+    this.parts = parts;
+    this.switchboard = switchboard;
+    this.network = switchboard.network;
+    this.client = new MaelstromNodes({ order: order as SupervisorClient['order'] }, dialect, '');
+    this.handshake = (node) => this.client.handshake(node, names, neighbours, readyMs);
+    this.clientPrng = prng.fork('clients');
+  }
+
+  started(process: GuestProcess, ready: (problem: string | null) => void): void {
+    const { node } = process;
+    const { scheduler, hash } = this.parts.simulation;
+    const hear = (line: string): void => {
+      hash.text(line);
+      this.switchboard.hear(node, line);
+    };
+    // Each line is routed in a step of its own, outside guest code.
+    this.readers.set(
+      node,
+      lineReader((line) => scheduler.after(0, hear, line)),
+    );
+    this.switchboard.seat(node, (line) => process.input(`${line}\n`) || null);
+    void this.handshake(node).then((isReady) =>
+      scheduler.after(0, ready, isReady ? null : `${node} did not ${this.readiness}`),
+    );
+  }
+
+  ended({ node }: GuestProcess): void {
+    this.readers.delete(node);
+  }
+
+  stdout({ node }: GuestProcess, text: string): void {
+    this.readers.get(node)?.(text);
+  }
+
+  ask(node: NodeId, request: WireRequest, timeoutMs: number, done: (outcome: WireOutcome) => void): void {
+    const { simulation, personality } = this.parts;
+    void this.client
+      .send({ host: node, port: 0 }, request, timeoutMs)
+      .then((outcome) =>
+        simulation.scheduler.after(drawUs(personality.client, this.clientPrng), done, outcome),
+      );
+  }
+
+  problems(): readonly string[] {
+    return problemsIn(this.switchboard.report());
+  }
+}

@@ -1,0 +1,64 @@
+/** Prints what a program can observe of node:fs. Its argument is an empty folder. */
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { open, readFile, rename, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+
+/** @type {(...names: string[]) => string} */
+const at = (...names) => join(process.argv[2] ?? '', ...names);
+/** @type {(act: () => unknown) => unknown} */
+const codeOf = (act) => {
+  try {
+    return act();
+  } catch (error) {
+    return /** @type {NodeJS.ErrnoException} */ (error).code;
+  }
+};
+
+console.log('own file', fs.readFileSync(new URL(import.meta.url), 'utf8').length);
+console.log(
+  codeOf(() => fs.readFileSync(at('missing'))),
+  codeOf(() => fs.writeFileSync(at('no', 'file'), '')),
+);
+fs.mkdirSync(at('a', 'b'), { recursive: true });
+console.log(
+  codeOf(() => fs.mkdirSync(at('a'))),
+  codeOf(() => fs.rmdirSync(at('a'))),
+  codeOf(() => fs.readFileSync(at('a'))),
+);
+
+const fd = fs.openSync(at('log'), 'w+');
+fs.writeSync(fd, 'hello world');
+fs.writeSync(fd, Buffer.from('xJx'), 1, 1, 0);
+fs.writeSync(fd, '!', 13);
+const buffer = Buffer.alloc(20);
+console.log(fs.readSync(fd, buffer, 2, 18, 0), buffer.toString('hex'), fs.fstatSync(fd).size);
+fs.ftruncateSync(fd, 5);
+fs.closeSync(fd);
+fs.appendFileSync(at('log'), 'ñ');
+console.log(
+  fs.readFileSync(at('log'), 'utf8'),
+  codeOf(() => fs.closeSync(fd)),
+  codeOf(() => fs.openSync(at('log'), 'wx')),
+);
+
+await writeFile(at('state.tmp'), '{"n":1}');
+await rename(at('state.tmp'), at('state'));
+const handle = await open(at('state'), 'a');
+console.log((await handle.write('\n')).bytesWritten);
+await handle.sync();
+await handle.close();
+console.log(
+  JSON.stringify(await readFile(at('state'), 'utf8')),
+  await readFile(at('state.tmp')).catch((error) => error.code),
+);
+
+const stream = fs.createWriteStream(at('stream'), { flags: 'a' });
+for (const word of ['one ', 'two ', 'three']) stream.write(word);
+await once(stream.end(), 'close');
+console.log(await text(fs.createReadStream(at('stream'), { start: 4 })));
+console.log(await new Promise((resolve) => fs.stat(at('stream'), (_, stats) => resolve(stats.isFile()))));
+fs.rmSync(at('a'), { recursive: true });
+console.log(fs.readdirSync(at()).join(), fs.existsSync(at('a', 'b')));
+console.log('done');
