@@ -36,8 +36,10 @@ const forbidding = [
   { name: 'kernel.apparmor_restrict_unprivileged_userns', allowed: '0' },
 ] as const;
 
-/** A program in a sandbox, in the network of a node. */
-const sandboxProbe = 'bwrap --unshare-user --unshare-pid --ro-bind / / --proc /proc --dev /dev true';
+/** Uses every flag that sandbox/bubblewrap.ts does. Otherwise each program would fail to start, and be blamed for it. */
+const sandboxProbe =
+  'prlimit --core=0 bwrap --unshare-user --unshare-pid --unshare-ipc --unshare-uts --uid 1000 --gid 1000 --die-with-parent ' +
+  '--ro-bind / / --proc /proc --dev /dev --size 1048576 --tmpfs /dev/shm --remount-ro /dev --chdir / -- true';
 
 let namespaces: string | null | undefined;
 let sandboxes: string | null | undefined;
@@ -68,6 +70,8 @@ function refusal(script: string): string | null {
   const { status, stderr } = spawnSync(program, args, { env, encoding: 'utf8', timeout: probeMs });
   if (status === 0) return null;
   const said = stderr.trim().split('\n')[0] ?? '';
+  if (said.includes('--size'))
+    return `bubblewrap is too old or setuid (${said}): install bubblewrap 0.7.0 or later, without setuid`;
   return `this system does not allow creating namespaces (${said}): ${permission()}`;
 }
 

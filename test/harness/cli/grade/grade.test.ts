@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCommand } from '../../../command.ts';
+import { runCommand, startCommand } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 
 describe('npm run grade', () => {
   const folder = temporaryFolder();
@@ -29,6 +30,18 @@ describe('npm run grade', () => {
     assert.equal(code, 254, stderr);
     return stderr;
   }
+
+  it('stops, instead of blaming the programs, if bubblewrap is too old', async function () {
+    needsSandbox(this);
+    const script =
+      '#!/bin/sh\ncase "$*" in *--size*) echo "bwrap: Unknown option --size" >&2; exit 1;; esac\n';
+    writeFileSync(join(folder(), 'bwrap'), script, { mode: 0o755 });
+    const env = { ...process.env, PATH: `${folder()}:${process.env['PATH']}` };
+    const args = ['grade', 'test/submissions/eventual-node', '--out', join(folder(), 'grades')];
+    const { code, stderr } = await startCommand(args, env).ended;
+    assert.equal(code, 254);
+    assert.match(stderr, /install bubblewrap 0\.7\.0 or later/);
+  });
 
   it('refuses what it could not do with the results before it grades for hours', async () => {
     assert.match(await refusal('--roster', 'nowhere.csv'), /^error: cannot read the roster nowhere\.csv/);
