@@ -29,6 +29,8 @@ def send(port, path, body):
 
 class Node(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    # Headers and body are sent separately, which would otherwise delay each response by 40 ms.
+    disable_nagle_algorithm = True
 
     def do_GET(self):
         if self.path != "/value":
