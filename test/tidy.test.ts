@@ -105,7 +105,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/grading': [
     'nodes/',
     ...rooms('contract', 'faults', 'history', 'checkers', 'client', 'run', 'directed', 'build'),
-    ...rooms('runtime', 'targets', 'engine'),
+    ...rooms('verdict', 'runtime', 'targets', 'engine'),
     'workloads/index.ts',
     'reports/',
     'node:',

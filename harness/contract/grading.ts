@@ -4,7 +4,7 @@
  */
 import type { Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
 import type { Problem } from './results.ts';
-import type { ApiOverrides } from './submission.ts';
+import type { Manifest } from './submission.ts';
 
 /** Text in a single language, or by language code (`en`, `es`). */
 export type Text = string | Readonly<Record<string, string>>;
@@ -15,14 +15,8 @@ export function textIn(text: Text, language: string): string {
   return text[language] ?? text['en'] ?? Object.values(text)[0] ?? '';
 }
 
-/** Overrides for a program's submission.json. */
-export interface ProgramRules {
-  readonly model?: string;
-  readonly nodes?: number;
-  readonly options?: OptionValues;
-  readonly durable?: boolean;
-  readonly api?: ApiOverrides | string;
-}
+/** Overrides for a program's submission.json. With `run` they replace it. `client` is relative to the rubric. */
+export type ProgramRules = Partial<Omit<Manifest, 'name'>>;
 
 /** As in harness/contract/schemas/rubric.schema.json. */
 export interface Rubric extends ProgramRules {
@@ -141,6 +135,8 @@ export interface ItemGrade {
 export interface SubmissionGrade {
   /** The name of its folder or archive, without the extension. */
   readonly name: string;
+  /** The student's name in the roster. */
+  readonly student?: string;
   /** SHA-256 of its files. */
   readonly hash: string;
   readonly rubric: RubricName;
@@ -149,9 +145,19 @@ export interface SubmissionGrade {
   /** Whether any item is withheld. */
   readonly needsPerson: boolean;
   readonly items: readonly ItemGrade[];
+  readonly omitted?: readonly Omission[];
   /** Why no item could be run, such as a missing submission.json or a failed build. */
   readonly problem?: Problem;
   readonly seconds: number;
+}
+
+/** The directed tests of an item that do not apply to a submission. */
+export interface Omission {
+  readonly id: string;
+  readonly title: Text;
+  /** Set if the whole item was left out, which lowers the maximum. That happens only without `--rubric`. */
+  readonly points?: number;
+  readonly tests: readonly { readonly name: string; readonly why: Text }[];
 }
 
 /** Identifies a rubric. Submissions of different models may have different ones. */

@@ -1,5 +1,5 @@
 /** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { release } from '../build/release.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook, SubmissionGrade } from '../contract/grading.ts';
@@ -10,12 +10,16 @@ import { defaultJobs, runJobs, type JobOptions } from './jobs.ts';
 import { runsWithin, secondsOfAll, withRuns } from './rubrics/budget.ts';
 import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric } from './rubrics/select.ts';
+import { stageTeacherFiles } from './rubrics/teacherFiles.ts';
 import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
 import { assignRubrics, runnableRubrics, type GradableSubmission } from './submissions/assignRubrics.ts';
-import { discoverSubmissions, selectByName, type SubmissionSource } from './submissions/discover.ts';
+import { openClassArchives } from './submissions/classDownload.ts';
+import { discoverSubmissions, isClass, selectByName, type SubmissionSource } from './submissions/discover.ts';
 import { prepareSubmission } from './submissions/prepare.ts';
+import { programFiles } from './submissions/program.ts';
 import { Journal } from './trials/journal.ts';
-import type { TrialOptions } from './trials/trialOptions.ts';
+import type { TrialContext } from './trials/runTrial.ts';
+import { networkOf, type TrialOptions } from './trials/trialOptions.ts';
 
 /** The flags of `grade`, in camel case. */
 export interface GradeOptions extends JobOptions {
@@ -25,6 +29,8 @@ export interface GradeOptions extends JobOptions {
   readonly rubric?: string;
   /** In seconds. Random runs are dropped, equally for all submissions, until the estimate fits. */
   readonly budget?: number;
+  /** In seconds. Items that are unfinished by then are withheld. */
+  readonly deadline?: number;
   /** `number` starts at 1. */
   readonly shard?: { readonly number: number; readonly of: number };
   /** Comma-separated names. The stored grades of all other submissions are kept. */
@@ -34,6 +40,8 @@ export interface GradeOptions extends JobOptions {
   /** The path is exactly one submission, even if it looks like a class. */
   readonly forGradescope?: boolean;
   readonly roster?: string;
+  /** The roster's column for the grade. */
+  readonly column?: string;
   readonly language?: string;
   readonly out?: string;
 }
@@ -45,7 +53,15 @@ export async function grade(options: GradeOptions): Promise<Gradebook> {
     throw new UsageError('no submissions given. Example: npm run grade -- submissions/*');
   const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   const programs = Object.keys(rubric?.programs ?? {});
-  const { submissions, skipped } = discoverSubmissions(options.submissions, programs, forGradescope);
+  const deadline =
+    options.deadline === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * options.deadline));
+  const files = rubric === undefined ? [] : programFiles(rubric);
+  const paths = forGradescope
+    ? options.submissions
+    : await openClassArchives(options.submissions, options.out ?? 'grades', (folder) =>
+        isClass(folder, programs, files),
+      );
+  const { submissions, skipped } = discoverSubmissions(paths, programs, forGradescope, files);
   if (skipped.length > 0) onProgress?.({ kind: 'skipped', paths: skipped });
   const selected = select(submissions, options);
   const sandbox = chooseSandbox(options);
@@ -59,13 +75,18 @@ export async function grade(options: GradeOptions): Promise<Gradebook> {
   if (forGradescope && count !== 1)
     throw new UsageError(`--reporter gradescope needs exactly one submission, but got ${count}`);
 
+  const teacher = rubric && (await stageTeacherFiles(rubric, dirname(options.rubric ?? ''), out));
+  for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });
+
   // Default rubrics and the budget depend on the whole class, so that all shards agree on them.
   const sources = rubric === undefined || options.budget !== undefined ? submissions : selected;
-  const prepared = await Promise.all(sources.map((source) => prepareSubmission(source, rubric, out)));
-  const all = applyBudget(assignRubrics(prepared), options);
+  const prepared = await Promise.all(
+    sources.map((source) => prepareSubmission(source, rubric, out, networkOf(sandbox.options))),
+  );
+  const all = applyBudget(assignRubrics(prepared), options).map((one) => ({ ...one, teacher }));
   const pending = all.filter(({ name }) => selected.some((source) => source.name === name));
 
-  const grades = await gradeAll(pending, out, sandbox.options, options);
+  const grades = await gradeAll(pending, { out, deadline }, sandbox.options, options);
   const rubrics = all.map((submission) => submission.rubric);
   const upgraded = stored.map((old) => upgradeHash(old, rubrics));
   const retained = retainedGrades(upgraded, pending, { keepOthers: only !== undefined }).filter(
@@ -77,7 +98,7 @@ export async function grade(options: GradeOptions): Promise<Gradebook> {
     sandbox: sandbox.name,
     submissions: sortedByName([...retained, ...grades]),
   };
-  return writeGrades(out, book, { language, roster });
+  return writeGrades(out, book, { language, roster, onProgress });
 }
 
 /** Shards are dealt in name order, so that every machine computes the same split. */
@@ -113,7 +134,7 @@ function applyBudget(
 
 async function gradeAll(
   submissions: readonly GradableSubmission[],
-  out: string,
+  { out, deadline }: Pick<TrialContext, 'out' | 'deadline'>,
   isolation: TrialOptions,
   { jobs = defaultJobs(), rerunFailed = false, signal, onProgress }: GradeOptions,
 ): Promise<readonly SubmissionGrade[]> {
@@ -127,6 +148,7 @@ async function gradeAll(
       onProgress?.({ kind: 'step', label: `${submission.name} (${grades.length} of ${total} done)` });
       const graded = await gradeSubmission(submission, isolation, {
         out,
+        deadline,
         journal,
         signal,
         onTrial: ({ seconds }) => onProgress?.({ kind: 'advance', seconds: seconds / parallel }),

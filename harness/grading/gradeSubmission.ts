@@ -3,20 +3,20 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
-import type { ItemGrade, RubricItem, SubmissionGrade } from '../contract/grading.ts';
+import type { ItemGrade, Omission, RubricItem, SubmissionGrade } from '../contract/grading.ts';
 import type { Problem } from '../contract/results.ts';
 import { rubricName } from './rubrics/identity.ts';
 import { sumOf } from './scoring/gradebook.ts';
-import { blockedItem, brokenItem, failedPrerequisite } from './scoring/itemGrade.ts';
+import { blockedItem, brokenItem, failedPrerequisite, withheldItem } from './scoring/itemGrade.ts';
 import type { GradableSubmission } from './submissions/assignRubrics.ts';
 import { studentMessage } from './submissions/prepare.ts';
-import { programOptions } from './submissions/program.ts';
 import { trialsOf } from './trials/plan.ts';
+import { planItem, type ItemPlan } from './trials/planItem.ts';
 import { runItem, type ItemContext } from './trials/runItem.ts';
 import { secondsSince } from './trials/runTrial.ts';
-import { flagsOf, type TrialOptions } from './trials/trialOptions.ts';
+import { flagsOf, networkOf, type TrialOptions } from './trials/trialOptions.ts';
 
-type Context = Pick<ItemContext, 'out' | 'journal' | 'signal' | 'onTrial'>;
+type Context = Pick<ItemContext, 'out' | 'journal' | 'signal' | 'onTrial' | 'deadline'>;
 
 /** Returns undefined if interrupted; the finished trials are in the journal. */
 export async function gradeSubmission(
@@ -32,25 +32,38 @@ export async function gradeSubmission(
   rmSync(builds, { recursive: true, force: true });
   mkdirSync(builds, { recursive: true });
   const items: ItemGrade[] = [];
+  const omitted: Omission[] = [...(submission.omitted ?? [])];
 
   const gradeItem = async (item: RubricItem): Promise<ItemGrade | undefined> => {
     if (problem !== undefined) return brokenItem(item, problem);
     const prerequisite = failedPrerequisite(item, items);
     if (prerequisite !== undefined) return blockedItem(item, prerequisite);
-    let program: TrialOptions;
+    let plan: ItemPlan;
     try {
-      program = { ...programOptions(folder, rubric, item), ...isolation };
+      plan = planItem(submission, item, networkOf(isolation));
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       return brokenItem(item, studentMessage(error, name, folder));
     }
+    if (plan.withheld !== undefined) return withheldItem(item, plan.withheld);
+    if (plan.omission !== undefined) omitted.push(plan.omission);
+    const program = { ...plan.program, ...isolation };
     mkdirSync(runs, { recursive: true });
     // The journal identifies a program by its content, so that moving the class keeps its results.
-    const { submission: path = folder, ...settings } = program;
-    const subfolder = relative(folder, path);
-    const identity = [hash, subfolder, ...flagsOf(settings)];
+    const { studentOptions } = plan;
+    const subfolder = relative(folder, plan.program.submission ?? folder);
+    const portable = { ...studentOptions, ...isolation, submission: subfolder };
+    const identity = [hash, submission.teacher?.hash ?? '', ...flagsOf(portable)];
     const buildCache = join(builds, createHash('sha256').update(subfolder).digest('hex').slice(0, 8));
-    return runItem(item, trialsOf(rubric, item), { ...context, name, program, identity, runs, buildCache });
+    return runItem(item, trialsOf(rubric, plan.item), {
+      ...context,
+      name,
+      program,
+      studentOptions,
+      identity,
+      runs,
+      buildCache,
+    });
   };
 
   for (const item of rubric.items) {
@@ -68,6 +81,7 @@ export async function gradeSubmission(
     max: sumOf(items, 'max'),
     needsPerson: items.some(({ status }) => status === 'withheld'),
     items,
+    ...(omitted.length > 0 && { omitted }),
     ...(cause && { problem: cause }),
     seconds: secondsSince(startedMs),
   };

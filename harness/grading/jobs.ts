@@ -7,6 +7,12 @@ export type GradingProgress =
   | { readonly kind: 'skipped'; readonly paths: readonly string[] }
   /** Students without a submission, and submissions without exactly one student. */
   | { readonly kind: 'roster'; readonly missing: readonly string[]; readonly unmatched: readonly string[] }
+  /** The rubric's adapter, which is used for every submission. */
+  | { readonly kind: 'adapter'; readonly file: string }
+  /** Submissions have these different maximum scores. */
+  | { readonly kind: 'maxima'; readonly maxima: readonly number[] }
+  /** Submissions whose grade was not entered in the roster, because items are withheld. */
+  | { readonly kind: 'provisional'; readonly names: readonly string[] }
   /** `runsMax` is the limit on random runs per item, or null if none were dropped. */
   | {
       readonly kind: 'budget';
@@ -24,7 +30,7 @@ export interface JobOptions {
   /** How many programs are tested at a time. */
   readonly jobs?: number;
   readonly signal?: AbortSignal | undefined;
-  readonly onProgress?: (event: GradingProgress) => void;
+  readonly onProgress?: ((event: GradingProgress) => void) | undefined;
 }
 
 /** A cluster and its clients keep about two cores busy. */

@@ -7,7 +7,10 @@ import { loadRoster, makeGradeFolder, readGradebook, writeGrades } from './expor
 import type { GradeOptions } from './grade.ts';
 import { mergeGradebooks } from './scoring/gradebook.ts';
 
-export interface MergeOptions extends Pick<GradeOptions, 'roster' | 'language' | 'out' | 'onProgress'> {
+export interface MergeOptions extends Pick<
+  GradeOptions,
+  'roster' | 'column' | 'language' | 'out' | 'onProgress'
+> {
   /** The `out` folder of each shard. */
   readonly folders: readonly string[];
 }
@@ -28,7 +31,11 @@ export function mergeGrades(options: MergeOptions): Gradebook {
     replaceFolder(resolve(shard, 'submissions', grade.name), join(out, 'submissions', grade.name));
   }
   const names = book.submissions.map(({ name }) => name);
-  return writeGrades(out, book, { language, roster: loadRoster(options, names) });
+  return writeGrades(out, book, {
+    language,
+    roster: loadRoster(options, names),
+    onProgress: options.onProgress,
+  });
 }
 
 function replaceFolder(from: string, to: string): void {

@@ -53,6 +53,9 @@ function Overview({ submissions, words }: Part): JSX.Element {
       <p class="story">
         {words.class.submissions(submissions.length)} · {words.class.mean} {Math.round(100 * mean)} %
       </p>
+      {new Set(submissions.map(({ max }) => max)).size > 1 && (
+        <p class="reason">{words.class.maximaDiffer}</p>
+      )}
       <Distribution shares={shares} label={words.class.distribution} />
       <p class="note">{words.class.distribution}</p>
     </header>
@@ -125,7 +128,7 @@ function NeedsPerson({ submissions, words, language }: Part): JSX.Element {
         <ul>
           {open.map(({ grade, item }) => (
             <li key={`${grade.name} ${item.id}`}>
-              <a href={`${pageOf(grade)}#${item.id}`}>{visible(grade.name, 80)}</a>,{' '}
+              <a href={`${pageOf(grade)}#${item.id}`}>{visible(grade.student ?? grade.name, 80)}</a>,{' '}
               {visible(textIn(item.title, language))}:{' '}
               {visible(words.said(textIn(item.why ?? '', language)), 300)}
             </li>
@@ -149,7 +152,8 @@ function NotRunning({ submissions, words }: Part): JSX.Element | null {
       <ul>
         {broken.map(({ grade, why }) => (
           <li key={grade.name}>
-            <a href={pageOf(grade)}>{visible(grade.name, 80)}</a>: {visible(headline(why), 200)}
+            <a href={pageOf(grade)}>{visible(grade.student ?? grade.name, 80)}</a>:{' '}
+            {visible(headline(why), 200)}
             {why
               .split('\n')
               .filter((line) => /^ *(hint|pista): /.test(line))
@@ -191,7 +195,7 @@ function Matrix({ submissions, words, language }: Part): JSX.Element | null {
             {submissions.map((grade) => (
               <tr key={grade.name}>
                 <th scope="row">
-                  <a href={pageOf(grade)}>{visible(grade.name, 60)}</a>
+                  <a href={pageOf(grade)}>{visible(grade.student ?? grade.name, 60)}</a>
                 </th>
                 <td data-value={grade.score}>
                   <b>{grade.score}</b> / {grade.max}
@@ -260,7 +264,7 @@ function Points({
   const reason = why === undefined ? words.statuses[status] : words.said(textIn(why, language));
   return (
     <td class={look} data-value={points} title={visible(reason, 300)}>
-      {sign} {points}
+      {sign} {status !== 'withheld' && points}
     </td>
   );
 }

@@ -18,6 +18,7 @@ import { documentOf } from '../page/document.ts';
 import { VerdictIcon } from '../panels/validity.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { Picture, printedError, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
+import { Omitted } from './omitted.tsx';
 import { style } from './style.ts';
 import { gradeWords, type GradeWords } from './words.ts';
 
@@ -65,38 +66,33 @@ export function renderSubmission({ grade, book, language, evidence }: Submission
             <pre>{visibleLines(words.said(grade.problem.explanation))}</pre>
           </section>
         )}
-        {lost.length > 0 && grade.problem === undefined && (
-          <section>
-            <h2>{words.lost}</h2>
-            {lost.map((one) => (
-              <LostItem key={one.item.id} shown={one} like={firstLike(one, lost)} faults={faults} {...part} />
-            ))}
-          </section>
+        {grade.problem === undefined && (
+          <>
+            <LostItems
+              heading={words.lost}
+              items={lost.filter(({ item }) => item.status !== 'withheld')}
+              faults={faults}
+              {...part}
+            />
+            <LostItems
+              heading={words.review}
+              items={lost.filter(({ item }) => item.status === 'withheld')}
+              faults={faults}
+              {...part}
+            />
+          </>
         )}
-        {earned.length + hidden.length > 0 && (
-          <section>
-            <h2>{words.earned}</h2>
-            <ul class="earned">
-              {earned.map((item) => (
-                <li key={item.id}>
-                  <VerdictIcon valid={true} size={18} /> {visible(textIn(item.title, language))}{' '}
-                  <small>{words.of(item.points, item.max)}</small>
-                </li>
-              ))}
-              {hidden.length > 0 && (
-                <li>
-                  {words.hidden} <small>{words.of(sumOf(hidden, 'points'), sumOf(hidden, 'max'))}</small>
-                </li>
-              )}
-            </ul>
-          </section>
-        )}
+        <Earned earned={earned} hidden={hidden} {...part} />
+        <Omitted
+          omitted={(grade.omitted ?? []).filter(({ id }) => !hidden.some((item) => item.id === id))}
+          {...part}
+        />
         <Method grade={grade} book={book} {...part} />
       </main>
     </>,
   );
   return documentOf({
-    title: `${visible(grade.name, 80)}: ${words.of(grade.score, grade.max)}`,
+    title: `${visible(grade.student ?? grade.name, 80)}: ${words.of(grade.score, grade.max)}`,
     body,
     style,
     language,
@@ -123,10 +119,11 @@ function Score({ grade, words, language }: Part & { readonly grade: SubmissionGr
         <div>
           <h1>{words.of(grade.score, grade.max)}</h1>
           <p class="story">
-            {visible(grade.name, 100)} · {visible(textIn(grade.rubric.title, language), 200)}
+            {visible(grade.student ?? grade.name, 100)} · {visible(textIn(grade.rubric.title, language), 200)}
           </p>
         </div>
       </div>
+      {grade.needsPerson && <p class="note">{words.provisional}</p>}
       <ul class="points">
         {grade.items
           .filter(({ visibility }) => visibility === 'visible')
@@ -136,11 +133,58 @@ function Score({ grade, words, language }: Part & { readonly grade: SubmissionGr
               class={item.points === item.max ? 'full' : item.status === 'withheld' ? 'open' : 'lost'}
             >
               <span>{visible(textIn(item.title, language), 120)}</span>
-              <b>{words.of(item.points, item.max)}</b>
+              <b>{pointsOf(item, words)}</b>
             </li>
           ))}
       </ul>
     </header>
+  );
+}
+
+function Earned({
+  earned,
+  hidden,
+  words,
+  language,
+}: Part & Readonly<Record<'earned' | 'hidden', readonly ItemGrade[]>>): JSX.Element | null {
+  if (earned.length + hidden.length === 0) return null;
+  return (
+    <section>
+      <h2>{words.earned}</h2>
+      <ul class="earned">
+        {earned.map((item) => (
+          <li key={item.id}>
+            <VerdictIcon valid={true} size={18} /> {visible(textIn(item.title, language))}{' '}
+            <small>{words.of(item.points, item.max)}</small>
+          </li>
+        ))}
+        {hidden.length > 0 && (
+          <li>
+            {words.hidden} <small>{words.of(sumOf(hidden, 'points'), sumOf(hidden, 'max'))}</small>
+          </li>
+        )}
+      </ul>
+    </section>
+  );
+}
+
+function LostItems({
+  heading,
+  items,
+  ...rest
+}: Part & {
+  readonly heading: string;
+  readonly items: readonly Shown[];
+  readonly faults: ReadonlyMap<string, FaultPlot>;
+}): JSX.Element | null {
+  if (items.length === 0) return null;
+  return (
+    <section>
+      <h2>{heading}</h2>
+      {items.map((one) => (
+        <LostItem key={one.item.id} shown={one} like={firstLike(one, items)} {...rest} />
+      ))}
+    </section>
   );
 }
 
@@ -162,9 +206,11 @@ function LostItem({
   return (
     <article id={item.id}>
       <h3>
-        {visible(textIn(item.title, language))} <small>{words.of(item.points, item.max)}</small>
+        {visible(textIn(item.title, language))} <small>{pointsOf(item, words)}</small>
       </h3>
-      {item.status !== 'failed' && <p class="reason">{words.statuses[item.status]}</p>}
+      {item.status !== 'failed' && item.status !== 'withheld' && (
+        <p class="reason">{words.statuses[item.status]}</p>
+      )}
       {paragraphs(why).map((text, at) => (
         <p key={at} class="explanation">
           {text}
@@ -190,6 +236,12 @@ function LostItem({
       )}
     </article>
   );
+}
+
+/** The points of a withheld item are open, not lost. */
+function pointsOf({ status, points, max }: ItemGrade, words: GradeWords): string {
+  const text = words.of(points, max);
+  return status === 'withheld' ? text.replace(/^0/, '?') : text;
 }
 
 function Row({ label, text }: { readonly label: string; readonly text: string }): JSX.Element {

@@ -6,6 +6,13 @@ import { es } from '../story/es.ts';
 export interface GradeWords {
   readonly of: (points: number, max: number) => string;
   readonly statuses: Readonly<Record<ItemStatus, string>>;
+  /** Stands in for the points of a withheld item, which are not lost. */
+  readonly withheld: (max: number) => string;
+  readonly provisional: string;
+  readonly omitted: string;
+  readonly leftOut: (points: number) => string;
+  readonly otherTests: string;
+  readonly review: string;
   readonly hidden: string;
   readonly repeat: string;
   readonly notHandedIn: string;
@@ -40,6 +47,7 @@ export interface ClassWords {
   readonly sort: string;
   readonly notRunning: string;
   readonly signs: string;
+  readonly maximaDiffer: string;
 }
 
 const english: GradeWords = {
@@ -52,6 +60,13 @@ const english: GradeWords = {
     blocked: 'skipped',
     withheld: 'needs manual review',
   },
+  withheld: (max) => `${max} ${max === 1 ? 'point' : 'points'} withheld for manual review`,
+  provisional:
+    'This score is provisional: some items could not be decided, and your instructor will review them.',
+  omitted: 'What was left out',
+  leftOut: (points) => `left out, with its ${points} points`,
+  otherTests: 'Tests of the other items that do not apply',
+  review: 'Needs manual review',
   hidden: 'Hidden tests',
   repeat: 'Reproduce',
   notHandedIn: 'no submission',
@@ -87,6 +102,8 @@ const english: GradeWords = {
     passed: 'full points',
     sort: 'Sort by this column',
     notRunning: 'Submissions that do not run',
+    maximaDiffer:
+      'Maximum scores differ, so the scores are not comparable. Grade with one --rubric to give everyone the same items.',
     signs: '✓ full points, ~ partial, ✗ none, ? needs manual review. Click a column heading to sort.',
   },
 };
@@ -101,6 +118,14 @@ const spanish: GradeWords = {
     blocked: 'omitido',
     withheld: 'requiere revisión manual',
   },
+  withheld: (max) =>
+    `${max} ${max === 1 ? 'punto pendiente' : 'puntos pendientes'} de revisión manual`.replace('.', ','),
+  provisional:
+    'Esta nota es provisional: algunos criterios no se pudieron decidir, y tu docente los revisará.',
+  omitted: 'Qué quedó fuera',
+  leftOut: (points) => `queda fuera, con sus ${points} puntos`,
+  otherTests: 'Pruebas de los demás criterios que no son aplicables',
+  review: 'Requiere revisión manual',
   hidden: 'Pruebas ocultas',
   repeat: 'Para reproducirlo',
   notHandedIn: 'sin entrega',
@@ -137,6 +162,8 @@ const spanish: GradeWords = {
     passed: 'puntuación completa',
     sort: 'Ordenar por esta columna',
     notRunning: 'Entregas que no se ejecutan',
+    maximaDiffer:
+      'Las notas máximas difieren, así que las notas no son comparables. Usa una sola --rubric para que todos tengan los mismos criterios.',
     signs:
       '✓ puntuación completa, ~ parcial, ✗ cero, ? requiere revisión manual. Haz clic en un encabezado para ordenar.',
   },

@@ -17,6 +17,7 @@ import { wholeNumber } from '../flagValues.ts';
 import { reporterOption } from '../reporters.ts';
 import { shardOption } from '../shard.ts';
 import { spelled } from '../spelling.ts';
+import { lasting } from '../workProgress.ts';
 import { calibrationJson, calibrationTables } from './calibrationTables.ts';
 import { printNotice, withProgress } from './progress.ts';
 import { printGrades, type OutputFlags } from './summary.ts';
@@ -38,7 +39,7 @@ export function gradeCommand(): Command {
     .description('Grade submissions against a rubric and explain every lost point')
     .argument(
       '[submissions...]',
-      'folders or archives (.zip, .tar, .tar.gz) with a submission.json, or a folder of them',
+      'folders or archives (.zip, .tar, .tar.gz), a folder of them, or a Moodle or Canvas download',
     )
     .optionsGroup('What to grade:')
     .option(
@@ -55,10 +56,12 @@ export function gradeCommand(): Command {
       'drop random runs, equally for all submissions, to finish in this time (90m, 2h)',
       duration,
     )
+    .option('--deadline <time>', 'withhold the items that are unfinished after this time', duration)
     .option('--unsafe-no-sandbox', 'run submissions with your own permissions')
     .optionsGroup('Output:')
     .option('--out <dir>', 'output folder', 'grades')
     .addOption(rosterOption())
+    .addOption(columnOption())
     .addOption(languageOption())
     .addOption(reporterOption('gradescope'))
     .option('--json', 'print the scores as JSON')
@@ -85,6 +88,7 @@ function mergeCommand(): Command {
     .argument('<folders...>', 'the --out folder of each shard')
     .option('--out <dir>', 'output folder', 'grades')
     .addOption(rosterOption())
+    .addOption(columnOption())
     .addOption(languageOption())
     .addOption(reporterOption())
     .option('--json', 'print the scores as JSON')
@@ -114,7 +118,10 @@ function calibrateCommand(): Command {
 function initCommand(): Command {
   return new Command('init')
     .description('Write a hand-out: a starter node, its README and the public rubric')
-    .option('--model <name>', `model that students implement: ${namesOf(models)}`, 'quorum')
+    .option(
+      '--model <name>',
+      `model that students implement: ${namesOf(models)} (default: the rubric's, or quorum)`,
+    )
     .addOption(
       new Option('--template <name>', 'programming language of the starter node')
         .choices(templateNames)
@@ -135,15 +142,25 @@ function exportCommand(): Command {
     .description('Build a Gradescope autograder that contains the rubric and this release')
     .option('--rubric <file>', "rubric to grade by (default: the one for each submission's model)")
     .addOption(languageOption())
+    .option('--timeout <time>', 'the timeout that is set in Gradescope (default: 10m)', duration)
     .option('--out <file>', 'output file', 'autograder.zip')
     .action(async (flags: AutograderOptions) => {
-      process.stdout.write(`${await exportAutograder(flags)}\n`);
+      const { file, excessSeconds } = await exportAutograder(flags);
+      if (excessSeconds !== undefined)
+        process.stderr.write(
+          `A submission takes about ${lasting(excessSeconds)}, so its last items would be withheld. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
+        );
+      process.stdout.write(`${file}\n`);
     });
   return new Command('export').description('Build an autograder for another platform').addCommand(gradescope);
 }
 
 function rosterOption(): Option {
   return new Option('--roster <file>', 'class list as CSV; grades.csv keeps its rows and columns');
+}
+
+function columnOption(): Option {
+  return new Option('--column <name>', "the roster's column for the grade, such as a Canvas assignment");
 }
 
 function languageOption(): Option {

@@ -45,6 +45,14 @@ function noticeOf(event: GradingProgress): readonly string[] {
         ...list('No submission from', event.missing),
         ...list('No unique match in the roster for', event.unmatched),
       ];
+    case 'adapter':
+      return [`Using the rubric's adapter, ${event.file}. An adapter in a submission is never loaded.`];
+    case 'maxima':
+      return [
+        `Maximum scores differ (${event.maxima.join(', ')}), so the scores are not comparable. Grade with one --rubric to give everyone the same items.`,
+      ];
+    case 'provisional':
+      return list('No grade entered in grades.csv until withheld items are resolved', event.names);
     case 'budget':
       return budgetNotice(event);
     case 'grading':

@@ -56,14 +56,21 @@ function gradeTable(submissions: readonly SubmissionGrade[], language: string): 
   const width = Math.max(0, ...submissions.map(({ name }) => name.length));
   const lossLine = ({ id, status, points, max, why }: ItemGrade): string => {
     const reason = why === undefined ? '' : `: ${headline(words.said(textIn(why, language)))}`;
-    return `${id}: ${words.of(points, max)}, ${words.statuses[status]}${reason}`;
+    const result =
+      status === 'withheld' ? words.withheld(max) : `${words.of(points, max)}, ${words.statuses[status]}`;
+    return `${id}: ${result}${reason}`;
   };
   return submissions
-    .flatMap(({ name, score, max, items, problem }) => [
+    .flatMap(({ name, score, max, items, problem, omitted = [] }) => [
       `${name.padEnd(width)}  ${words.of(score, max)}`,
       ...(problem === undefined
         ? items.filter((item) => item.points < item.max).map((item) => `  ${lossLine(item)}`)
         : [`  ${headline(words.said(problem.explanation))}`]),
+      ...omitted.flatMap(({ id, points, tests: [first] }) =>
+        points === undefined || first === undefined
+          ? []
+          : [`  ${id}: ${words.leftOut(points)}: ${first.name} ${textIn(first.why, language)}`],
+      ),
     ])
     .join('\n');
 }

@@ -1,5 +1,5 @@
 /** Measures a rubric against known programs: how often it fails a correct one, and which planted bugs it catches. */
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import type { BugSpec, NodeModel } from '../../../nodes/kernel/model.ts';
 import { choose } from '../../contract/choice.ts';
@@ -7,7 +7,9 @@ import { UsageError } from '../../contract/exit.ts';
 import type { ItemGrade, Rubric, Trial } from '../../contract/grading.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
 import { defaultJobs, runJobs, type JobOptions } from '../jobs.ts';
+import { rubrics } from '../rubrics/builtin/index.ts';
 import { loadRubric } from '../rubrics/select.ts';
+import { stageTeacherFiles } from '../rubrics/teacherFiles.ts';
 import { hashFolder } from '../submissions/contentHash.ts';
 import { Journal } from '../trials/journal.ts';
 import { estimatedSeconds, rulesFor, trialsOf, type PlannedTrial } from '../trials/plan.ts';
@@ -44,7 +46,9 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   const out = makeGradeFolder(options.out);
   const reference = options.reference === undefined ? undefined : resolve(options.reference);
   const hash = reference === undefined ? '' : hashFolder(reference);
-  const programs = knownPrograms({ model, rubric, reference, runs });
+  const teacher =
+    options.rubric === undefined ? undefined : await stageTeacherFiles(rubric, dirname(options.rubric), out);
+  const programs = knownPrograms({ model, rubric, reference, teacher, runs });
   const bugs = programs.flatMap(({ bug }) => bug ?? []);
   const tasks = programs.flatMap((program) => program.items.map((item) => ({ ...program, item })));
   const seconds =
@@ -66,7 +70,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
     };
     const grade = await runItem(item, trialsOf(rubric, item), {
       name: bug === null ? 'reference' : name,
-      identity: [hash, name, ...flagsOf(program)],
+      identity: [hash, teacher?.hash ?? '', name, ...flagsOf(program)],
       runs: join(out, 'runs'),
       ...{ program, out, journal, signal, shortcut },
     });
@@ -94,12 +98,12 @@ function ignoreUsageError(error: unknown): undefined {
 function chooseRubric(options: CalibrateOptions): { readonly rubric: Rubric; readonly model: NodeModel } {
   const source = options.rubric ?? options.model;
   if (source === undefined) throw new UsageError('calibrate needs --model or --rubric');
-  const rubric = loadRubric(source);
+  const rubric = (options.rubric === undefined ? rubrics[source] : undefined) ?? loadRubric(source);
   const name = options.model ?? rubric.model;
   if (name === undefined)
     throw new UsageError(`${source} does not name a single model. Choose one with --model`);
   const model = choose('model', models, name);
   const items = rubric.items.filter((item) => (rulesFor(rubric, item).model ?? model.name) === model.name);
-  // Built-in rubrics are recognised by identity, so an unchanged one must not be copied.
+  // A default rubric is recognised by identity, so an unchanged one must not be copied.
   return { rubric: items.length === rubric.items.length ? rubric : { ...rubric, items }, model };
 }

@@ -8,8 +8,11 @@ import type { Rubric, RubricItem } from '../../contract/grading.ts';
 import { directedTests } from '../../directed/index.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { sizedFor } from '../../targets/modelOptions.ts';
-import { programOptions } from '../submissions/program.ts';
-import { rubricFor, applicableRubric } from '../rubrics/select.ts';
+import { adaptRubric } from '../rubrics/adapt.ts';
+import { testsWithin } from '../rubrics/requirements.ts';
+import { defaultRubric } from '../rubrics/select.ts';
+import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
+import { planItem } from '../trials/planItem.ts';
 import { optionPairs } from '../trials/plan.ts';
 import type { TrialOptions } from '../trials/trialOptions.ts';
 
@@ -29,9 +32,17 @@ export interface Selection {
   readonly runs: number;
   /** A correct submission to use instead of the reference implementation. */
   readonly reference?: string | undefined;
+  /** Absent for the model's default rubric. */
+  readonly teacher?: TeacherFiles | undefined;
 }
 
-export function knownPrograms({ model, rubric, runs, reference }: Selection): readonly KnownProgram[] {
+export function knownPrograms({
+  model,
+  rubric,
+  runs,
+  reference,
+  teacher,
+}: Selection): readonly KnownProgram[] {
   const bugs = plantable(model);
   const numbered = Array.from({ length: runs }, (_, at) => at);
   const nodes = (bug: BugSpec | null, options: OptionValues, name: string): KnownProgram => {
@@ -46,8 +57,11 @@ export function knownPrograms({ model, rubric, runs, reference }: Selection): re
   const withBug = (bug: BugSpec): KnownProgram =>
     nodes(bug, { ...failoverOf(model), ...bug.options }, bug.name);
   if (reference !== undefined) {
-    const { items } = rubricFor(reference, rubric);
-    const optionsFor = (item: RubricItem): TrialOptions => programOptions(reference, rubric, item);
+    const own = teacher === undefined ? defaultRubric(reference, 'links').rubric : rubric;
+    const program = { folder: reference, rubric: own, teacher };
+    const plans = program.rubric.items.map((item) => planItem(program, item, 'links'));
+    const items = plans.filter(({ withheld }) => withheld === undefined).map(({ item }) => item);
+    const optionsFor = (item: RubricItem): TrialOptions => planItem(program, item, 'links').program;
     const correct = numbered.map((at) => ({ bug: null, name: `run ${at + 1}`, items, optionsFor }));
     return [...correct, ...bugs.map(withBug)];
   }
@@ -70,16 +84,19 @@ function sizeFor({ nodesDefault }: NodeModel): number {
   return Math.max(nodesDefault, ...directedTests.map(({ nodesMin = 0 }) => nodesMin));
 }
 
-/** A built-in rubric adapts to the program's claims. A custom rubric is the same for all programs. */
+/** As in grading, only the default rubric adapts to the program's claims. Any rubric follows its data type and operations. */
 function itemsFor(
   model: NodeModel,
   rubric: Rubric,
   given: OptionValues,
   nodes: number,
 ): readonly RubricItem[] {
-  if (rubric !== rubrics[model.name]) return rubric.items;
   const options = sizedFor(model, { ...defaultOptions(model), ...given }, nodes);
   const profile = clientProfileOf(model, options);
   const offered = Object.keys(profile.operations) as ActionKind[];
-  return applicableRubric(rubric, { model, options, nodes, profile, offered }).items;
+  const program = { model, options, nodes, profile, offered };
+  if (rubric === rubrics[model.name]) return adaptRubric(rubric, program).rubric.items;
+  return rubric.items
+    .map((item) => testsWithin(item, program))
+    .flatMap(({ item, isEmpty }) => (isEmpty ? [] : [item]));
 }

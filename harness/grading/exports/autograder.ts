@@ -1,44 +1,65 @@
 /**
- * The scripts of a Gradescope autograder. Its containers forbid namespaces, so there is no sandbox, but each is
- * discarded after one submission. The budget fits Gradescope's default timeout of ten minutes.
+ * The scripts of a Gradescope autograder. Its containers forbid namespaces, so there is no sandbox, but each is discarded after
+ * one submission. It runs the same trials as a local grading.
  */
 import { stringify } from 'yaml';
 import type { Rubric } from '../../contract/grading.ts';
 
-const budget = '8m';
+/** Gradescope's default. A run that exceeds its timeout scores 0. */
+export const defaultTimeoutSeconds = 600;
+/** Time to start the container, stop the last trial and write the results. */
+const marginSeconds = 60;
+
+export function deadlineFor(timeoutSeconds: number): number {
+  return Math.max(timeoutSeconds - marginSeconds, timeoutSeconds / 2);
+}
 
 export function autograder({
   rubric,
   language,
+  timeout = defaultTimeoutSeconds,
 }: {
   readonly rubric: Rubric | undefined;
   readonly language: string;
+  readonly timeout?: number;
 }): Readonly<Record<string, string>> {
   const flags = [
-    ...(rubric === undefined ? [] : ['--rubric source/rubric.yaml']),
-    `--language ${language} --budget ${budget} --unsafe-no-sandbox`,
-    '--reporter gradescope=results/results.json --out /tmp/grades',
+    ...(rubric === undefined ? [] : ['--rubric "$root/source/rubric.yaml"']),
+    `--language ${language} --deadline ${deadlineFor(timeout)}s --unsafe-no-sandbox`,
+    '--reporter gradescope=results.json',
   ];
   return {
     'setup.sh': `#!/usr/bin/env bash
 # Runs once, when the image is built. Add any packages that the submissions need.
 set -e
 apt-get update
-apt-get install -y nodejs npm python3 python3-flask python3-requests
+apt-get install -y nodejs npm python3 python3-flask python3-requests gcc libc6-dev make libfaketime
 npm install -g n
 n 20
 hash -r
 npm install -g /autograder/source/ordeal.tgz
+useradd --create-home grader
+chmod -R a+rX /autograder/source
 `,
     run_autograder: `#!/usr/bin/env bash
-# Runs once per submission.
-cd /autograder
-ordeal grade submission ${flags.join(' \\\n  ')}
+# Runs once per submission. An unprivileged user runs the programs, so that they cannot change Ordeal or the rubric.
+root=$(cd "$(dirname "$0")" && pwd)
+work=$(mktemp -d)
+cp -R "$root/submission" "$work/submission"
+as_grader=()
+if [ "$(id -u)" = 0 ]; then
+  chown -hR grader "$work"
+  as_grader=(runuser -u grader --)
+fi
+cd "$work"
+"\${as_grader[@]}" ordeal grade submission ${flags.join(' \\\n  ')}
 code=$?
+"\${as_grader[@]}" cat results.json > "$root/results/results.json"
+cd "$root"
 if [ ! -s results/results.json ]; then
-  echo '{"score": 0, "output": "The autograder failed with exit code '$code'. Please contact your instructor.", "stdout_visibility": "hidden"}' > results/results.json
+  echo '{"score": 0, "output": "The autograder failed with exit code '$code', so this is not your grade. Please contact your instructor.", "stdout_visibility": "hidden"}' > results/results.json
 fi
 `,
-    ...(rubric && { 'rubric.yaml': stringify(rubric, { lineWidth: 120 }) }),
+    ...(rubric && { 'rubric.yaml': stringify(rubric, { lineWidth: 120, aliasDuplicateObjects: false }) }),
   };
 }

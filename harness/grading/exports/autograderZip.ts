@@ -1,34 +1,49 @@
 /** Packs a Gradescope autograder: its scripts, the rubric and this release of Ordeal. */
 import { execFileSync } from 'node:child_process';
 import { createWriteStream, existsSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { projectFile } from '../../build/projectFile.ts';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { loadRubric } from '../rubrics/select.ts';
-import { autograder } from './autograder.ts';
+import { supportFiles } from '../rubrics/teacherFiles.ts';
+import { estimatedSeconds } from '../trials/plan.ts';
+import { autograder, deadlineFor, defaultTimeoutSeconds } from './autograder.ts';
 
 export interface AutograderOptions {
   readonly rubric?: string;
   readonly language: string;
+  /** Gradescope's timeout, in seconds. */
+  readonly timeout?: number;
   /** The zip file. */
   readonly out: string;
 }
 
-/** Returns the absolute path of the zip. Throws UsageError for an invalid rubric. */
-export async function exportAutograder({ rubric, language, out }: AutograderOptions): Promise<string> {
-  const files = autograder({ rubric: rubric === undefined ? undefined : loadRubric(rubric), language });
+export interface ExportedAutograder {
+  /** Absolute. */
+  readonly file: string;
+  /** The estimated seconds per submission, if that is more than the timeout allows. */
+  readonly excessSeconds?: number;
+}
+
+/** Throws UsageError for an invalid rubric. */
+export async function exportAutograder(options: AutograderOptions): Promise<ExportedAutograder> {
+  const { language, out, timeout = defaultTimeoutSeconds } = options;
+  const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
+  const scripts = autograder({ rubric, language, timeout });
+  const files = { ...(rubric && supportFiles(rubric, dirname(options.rubric ?? ''))), ...scripts };
   await withTemporaryFolder('ordeal-export-', async (temporary) => {
     const zip = new ZipFile();
     for (const [name, text] of Object.entries(files))
-      zip.addBuffer(Buffer.from(text), name, { mode: name.endsWith('.yaml') ? 0o644 : 0o755 });
+      zip.addBuffer(Buffer.from(text), name, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
     zip.addFile(packRelease(temporary), 'ordeal.tgz');
     zip.end();
     await pipeline(zip.outputStream, createWriteStream(out));
   });
-  return resolve(out);
+  const seconds = rubric === undefined ? 0 : estimatedSeconds(rubric);
+  return { file: resolve(out), ...(seconds > deadlineFor(timeout) && { excessSeconds: seconds }) };
 }
 
 /** An installed package is already built, so only a checkout runs the packaging scripts. */

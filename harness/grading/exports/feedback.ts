@@ -25,7 +25,7 @@ export function lossOf(item: ItemGrade, language: string): string {
   const trial = decidingTrial(item.trials, item.status === 'withheld');
   const advice = (trial?.advice?.[language] ?? trial?.advice?.['en'])?.at(-1);
   return [
-    words.of(item.points, item.max),
+    item.status === 'withheld' ? words.withheld(item.max) : words.of(item.points, item.max),
     why.replace(/\.$/, ''),
     ...(advice === undefined ? [] : [`${advice.label}: ${advice.text}`]),
   ].join('. ');

@@ -8,9 +8,10 @@ import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { makeFolder } from '../../run/makeFolder.ts';
 import { writeWhole } from '../../run/runFolder.ts';
 import type { JobOptions } from '../jobs.ts';
+import { gradeColumns } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
 import { writePages } from './pages.ts';
-import { matchRoster, readRoster, type MatchedRoster } from './roster.ts';
+import { labelOf, matchRoster, readRoster, type MatchedRoster } from './roster.ts';
 
 const gradebookName = 'gradebook.json';
 
@@ -21,17 +22,38 @@ export function makeGradeFolder(path: string): string {
   return out;
 }
 
-/** Returns the gradebook as written, which includes the roster's missing students. */
+interface Output extends Pick<JobOptions, 'onProgress'> {
+  readonly language: string;
+  readonly roster?: MatchedRoster | undefined;
+}
+
+/** Returns the gradebook as written, which includes the roster's names and missing students. */
 export function writeGrades(
   out: string,
   book: Gradebook,
-  { language, roster }: { readonly language: string; readonly roster?: MatchedRoster | undefined },
+  { language, roster, onProgress }: Output,
 ): Gradebook {
-  const gradebook = roster === undefined ? book : { ...book, missing: roster.matched.missing };
+  const gradebook = roster === undefined ? book : withStudents(book, roster);
+  const maxima = [...new Set(book.submissions.map(({ max }) => max))].sort((one, other) => one - other);
+  if (maxima.length > 1) onProgress?.({ kind: 'maxima', maxima });
+  if (roster !== undefined && gradeColumns(roster.roster, roster.column).grade >= 0)
+    onProgress?.({
+      kind: 'provisional',
+      names: book.submissions.filter(({ needsPerson }) => needsPerson).map(({ name }) => name),
+    });
   writeWhole(join(out, gradebookName), `${JSON.stringify(gradebook, null, 2)}\n`);
   writePages(out, gradebook, language);
   writeWhole(join(out, 'grades.csv'), gradesCsv(gradebook.submissions, language, roster));
   return gradebook;
+}
+
+function withStudents(book: Gradebook, { roster, matched }: MatchedRoster): Gradebook {
+  const submissions = book.submissions.map(({ student: _, ...grade }) => {
+    const rows = roster.rows.filter((row) => matched.submissionOf.get(row) === grade.name);
+    const student = rows.map((row) => labelOf(roster.columns, row)).join('; ');
+    return student === '' ? grade : { ...grade, student };
+  });
+  return { ...book, submissions, missing: matched.missing };
 }
 
 /** Returns undefined if the folder has none. Throws UsageError if it is damaged. */
@@ -51,9 +73,10 @@ export function readGradebook(folder: string): Gradebook | undefined {
 
 /** Reads the roster, if there is one, and matches it with the submission names. Throws UsageError. */
 export function loadRoster(
-  { roster: file, onProgress }: JobOptions & { readonly roster?: string },
+  { roster: file, column, onProgress }: JobOptions & { readonly roster?: string; readonly column?: string },
   submissions: readonly string[],
 ): MatchedRoster | undefined {
+  if (file === undefined && column !== undefined) throw new UsageError('--column needs --roster');
   if (file === undefined) return undefined;
   let text: string;
   try {
@@ -62,7 +85,9 @@ export function loadRoster(
     throw new UsageError(`cannot read the roster ${file}: ${messageOf(error)}`);
   }
   const roster = readRoster(text, file);
+  // Throws now if the column is ambiguous.
+  gradeColumns(roster, column);
   const matched = matchRoster(roster, submissions);
   onProgress?.({ kind: 'roster', missing: matched.missing, unmatched: matched.unmatched });
-  return { roster, matched };
+  return { roster, matched, column };
 }

@@ -6,13 +6,8 @@ import { csvLine, plainText } from '../../contract/spreadsheet.ts';
 import type { SubmissionGrade } from '../../contract/grading.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { feedbackOf } from './feedback.ts';
+import { gradeColumns } from './gradeColumns.ts';
 import type { MatchedRoster, Roster } from './roster.ts';
-
-/** The columns that learning platforms export to be filled in, in English and Spanish. */
-const gradeColumn = /^(grade|score|mark|nota|calificaci[oó]n|puntuaci[oó]n)$/i;
-const maxColumn = /^(maximum grade|max(imum)? (grade|score|points)|(calificaci[oó]n|nota) m[aá]xima)$/i;
-const feedbackColumn =
-  /^(feedback( comments)?|retroalimentaci[oó]n|comentarios( de (la )?retroalimentaci[oó]n)?)$/i;
 
 /** Spreadsheets need this to detect UTF-8. */
 const byteOrderMark = '\ufeff';
@@ -47,55 +42,44 @@ function plainLines(submissions: readonly SubmissionGrade[], language: string): 
 function rosterLines(
   submissions: readonly SubmissionGrade[],
   language: string,
-  { roster, matched }: MatchedRoster,
+  { roster, matched, column }: MatchedRoster,
 ): readonly string[] {
-  const { above, columns, rows, separator } = roster;
-  const place = (name: RegExp): number => columns.findIndex((column) => name.test(column.trim()));
-  const [grade, most, feedback] = [gradeColumn, maxColumn, feedbackColumn].map(place) as [
-    number,
-    number,
-    number,
-  ];
-  // A platform that exports both columns rejects additional ones.
-  const isForm = grade >= 0 && feedback >= 0;
-  const ids = isForm ? [] : itemsIn(submissions);
-  const further = isForm
-    ? []
-    : [...(grade < 0 ? ['score'] : []), 'max', ...ids, ...(feedback < 0 ? ['feedback'] : [])];
+  const { above, columns, below, rows, separator } = roster;
+  const { grade, feedback, platform, maximum } = gradeColumns(roster, column);
+  const ids = itemsIn(submissions);
   const byName = new Map(submissions.map((one) => [one.name, one]));
   const sign = decimalSign(roster);
   const number = (value: number | string): string => String(value).replace('.', sign);
-  const lineOf = (row: readonly string[]): string => {
+  const added = <Cell>(score: Cell, details: readonly Cell[], comment: Cell): readonly Cell[] =>
+    platform === undefined
+      ? [...(grade < 0 ? [score] : []), ...details, ...(feedback < 0 ? [comment] : [])]
+      : [];
+  const cellsOf = (row: readonly string[]): readonly string[] => {
+    const cells = columns.map((_, at) => originalCell(row[at] ?? ''));
     const submission = matched.submissionOf.get(row);
     const found = byName.get(submission ?? '');
-    const cells = columns.map((_, at) => originalCell(row[at] ?? ''));
-    // An ungraded submission gets no feedback: it belongs to another shard, or grading was interrupted.
-    const words =
-      found !== undefined
-        ? feedbackCell(found, language)
-        : submission === undefined
-          ? gradeWords(language).notHandedIn
-          : '';
-    const score = found === undefined ? '' : number(scaled(found, most < 0 ? undefined : row[most]));
-    if (grade >= 0) cells[grade] = score;
-    if (feedback >= 0) cells[feedback] = words;
-    if (isForm) return csvLine(cells, separator);
-    return csvLine(
-      [
-        ...cells,
-        ...(grade < 0 ? [score] : []),
-        found === undefined ? '' : number(found.max),
-        ...(found === undefined ? ids.map(() => '') : pointsIn(found, ids).map(number)),
-        ...(feedback < 0 ? [words] : []),
-      ],
-      separator,
-    );
+    // An importer applies every changed cell, so other rows keep what the teacher has entered.
+    if (found === undefined) {
+      const comment = submission === undefined ? gradeWords(language).notHandedIn : '';
+      return [...cells, ...added('', ['', ...ids.map(() => '')], comment)];
+    }
+    const score = number(scaled(found, maximum(row)));
+    const comment = feedbackOf(found, language);
+    if (grade >= 0 && !found.needsPerson) cells[grade] = score;
+    if (feedback >= 0) cells[feedback] = plainText(platform === 'moodle' ? asHtml(comment) : comment);
+    return [...cells, ...added(score, [found.max, ...pointsIn(found, ids)].map(number), plainText(comment))];
   };
   return [
-    ...above.map((row) => csvLine(row.map(originalCell), separator)),
-    csvLine([...columns, ...further], separator),
-    ...rows.map(lineOf),
-  ];
+    ...above.map((row) => row.map(originalCell)),
+    [...columns, ...added('score', ['max', ...ids], 'feedback')],
+    ...below.map((row) => row.map(originalCell)),
+    ...rows.map(cellsOf),
+  ].map((cells) => csvLine(cells, separator));
+}
+
+/** Moodle stores a comment as HTML, and feedback quotes what the program returned. */
+function asHtml(text: string): string {
+  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('\n', '<br>');
 }
 
 /** Escapes formulas, but leaves signed numbers and phone numbers unchanged. */
@@ -107,8 +91,8 @@ function originalCell(cell: string): string {
  * Follows the numbers in the roster. Without any, a semicolon separator implies a locale with decimal commas,
  * where a spreadsheet would read 7.5 as 7 May.
  */
-function decimalSign({ rows, separator }: Roster): string {
-  const number = rows.flat().find((cell) => /^\s*\d+[.,]\d{1,2}\s*$/.test(cell));
+function decimalSign({ below, rows, separator }: Roster): string {
+  const number = [...below, ...rows].flat().find((cell) => /^\s*\d+[.,]\d{1,2}\s*$/.test(cell));
   if (number !== undefined) return number.includes(',') ? ',' : '.';
   return separator === ';' ? ',' : '.';
 }

@@ -6,6 +6,7 @@ import {
   type SubmissionGrade,
   type Visibility,
 } from '../../contract/grading.ts';
+import { gradeWords } from '../../../reports/grade/words.ts';
 import { feedbackOf, lossOf } from './feedback.ts';
 
 const visibilities: Readonly<Record<Visibility, string>> = {
@@ -20,7 +21,12 @@ export function gradescopeResults(grade: SubmissionGrade, language: string): obj
   return {
     score,
     execution_time: Math.round(seconds),
-    output: problem === undefined ? '' : feedbackOf(grade, language),
+    output:
+      problem !== undefined
+        ? feedbackOf(grade, language)
+        : needsPerson
+          ? gradeWords(language).provisional
+          : '',
     output_format: 'text',
     visibility: 'visible',
     // The grader's output may reveal hidden tests.
@@ -36,9 +42,12 @@ function testOf(item: ItemGrade, language: string): object {
   return {
     number: id,
     name: textIn(title, language),
-    score: points,
-    max_score: max,
-    status: points === max ? 'passed' : 'failed',
+    // Without a score, Gradescope shows an item as neither passed nor failed.
+    ...(status !== 'withheld' && {
+      score: points,
+      max_score: max,
+      status: points === max ? 'passed' : 'failed',
+    }),
     output:
       points === max ? '' : [lossOf(item, language), ...(repeat === undefined ? [] : [repeat])].join('\n'),
     output_format: 'text',

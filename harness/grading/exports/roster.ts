@@ -4,11 +4,16 @@
  */
 import Papa from 'papaparse';
 import { UsageError } from '../../contract/exit.ts';
+import { platformName, prefixName, type PlatformName } from '../submissions/platformNames.ts';
+
+type Row = readonly string[];
 
 export interface Roster {
   /** Rows above the header. */
   readonly above: readonly (readonly string[])[];
   readonly columns: readonly string[];
+  /** Canvas's rows between the header and the students. */
+  readonly below: readonly (readonly string[])[];
   /** One per student. */
   readonly rows: readonly (readonly string[])[];
   readonly separator: string;
@@ -17,6 +22,8 @@ export interface Roster {
 export interface MatchedRoster {
   readonly roster: Roster;
   readonly matched: Matched;
+  /** The name of the column for the grade, if the user chose it. */
+  readonly column?: string | undefined;
 }
 
 const titlesMax = 20;
@@ -33,16 +40,29 @@ export function readRoster(text: string, file: string): Roster {
   const width = Math.max(0, ...widths.slice(0, titlesMax));
   const header = widths.findIndex((filled) => filled >= Math.max(width > 1 ? 2 : 1, width / 2));
   const columns = data[header];
-  if (columns === undefined || data.length <= header + 1)
+  const rest = data.slice(header + 1);
+  const rows = rest.filter((row) => !describesColumns(row));
+  if (columns === undefined || rows.length === 0)
     throw new UsageError(
       `the roster ${file} has no students: expected a header row, then one row per student`,
     );
   return {
     above: data.slice(0, header),
     columns,
-    rows: data.slice(header + 1),
+    below: rest.filter(describesColumns),
+    rows,
     separator: meta.delimiter || ',',
   };
+}
+
+/** The rows that Canvas's importer (lib/gradebook_importer.rb) does not take for students. */
+function describesColumns(row: readonly string[]): boolean {
+  return isScale(row) || row.every((cell) => /^\s*(Muted|Manual Posting.*)?\s*$/i.test(cell));
+}
+
+/** Canvas's row with the maximum of each assignment. */
+export function isScale([first = '']: readonly string[]): boolean {
+  return first.includes('Points Possible');
 }
 
 export interface Matched {
@@ -57,17 +77,39 @@ export interface Matched {
 /** Matches submissions with students by folder or archive name. O(names × rows). */
 export function matchRoster({ columns, rows }: Roster, submissions: readonly string[]): Matched {
   const known = rows.map((row) => ({ row, names: new Set(namesIn(row)) }));
-  const submissionOf = new Map<readonly string[], string>();
+  const named = (name: string): readonly Row[] =>
+    known.filter(({ names }) => names.has(plain(name))).map(({ row }) => row);
+  const group = columns.findIndex((column) => /^(group|team|grupo|equipo)$/i.test(column.trim()));
+  const submissionOf = new Map<Row, string>();
   const unmatched: string[] = [];
   for (const submission of submissions) {
-    const found = candidatesOf(submission)
-      .map((name) => known.filter(({ names }) => names.has(name)))
-      .find((fitting) => fitting.length === 1)?.[0];
-    if (found === undefined || submissionOf.has(found.row)) unmatched.push(submission);
-    else submissionOf.set(found.row, submission);
+    const platform = platformName(submission) ?? prefixName(submission);
+    const members = rows.filter(
+      (row) => group >= 0 && plain(row[group] ?? '') === plain(platform?.person ?? submission),
+    );
+    const candidates = [
+      ...(platform === undefined ? [] : [byPlatformId(platform, columns, rows, named)]),
+      ...namesOf(submission).map(named),
+    ];
+    const found = members.length > 0 ? members : (candidates.find((fitting) => fitting.length === 1) ?? []);
+    if (found.length === 0 || found.some((row) => submissionOf.has(row))) unmatched.push(submission);
+    else for (const row of found) submissionOf.set(row, submission);
   }
   const missing = rows.filter((row) => !submissionOf.has(row)).map((row) => labelOf(columns, row));
   return { submissionOf, unmatched, missing };
+}
+
+/** Canvas has the id in a column of its own. Moodle's is in `Participant 101`, and may be a group's, so the name must fit too. */
+function byPlatformId(
+  { person, id }: PlatformName,
+  columns: Row,
+  rows: readonly Row[],
+  named: (name: string) => readonly Row[],
+): readonly Row[] {
+  const column = columns.findIndex((name) => name.trim() === 'ID');
+  if (column >= 0) return rows.filter((row) => row[column]?.trim() === id);
+  const hasId = ([identifier = '']: Row): boolean => identifier.trim().endsWith(` ${id}`);
+  return [...new Set([...named(`${person} ${id}`), ...named(person)])].filter(hasId);
 }
 
 /** Ignores case, accents, punctuation and word order: "García, Ana" equals "ana_garcia". */
@@ -88,16 +130,17 @@ function namesIn(row: readonly string[]): readonly string[] {
   return [...cells, ...pairs, ...addresses].map(plain);
 }
 
-/** The name itself first, then its parts: Moodle writes `Ana García_12345_assignsubmission_file_`, Canvas `garciaana_12345_678_x`. */
-function candidatesOf(submission: string): readonly string[] {
+/** The name itself first, then its parts, as in `garcia_12345_lab`. */
+function namesOf(submission: string): readonly string[] {
   const parts = submission.split('_');
   const numbers = parts.filter((part) => /^\d{3,}$/.test(part));
-  return [submission, ...(parts.length > 2 ? [parts[0] ?? ''] : []), ...numbers]
-    .map(plain)
-    .filter((name) => name !== '');
+  const hasName = parts.length > 2 || numbers.length > 0;
+  // In Canvas's names, the second number identifies a file, and may equal another student's id.
+  const ids = platformName(submission) === undefined ? numbers : numbers.slice(0, 1);
+  return [submission, ...(hasName ? parts.slice(0, 1) : []), ...ids].filter((name) => plain(name) !== '');
 }
 
-function labelOf(columns: readonly string[], row: readonly string[]): string {
+export function labelOf(columns: readonly string[], row: readonly string[]): string {
   const named = row.filter((_, at) =>
     /name|nombre|apellido|student|alumn|estudiante/i.test(columns[at] ?? ''),
   );

@@ -1,17 +1,18 @@
 /** Writes a hand-out: a starter node that runs as it is, its README and the public part of the rubric. */
-import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { copyFileSync, existsSync, readdirSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { projectFile } from '../../build/projectFile.ts';
 import { choose } from '../../contract/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { Rubric } from '../../contract/grading.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
-import { loadRubric, rubricFor } from '../rubrics/select.ts';
-import { handoutFiles, skeletonOf, type Template } from './handout.ts';
+import { loadRubric } from '../rubrics/select.ts';
+import { supportFiles, writeFiles } from '../rubrics/teacherFiles.ts';
+import { handoutFiles, starterOf, type Template } from './handout.ts';
 
 export interface HandoutOptions {
-  readonly model: string;
+  /** By default the rubric's, or quorum. */
+  readonly model?: string;
   readonly template: Template;
   /** By default the built-in rubric of the model. */
   readonly rubric?: string;
@@ -23,19 +24,18 @@ export interface HandoutOptions {
 /** Returns the absolute path of the folder. Throws UsageError. */
 export function writeHandout(options: HandoutOptions): string {
   const { template, language, out } = options;
-  const { name: model } = choose('model', models, options.model);
+  const given = options.rubric === undefined ? undefined : loadRubric(options.rubric);
+  const { name: model } = choose('model', models, options.model ?? given?.model ?? 'quorum');
+  if (given?.model !== undefined && given.model !== model)
+    throw new UsageError(`the rubric is for ${given.model}, not ${model}. Omit --model`);
   if (existsSync(out) && readdirSync(out).length > 0)
     throw new UsageError(`${resolve(out)} is not empty. Choose a new folder with --out DIR`);
-  const fullRubric = loadRubric(options.rubric ?? model);
+  const spec = { rubric: given ?? loadRubric(model), model, template, language };
+  const support = supportFiles(spec.rubric, dirname(options.rubric ?? ''));
   const folder = makeGradeFolder(out);
-  const skeleton = skeletonOf(model, template);
-  copyFileSync(projectFile(`harness/grading/handout/${skeleton.source}`), join(folder, skeleton.name));
-  const write = (rubric: Rubric): void => {
-    for (const [file, text] of Object.entries(handoutFiles({ rubric, model, template, language })))
-      writeFileSync(join(folder, file), text);
-  };
-  // Written twice: which tests apply depends on the submission.json that the first pass writes.
-  write(fullRubric);
-  write(rubricFor(folder, fullRubric));
+  const starter = starterOf(spec);
+  if (starter !== undefined)
+    copyFileSync(projectFile(`harness/grading/handout/${starter.source}`), join(folder, starter.name));
+  writeFiles(folder, { ...support, ...handoutFiles(spec) });
   return folder;
 }

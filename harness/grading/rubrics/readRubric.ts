@@ -1,10 +1,14 @@
 /** Parses and validates a rubric in YAML or JSON. Reports all errors at once, with line numbers and suggestions. */
 import { isNode, LineCounter, parseDocument, type Document } from 'yaml';
+import { models } from '../../../nodes/index.ts';
 import { closest } from '../../../nodes/kernel/options.ts';
+import type { Json } from '../../../nodes/kernel/wire.ts';
 import { plural } from '../../../reports/data/format.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { Rubric, RubricItem } from '../../contract/grading.ts';
+import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { formProblems, manifestProblems } from '../../targets/submission/manifest.ts';
+import { programsOf } from '../trials/plan.ts';
 
 /** The names that a rubric may use. */
 export interface KnownNames {
@@ -64,6 +68,11 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
     ...Object.entries(programs).flatMap(([name, { model }]) =>
       unknown(`programs.${name}.model`, 'a known model', [model], known.models),
     ),
+    ...[...programsOf(rubric)].flatMap(([program, rules]) =>
+      ruleProblems(rules).map((problem) =>
+        program === undefined ? problem : `programs.${program}.${problem}`,
+      ),
+    ),
     ...items.flatMap((item, at) => {
       const place = `items.${at}`;
       return [
@@ -78,6 +87,15 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
       ];
     }),
   ];
+}
+
+/** Rules that only override a submission.json can be checked in full only together with it. */
+function ruleProblems(rules: ProgramRules): readonly Problem[] {
+  const manifest = { name: 'x', model: 'x', run: ['x'], ...rules };
+  const form = formProblems(manifest as unknown as Json);
+  if (form.length > 0 || rules.run === undefined) return form;
+  if (rules.model === undefined) return ['run needs a model, because it replaces submission.json'];
+  return models.some(({ name }) => name === rules.model) ? manifestProblems(manifest, models) : [];
 }
 
 function unknown(

@@ -9,6 +9,7 @@ import {
   type ItemStatus,
   type Policy,
   type RubricItem,
+  type Text,
   type Trial,
   type TrialOutcome,
 } from '../../contract/grading.ts';
@@ -65,6 +66,11 @@ export function blockedItem(item: RubricItem, { title }: ItemGrade): ItemGrade {
 /** An item of a submission that cannot be run. */
 export function brokenItem(item: RubricItem, why: string): ItemGrade {
   return { ...headOf(item), status: 'broken', points: 0, why, trials: [] };
+}
+
+/** An item that cannot be run, for a reason that the teacher must look into. */
+export function withheldItem(item: RubricItem, why: Text): ItemGrade {
+  return { ...headOf(item), status: 'withheld', points: 0, why, trials: [] };
 }
 
 /** Whether the remaining trials can no longer change the score. */

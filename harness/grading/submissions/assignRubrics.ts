@@ -3,10 +3,12 @@ import type { Rubric } from '../../contract/grading.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { starts } from '../rubrics/builtin/sharedItems.ts';
 import { rubricHash } from '../rubrics/identity.ts';
+import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
 import type { PreparedSubmission } from './prepare.ts';
 
 export interface GradableSubmission extends PreparedSubmission {
   readonly rubric: Rubric;
+  readonly teacher?: TeacherFiles | undefined;
 }
 
 /** Used when no submission in the class names a model. */

@@ -2,10 +2,11 @@
  * Finds the submissions among paths: folders, archives, or folders that contain them. A submission is named after
  * its folder or archive, not by its submission.json, which students copy from the hand-out.
  */
-import { readdirSync, statSync, type Stats } from 'node:fs';
+import { statSync, type Stats } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { archiveEnding, archivesIn, foldersIn, namesIn } from './folders.ts';
+import { platformName } from './platformNames.ts';
 
 export interface SubmissionSource {
   readonly name: string;
@@ -14,19 +15,30 @@ export interface SubmissionSource {
   readonly isArchive: boolean;
 }
 
-/** Includes formats that cannot be unpacked, so that the student gets an error instead of being left out. */
-const archive = /\.(zip|tgz|tar(\.(gz|bz2|xz|zst))?|rar|7z)$/i;
 const manifest = 'submission.json';
+
+/** What a rubric says about the contents of a submission. */
+interface Layout {
+  readonly programs: readonly string[];
+  /** In lower case. A folder with any of these is a program. */
+  readonly markers: readonly string[];
+}
+
+function layoutOf(programs: readonly string[], files: readonly string[]): Layout {
+  return { programs, markers: [manifest, ...files.map((path) => path.toLowerCase().split('/', 1)[0] ?? '')] };
+}
 
 /**
  * `programs` names the subfolders that together form one submission. With `single`, every folder is one submission
- * whatever it contains. Throws UsageError for a missing path.
+ * whatever it contains. `files` identify a program that has no submission.json. Throws UsageError for a missing path.
  */
 export function discoverSubmissions(
   paths: readonly string[],
   programs: readonly string[],
   single: boolean = false,
+  files: readonly string[] = [],
 ): { readonly submissions: readonly SubmissionSource[]; readonly skipped: readonly string[] } {
+  const layout = layoutOf(programs, files);
   const skipped: string[] = [];
   const found = paths.flatMap((given) => {
     const path = resolve(given);
@@ -37,55 +49,55 @@ export function discoverSubmissions(
       skipped.push(path);
       return [];
     }
-    const inside = own.isArchive || single ? [] : submissionsInside(own.path, programs, paths.length === 1);
-    return inside.length > 0 ? inside : [unwrapArchive(own)];
+    const isOne = own.isArchive || single || platformName(own.name) !== undefined;
+    const inside = isOne ? [] : submissionsInside(own.path, layout, paths.length === 1);
+    return inside.length > 0 ? inside : [unwrapArchive(own, layout)];
   });
   return { submissions: withUniqueNames(distinct(found)), skipped };
+}
+
+/** Whether the folder holds at least two submissions. */
+export function isClass(folder: string, programs: readonly string[], files: readonly string[]): boolean {
+  const layout = layoutOf(programs, files);
+  const inside = submissionsInside(folder, layout, true);
+  return inside.filter(({ path, isArchive }) => isArchive || holdsProgram(path, layout)).length > 1;
 }
 
 function submissionAt(path: string, state: Stats): SubmissionSource | null {
   const name = basename(path);
   if (state.isDirectory()) return isOutputFolder(path) ? null : { name, path, isArchive: false };
   if (name.toLowerCase() === manifest) return submissionAt(dirname(path), statSync(dirname(path)));
-  return archive.test(name) ? { name: name.replace(archive, ''), path, isArchive: true } : null;
+  return archiveEnding.test(name) ? { name: name.replace(archiveEnding, ''), path, isArchive: true } : null;
 }
 
 /** Whether `grade` or `jepsen` wrote this folder. */
 function isOutputFolder(folder: string): boolean {
   const names = namesIn(folder);
   const holdsRuns = names.includes('latest') && names.some((name) => /^\d{4}-\d\d-\d\dT/.test(name));
-  return (holdsRuns || names.includes('gradebook.json')) && !holdsManifest(folder);
+  return (holdsRuns || names.includes('gradebook.json')) && !holdsProgram(folder, layoutOf([], []));
 }
-
-/** Never submissions. macOS adds `__MACOSX` to its archives. */
-const ignored = /^(\..*|__MACOSX|__pycache__|node_modules)$/;
 
 /**
  * The submissions in a folder that holds a class. Among several paths, a folder with one submission inside is
  * probably a student who nested their work, so it takes two to make a class. For the only path, one is enough.
  */
-function submissionsInside(
-  folder: string,
-  programs: readonly string[],
-  isOnlyPath: boolean,
-): readonly SubmissionSource[] {
-  const names = namesIn(folder);
-  if (names.some((name) => name.toLowerCase() === manifest)) return [];
-  const folders = foldersOf(folder, names);
-  if (folders.some((name) => programs.includes(name.toLowerCase()))) return [];
+function submissionsInside(folder: string, layout: Layout, isOnlyPath: boolean): readonly SubmissionSource[] {
+  if (isProgram(folder, layout)) return [];
+  const folders = foldersIn(folder);
+  if (folders.some((name) => layout.programs.includes(name.toLowerCase()))) return [];
   const archives = archivesIn(folder);
-  const holding = folders.filter((name) => isSubmission(join(folder, name), programs, isOnlyPath));
+  const holding = folders.filter((name) => isSubmission(join(folder, name), layout, isOnlyPath));
   if (holding.length + archives.length < (isOnlyPath ? 1 : 2)) return [];
   return [...folders, ...archives].flatMap((name) => {
     const path = join(folder, name);
     const found = submissionAt(path, statSync(path));
-    return found === null ? [] : unwrapArchive(found);
+    return found === null ? [] : unwrapArchive(found, layout);
   });
 }
 
 /** Learning platforms put each archive in a folder named after the student. Keep that name. */
-function unwrapArchive(found: SubmissionSource): SubmissionSource {
-  if (found.isArchive || holdsManifest(found.path)) return found;
+function unwrapArchive(found: SubmissionSource, layout: Layout): SubmissionSource {
+  if (found.isArchive || holdsProgram(found.path, layout)) return found;
   const [only, other] = archivesIn(found.path);
   return only === undefined || other !== undefined
     ? found
@@ -93,30 +105,17 @@ function unwrapArchive(found: SubmissionSource): SubmissionSource {
 }
 
 /** In a submission with several programs, the manifests are one level down. */
-function isSubmission(folder: string, programs: readonly string[], isOnlyPath: boolean): boolean {
+function isSubmission(folder: string, layout: Layout, isOnlyPath: boolean): boolean {
   if (isOnlyPath && archivesIn(folder).length === 1) return true;
-  return programs.length > 0 || isOnlyPath ? holdsManifest(folder) : hasManifest(folder);
+  return layout.programs.length > 0 || isOnlyPath ? holdsProgram(folder, layout) : isProgram(folder, layout);
 }
 
-function holdsManifest(folder: string): boolean {
-  return hasManifest(folder) || namesIn(folder).some((name) => hasManifest(join(folder, name)));
+function holdsProgram(folder: string, layout: Layout): boolean {
+  return isProgram(folder, layout) || namesIn(folder).some((name) => isProgram(join(folder, name), layout));
 }
 
-function archivesIn(folder: string): readonly string[] {
-  return namesIn(folder).filter((name) => archive.test(name));
-}
-
-function foldersOf(folder: string, names: readonly string[]): readonly string[] {
-  return names.filter((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory());
-}
-
-function hasManifest(folder: string): boolean {
-  return namesIn(folder).some((name) => name.toLowerCase() === manifest);
-}
-
-/** Empty for a file or an unreadable folder. */
-function namesIn(folder: string): readonly string[] {
-  return orElse(() => readdirSync(folder).filter((name) => !ignored.test(name)), []);
+function isProgram(folder: string, { markers }: Layout): boolean {
+  return namesIn(folder).some((name) => markers.includes(name.toLowerCase()));
 }
 
 function distinct(found: readonly SubmissionSource[]): readonly SubmissionSource[] {

@@ -3,12 +3,16 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { closest } from '../../../nodes/kernel/options.ts';
+import type { NetworkKind } from '../../contract/config.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import type { Rubric } from '../../contract/grading.ts';
+import type { Omission, Rubric } from '../../contract/grading.ts';
 import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
 import { hashFolder } from './contentHash.ts';
 import type { SubmissionSource } from './discover.ts';
-import { rubricFor } from '../rubrics/select.ts';
+import { defaultRubric } from '../rubrics/select.ts';
+import { withoutWrappers } from './folders.ts';
+import { linkMisspelledFiles } from './misspelledFiles.ts';
+import { programFiles } from './program.ts';
 import { BadArchive, unpack } from './unpack.ts';
 
 export interface PreparedSubmission {
@@ -18,6 +22,8 @@ export interface PreparedSubmission {
   readonly hash: string;
   /** Undefined if no rubric was given and its submission.json is unusable. */
   readonly rubric: Rubric | undefined;
+  /** What a default rubric leaves out for this program. */
+  readonly omitted?: readonly Omission[];
   /** Why it cannot be run. */
   readonly problem?: string;
   /** The best guess at its model, if its submission.json is invalid. */
@@ -28,14 +34,16 @@ export async function prepareSubmission(
   source: SubmissionSource,
   given: Rubric | undefined,
   out: string,
+  network: NetworkKind = 'links',
 ): Promise<PreparedSubmission> {
   const { name } = source;
   let folder = source.path;
   let hash = '';
   try {
-    folder = await folderOf(source, out);
+    folder = await folderOf(source, out, given === undefined ? [] : programFiles(given));
     hash = hashFolder(folder);
-    return { name, folder, hash, rubric: rubricFor(folder, given) };
+    if (given !== undefined) return { name, folder, hash, rubric: given };
+    return { name, folder, hash, ...defaultRubric(withoutWrappers(folder), network) };
   } catch (error) {
     if (!(error instanceof BadArchive || error instanceof UsageError)) throw error;
     const problem = studentMessage(error, source.name, folder);
@@ -52,18 +60,24 @@ export function studentMessage(error: unknown, name: string, folder: string): st
  * An archive is unpacked afresh each time, in case the earlier copy was edited. The folder is named after the
  * submission because that name appears in the commands that reproduce a run.
  */
-async function folderOf({ name, path, isArchive }: SubmissionSource, out: string): Promise<string> {
+async function folderOf(
+  { name, path, isArchive }: SubmissionSource,
+  out: string,
+  files: readonly string[],
+): Promise<string> {
   if (!isArchive) return path;
   const folder = join(out, 'submissions', name, 'files', name);
   if (existsSync(folder)) rmSync(folder, { recursive: true, force: true });
   await unpack(path, folder);
+  linkMisspelledFiles(folder, files);
   return folder;
 }
 
 /** Even an invalid submission.json usually has a recognisable model field. */
 function guessModel(folder: string): Pick<PreparedSubmission, 'model'> {
   try {
-    const [, name = ''] = /\bmodel\W{1,9}([\w-]+)/.exec(readManifest(findManifest(folder))) ?? [];
+    const [, name = ''] =
+      /\bmodel\W{1,9}([\w-]+)/.exec(readManifest(findManifest(withoutWrappers(folder)))) ?? [];
     const names = models.map((model) => model.name);
     const model = names.includes(name) ? name : closest(name, names);
     return model === null ? {} : { model };

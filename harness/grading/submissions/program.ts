@@ -1,52 +1,69 @@
 /** Finds the program within a submission that a rubric item tests. */
-import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Submission } from '../../contract/submission.ts';
-import { rulesFor } from '../trials/plan.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
-import { requireGradable } from '../../targets/submission/trust.ts';
-import type { TrialOptions } from '../trials/trialOptions.ts';
+import { manifestFileName } from '../rubrics/teacherFiles.ts';
+import { programsOf, rulesFor } from '../trials/plan.ts';
+import { foldersIn, namesIn, withoutWrappers } from './folders.ts';
 
-/** Throws UsageError if the program is missing or its submission.json is invalid. */
-export function programOptions(folder: string, rubric: Rubric, item: RubricItem): TrialOptions {
-  const submission = programOf(folder, rubric, item);
-  const rules = overrides(submission, rulesFor(rubric, item));
-  requireGradable({ ...submission, rules });
-  return {
-    submission: submission.folder,
-    ...(Object.keys(rules).length > 0 && { rules: JSON.stringify(rules) }),
-  };
-}
-
-function programOf(folder: string, { programs = {} }: Rubric, { program }: RubricItem): Submission {
-  if (program === undefined) return readSubmission(folder, models);
-  const named = foldersIn(folder).find((name) => name.toLowerCase() === program.toLowerCase());
-  if (named !== undefined) return readSubmission(join(folder, named), models);
-  const wanted = programs[program]?.model ?? program;
-  const candidates = [folder, ...foldersIn(folder).map((name) => join(folder, name))]
+/** `manifests` is the folder with those that the rubric supplies. Throws UsageError if the program is missing or invalid. */
+export function programOf(root: string, rubric: Rubric, item: RubricItem, manifests = ''): Submission {
+  const { program } = item;
+  const rules = rulesFor(rubric, item);
+  const read = (folder: string): Submission =>
+    rules.run === undefined
+      ? readSubmission(withoutWrappers(folder), models)
+      : readSubmission(codeFolder(folder, rules), models, join(manifests, manifestFileName(program)));
+  if (program === undefined) return read(root);
+  const folder = withoutWrappers(root, Object.keys(rubric.programs ?? {}));
+  const folders = foldersIn(folder).map((name) => join(folder, name));
+  const named = folders.find((path) => basename(path).toLowerCase() === program.toLowerCase());
+  if (named !== undefined) return read(named);
+  const wanted = rubric.programs?.[program]?.model ?? program;
+  const found = [folder, ...folders]
     .filter((place) => existsSync(join(place, 'submission.json')))
-    .map((place) => readSubmission(place, models));
-  const found = candidates.find(({ manifest }) => manifest.model === wanted);
-  if (found !== undefined) return found;
+    .find((place) => readSubmission(place, models).manifest.model === wanted);
+  if (found !== undefined) return read(found);
   throw new UsageError(
     `the ${program} program is missing: expected a folder named ${program}, or a submission.json with "model": "${wanted}"`,
   );
 }
 
-function foldersIn(folder: string): readonly string[] {
-  return readdirSync(folder).filter((name) =>
-    statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory(),
-  );
+/** The words of the commands that may be paths within the program's folder. */
+export function pathsIn({ run, build, leader, proxy }: ProgramRules): readonly string[] {
+  return [run, build, leader?.run, proxy?.run]
+    .flatMap((command = []) => command.filter((word, at) => at > 0 || word.includes('/')))
+    .map((word) => word.replace(/^\.\//, ''))
+    .filter((word) => /^[^-./{]/.test(word));
 }
 
-/** The rules that differ from submission.json. Model options and cluster size are passed with each trial. */
-function overrides({ manifest }: Submission, { model, durable, api }: ProgramRules): ProgramRules {
-  return {
-    ...(model !== undefined && model !== manifest.model && { model }),
-    ...(durable !== undefined && durable !== (manifest.durable ?? true) && { durable }),
-    ...(api !== undefined && JSON.stringify(api) !== JSON.stringify(manifest.api) && { api }),
-  };
+/** Build tools read these without being told. */
+const buildFiles: readonly string[] = ['Makefile', 'go.mod', 'Cargo.toml', 'pom.xml', 'build.gradle'];
+
+function filesOf(rules: ProgramRules): readonly string[] {
+  return rules.run === undefined ? [] : [...pathsIn(rules), ...(rules.build === undefined ? [] : buildFiles)];
+}
+
+/** The paths that identify a program's folder if the rubric supplies its manifest. */
+export function programFiles(rubric: Rubric): readonly string[] {
+  return [...programsOf(rubric).values()].flatMap(filesOf);
+}
+
+/** How deep a student may have nested the code. */
+const depthMax = 3;
+
+/** The outermost folder with a file that the commands name. */
+function codeFolder(root: string, rules: ProgramRules): string {
+  const names = filesOf(rules).map((path) => path.split('/', 1)[0]);
+  let level = [root];
+  for (let depth = 0; depth <= depthMax; depth++) {
+    const found = level.find((folder) => namesIn(folder).some((name) => names.includes(name)));
+    if (found !== undefined) return found;
+    level = level.flatMap((folder) => foldersIn(folder).map((name) => join(folder, name)));
+  }
+  return withoutWrappers(root);
 }

@@ -1,10 +1,11 @@
 /** Unpacks an untrusted archive, with size limits and without writing outside the target folder. */
+import { isUtf8 } from 'node:buffer';
 import { createWriteStream, existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { extract } from 'tar';
-import { openPromise, type Entry, type ZipFile } from 'yauzl';
+import { getFileNameLowLevel, openPromise, validateFileName, type Entry, type ZipFile } from 'yauzl';
 import { messageOf } from '../../contract/exit.ts';
 import { holds } from '../../runtime/sandbox/toolFolders.ts';
 
@@ -69,10 +70,34 @@ async function unpackTar(archive: string, into: string): Promise<readonly Link[]
   return links;
 }
 
+const zipOptions = { lazyEntries: true, decodeStrings: false };
+const utf8Flag = 0x800;
+
+/** macOS writes UTF-8 without setting the flag for it, and decomposes accents, which source code does not. */
+function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
+  const flags = generalPurposeBitFlag | (isUtf8(fileNameRaw) ? utf8Flag : 0);
+  const name = getFileNameLowLevel(flags, fileNameRaw, extraFields, false).normalize('NFC');
+  const problem = validateFileName(name);
+  if (problem !== null) throw new Error(problem);
+  return name;
+}
+
+/** The paths in a zip file, without unpacking it. */
+export async function pathsInZip(archive: string): Promise<readonly string[]> {
+  const paths: string[] = [];
+  const zip = await openPromise(archive, zipOptions);
+  try {
+    for await (const entry of zip.eachEntry()) paths.push(nameOf(entry));
+  } finally {
+    zip.close();
+  }
+  return paths;
+}
+
 async function unpackZip(archive: string, into: string): Promise<readonly Link[]> {
   const limits = new Limits();
   const links: Link[] = [];
-  const zip = await openPromise(archive, { lazyEntries: true });
+  const zip = await openPromise(archive, zipOptions);
   try {
     for await (const entry of zip.eachEntry()) {
       limits.add(entry.uncompressedSize);
@@ -100,14 +125,15 @@ function kindOf(entry: Entry): number {
 /** A zip stores the target of a link as its content. */
 async function linkIn(zip: ZipFile, entry: Entry): Promise<Link> {
   if (entry.uncompressedSize > linkBytesMax)
-    throw new BadArchive(`${entry.fileName} is not a valid symbolic link`);
-  return { path: entry.fileName, target: await text(await zip.openReadStreamPromise(entry)) };
+    throw new BadArchive(`${nameOf(entry)} is not a valid symbolic link`);
+  return { path: nameOf(entry), target: await text(await zip.openReadStreamPromise(entry)) };
 }
 
-/** yauzl has already rejected names outside the folder, and enforces the declared size. */
+/** `nameOf` rejects names outside the folder, and yauzl enforces the declared size. */
 async function unpackEntry(zip: ZipFile, entry: Entry, into: string): Promise<void> {
-  const path = join(into, entry.fileName);
-  if (entry.fileName.endsWith('/')) return void mkdirSync(path, { recursive: true });
+  const name = nameOf(entry);
+  const path = join(into, name);
+  if (name.endsWith('/')) return void mkdirSync(path, { recursive: true });
   if (![0, kinds.file].includes(kindOf(entry))) return;
   mkdirSync(dirname(path), { recursive: true });
   const content = await zip.openReadStreamPromise(entry);

@@ -13,10 +13,13 @@ interface Entry {
   readonly trial: Trial;
 }
 
+/** Raise this when claims or checks change within a release, so that stored trials run again. */
+const revision = 2;
+
 /** Hashes everything that determines an outcome: the release of the checkers, the program and the flags. */
 export function trialKey(release: string, words: readonly string[]): string {
   return createHash('sha256')
-    .update(JSON.stringify([release, words]))
+    .update(JSON.stringify([release, revision, words]))
     .digest('hex');
 }
 
@@ -37,7 +40,7 @@ export class Journal {
   /** The stored trial, or undefined if it must be run. */
   lookUp(key: string): Trial | undefined {
     const trial = this.known.get(key);
-    if (trial === undefined || isInconclusive(trial)) return undefined;
+    if (trial === undefined || isInconclusive(trial) || mayBeEnvironment(trial)) return undefined;
     const isFinal = trial.outcome === 'held' || (trial.outcome === 'violated' && !trial.isLate);
     return this.rerunFailed && !isFinal ? undefined : trial;
   }
@@ -64,6 +67,11 @@ export class Journal {
 
 function isInconclusive({ outcome }: Trial): boolean {
   return outcome === 'disturbed' || outcome === 'undecided';
+}
+
+/** A build or a start also fails if the grading machine lacks a package, which may have been installed since. */
+function mayBeEnvironment({ problem }: Trial): boolean {
+  return problem?.kind === 'build' || problem?.kind === 'start';
 }
 
 /** The trial of a partial or unreadable line runs again. */

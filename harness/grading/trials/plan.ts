@@ -1,6 +1,7 @@
 /** Turns rubric items into trials. A trial is one test run; with the program, its options determine the outcome. */
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
+import { directedTestNamed } from '../../directed/index.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
 export interface PlannedTrial {
@@ -20,33 +21,57 @@ const overheadSeconds = 6;
 /** Typical time for a directed test, overhead included. */
 const directedSeconds = 5;
 
+/** The other fields of a rubric override the manifest. */
+const scoringFields: readonly string[] = [
+  'version',
+  'title',
+  'programs',
+  'seeds',
+  'items',
+] satisfies (keyof Rubric)[];
+
 export function seedsOf({ seeds }: Rubric): readonly number[] {
   const given = [...new Set([...(seeds?.public ?? []), ...(seeds?.hidden ?? [])])];
   return given.length > 0 ? given : defaultSeeds;
 }
 
 /** The rubric's rules, overridden by those of the item's program. */
-export function rulesFor(rubric: Rubric, { program }: RubricItem): ProgramRules {
+export function rulesFor(rubric: Rubric, { program }: Pick<RubricItem, 'program'>): ProgramRules {
+  const common: ProgramRules = Object.fromEntries(
+    Object.entries(rubric).filter(([name]) => !scoringFields.includes(name)),
+  );
   const own = program === undefined ? {} : (rubric.programs?.[program] ?? {});
-  return { ...rubric, ...own, options: { ...rubric.options, ...own.options } };
+  return { ...common, ...own, options: { ...common.options, ...own.options } };
+}
+
+/** The rules of each program that some item tests. A submission's only program has no name. */
+export function programsOf(rubric: Rubric): ReadonlyMap<string | undefined, ProgramRules> {
+  return new Map(rubric.items.map((item) => [item.program, rulesFor(rubric, item)]));
 }
 
 /** Directed tests come first, because they are quick and point to a specific bug. */
 export function trialsOf(rubric: Rubric, item: RubricItem): readonly PlannedTrial[] {
   const { nodes, options } = rulesFor(rubric, item);
+  const chosen = { ...options, ...item.options };
   const common: TrialOptions = {
     ...(nodes !== undefined && { nodes }),
-    set: optionPairs({ ...options, ...item.options }),
+    set: optionPairs(chosen),
     ...(item.guarantee !== undefined && { guarantee: item.guarantee }),
   };
   const [seed = 1] = seedsOf(rubric);
   const directed = (item.tests ?? []).map((test) => ({
     name: test,
-    options: { test, seed, ...common },
+    options: { test, seed, ...common, set: optionPairs(unlessSetBy(test, chosen)) },
     hasFaults: false,
     seconds: directedSeconds,
   }));
   return [...directed, ...randomTrials(rubric, item, common)];
+}
+
+/** A directed test cannot run with other values for the options that it sets. */
+function unlessSetBy(test: string, options: OptionValues): OptionValues {
+  const own = directedTestNamed(test)?.options ?? {};
+  return Object.fromEntries(Object.entries(options).filter(([name]) => !Object.hasOwn(own, name)));
 }
 
 function randomTrials(rubric: Rubric, { random }: RubricItem, common: TrialOptions): PlannedTrial[] {

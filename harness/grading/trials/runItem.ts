@@ -1,6 +1,7 @@
 /** Runs the trials of one item. Skips trials that are in the journal or can no longer change the score. */
 import { release } from '../../build/release.ts';
 import type { ItemGrade, RubricItem, Trial, TrialOutcome } from '../../contract/grading.ts';
+import { directedTestNamed } from '../../directed/index.ts';
 import { gradeOfItem, isDecided } from '../scoring/itemGrade.ts';
 import { trialKey, type Journal } from './journal.ts';
 import type { PlannedTrial } from './plan.ts';
@@ -31,7 +32,8 @@ export async function runItem(
   const trials: Trial[] = [];
   for (const next of planned) {
     if (isDecided(item, trials, planned.length)) break;
-    const key = trialKey(release(), [...identity, ...flagsOf(next.options)]);
+    const steps = JSON.stringify(directedTestNamed(next.options.test ?? '') ?? null);
+    const key = trialKey(release(), [...identity, ...flagsOf(next.options), steps]);
     const stored = journal.lookUp(key);
     const trial = stored ?? (await shortcut?.(next)) ?? (await runWithRetry(next, context));
     if (trial === undefined) return undefined;

@@ -32,6 +32,10 @@ export interface TrialContext {
   /** The first trial leaves its build here, and later ones reuse it. */
   readonly buildCache?: string;
   readonly timeoutMs?: number;
+  /** Aborts when the whole grading must end. */
+  readonly deadline?: AbortSignal | undefined;
+  /** What differs from `program` in the command that the student runs. */
+  readonly studentOptions?: TrialOptions;
 }
 
 /** A build may take ten minutes; every other phase has a shorter timeout of its own. */
@@ -54,7 +58,7 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
   const head = { name: trial.name, seconds: secondsSince(startedMs) };
   if ('outcome' in result) {
     const command = `npm run jepsen -- ${shellCommand(flagsOf(options))}`;
-    return { ...head, ...result, repeat: studentCommand(command, options) };
+    return { ...head, ...result, repeat: studentCommand(command, context) };
   }
   const { folder, ...results } = result;
   // Empty if nothing was recorded.
@@ -76,7 +80,7 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
     ...(results.problem && {
       problem: { ...results.problem, explanation: relativePaths(results.problem.explanation) },
     }),
-    repeat: studentCommand(results.repro, options),
+    repeat: studentCommand(results.repro, context),
     ...(outcome !== 'held' && { evidence: relative(context.out, folder) }),
   };
 }
@@ -84,17 +88,22 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
 /** A run without a result failed in the harness, which is not the student's fault. */
 type Failure = Pick<Trial, 'outcome' | 'why'>;
 
+const pastDeadline: Failure = {
+  outcome: 'disturbed',
+  why: { en: 'grading reached its deadline', es: 'la evaluación alcanzó su tiempo límite' },
+};
+
 /** Returns undefined if the run was interrupted, since a partial run says nothing reliable. */
 async function execute(
   options: TrialOptions,
-  { runs, signal, buildCache, timeoutMs = defaultTimeoutMs }: TrialContext,
+  { runs, signal, buildCache, timeoutMs = defaultTimeoutMs, deadline }: TrialContext,
 ): Promise<RunResult | Failure | undefined> {
   const timeout = AbortSignal.timeout(timeoutMs);
   let checked: Checked | undefined;
   let error: unknown;
   try {
     await runInWorker(settingsOf({ ...options, out: runs }), {
-      signal: AbortSignal.any(signal === undefined ? [timeout] : [timeout, signal]),
+      signal: AbortSignal.any([timeout, signal, deadline].filter((each) => each !== undefined)),
       killAfterMs,
       // The student runs the repeat command, so it must not depend on how the grader started Ordeal.
       launcher: '',
@@ -107,6 +116,7 @@ async function execute(
     error = thrown;
   }
   if (timeout.aborted) return { outcome: 'disturbed', why: 'the run timed out' };
+  if (deadline?.aborted === true) return pastDeadline;
   // A batch scheduler signals the worker directly, possibly before it signals this process.
   if (checked?.interrupted === true || error instanceof Interrupted) return undefined;
   // A violation counts even if the run could not be stored. A pass does not: a full disk ends the run early.
@@ -128,12 +138,18 @@ function explanations(history: readonly Op[], results: Results): Partial<Pick<Tr
 }
 
 /** Students have the submission in a folder of the same name, and need no sandbox for their own code. */
-function studentCommand(command: string, { submission }: TrialOptions): string {
-  const local =
-    submission === undefined
-      ? command
-      : command.replace(shellQuote(submission), () => shellQuote(basename(submission)));
-  return local.replace(/ --(network netns|sandbox)\b/g, '');
+function studentCommand(command: string, { program, studentOptions }: TrialContext): string {
+  const own = { submission: basename(program.submission ?? ''), ...studentOptions };
+  let local = command.replace(
+    own.network === 'netns' ? / --sandbox\b/g : / --(network netns|sandbox)\b/g,
+    '',
+  );
+  for (const flag of ['submission', 'manifest', 'rules'] as const) {
+    const [from, to] = [program[flag], own[flag]];
+    if (from !== undefined && to !== undefined)
+      local = local.replace(`--${flag} ${shellQuote(from)}`, () => `--${flag} ${shellQuote(to)}`);
+  }
+  return local;
 }
 
 /** To tenths. */

@@ -1,4 +1,5 @@
 /** The test options that grading sets, and their spelling as `jepsen` flags. */
+import type { NetworkKind } from '../../contract/config.ts';
 import { flagWords } from '../../contract/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 
@@ -7,6 +8,7 @@ export type TrialOptions = Pick<RunSettings, (typeof flags)[number]>;
 /** Journal keys hash these flags. Changing their spelling or order invalidates every stored journal. */
 const flags = [
   'submission',
+  'manifest',
   'rules',
   'model',
   'bug',
@@ -25,6 +27,10 @@ const flags = [
 
 export function flagsOf(options: TrialOptions): readonly string[] {
   return flagWords(options, flags);
+}
+
+export function networkOf({ network }: TrialOptions): NetworkKind {
+  return network === 'netns' ? 'netns' : 'links';
 }
 
 /** The trial's options override the program's. */

@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { rubricFor, loadRubric } from '../../../../harness/grading/rubrics/select.ts';
-import type { Rubric } from '../../../../harness/contract/grading.ts';
+import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { runCommand } from '../../../command.ts';
 
 describe('a hand-out', () => {
@@ -51,8 +50,7 @@ describe('a hand-out', () => {
     const { code, stderr } = await runCommand(['grade', 'init', '--out', out]);
     assert.equal(code, 0, stderr);
     const handedOut = loadRubric(join(out, 'rubric.yaml'));
-    const testsOf = ({ items }: Rubric): readonly unknown[] => items.map(({ id, tests }) => [id, tests]);
-    assert.deepEqual(testsOf(handedOut), testsOf(rubricFor(out, undefined)));
+    assert.deepEqual(handedOut, loadRubric('quorum'));
     // Majorities are right, and acknowledge a write while one node of three is away.
     assert(!JSON.stringify(handedOut).includes('read-one-write-all'));
   });

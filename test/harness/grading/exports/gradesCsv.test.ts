@@ -14,10 +14,10 @@ const bo = submissionGrade('Bo Lee_4711_assignsubmission_file_', [
   itemGrade('writes', 10),
 ]);
 
-function graded(roster: string, language = 'en'): string {
+function graded(roster: string, language = 'en', column?: string): string {
   const read = readRoster(roster, 'roster.csv');
   const matched = matchRoster(read, [ana.name, bo.name]);
-  return gradesCsv([ana, bo], language, { roster: read, matched });
+  return gradesCsv([ana, bo], language, { roster: read, matched, column });
 }
 
 describe('grades for a spreadsheet', () => {
@@ -70,6 +70,71 @@ describe('grades for a spreadsheet', () => {
       '\ufeffIdentifier,Full name,Email address,Grade,Maximum Grade,Feedback comments\r\n' +
         'Participant 4711,Bo Lee,bo@example.org,"10,00","10,00",\r\n' +
         'Participant 4712,Ana García,ana@example.org,"7,50","10,00",reads: 5 de 10. n3 respondió 39; n1 ya había confirmado 40\r\n',
+    );
+  });
+});
+
+describe('a Canvas gradebook', () => {
+  const lines = [
+    'Student,ID,Section,Quiz (7),Lab (8),Current Score',
+    ',,,Manual Posting,,',
+    '    Points Possible,,,5.00,10.00,(read only)',
+    '"García, Ana",501,S1,4.00,,80',
+    '"Ruiz, Eva",502,S1,,3.00,30',
+  ];
+  const text = lines.join('\n');
+
+  it('gets the grade in the chosen assignment, on its scale, and nothing else changes', () => {
+    const expected = lines.with(3, '"García, Ana",501,S1,4.00,7.50,80');
+    assert.equal(graded(text, 'en', 'lab'), `\ufeff${expected.join('\r\n')}\r\n`);
+    assert.throws(
+      () => graded(text),
+      /several assignments. Choose one with --column: Quiz \(7\); Lab \(8\)$/,
+    );
+  });
+
+  it('is matched by user id, never by file id, and its special rows are not students', () => {
+    const names = ['garciaana_LATE_501_502_lab', 'nobody_999_502_lab'];
+    const { unmatched, missing } = matchRoster(readRoster(text, 'r'), names);
+    assert.deepEqual([unmatched, missing], [['nobody_999_502_lab'], ['Ruiz, Eva']]);
+  });
+});
+
+describe('a Moodle worksheet', () => {
+  const matches = (text: string, names: readonly string[]): readonly (string | undefined)[] => {
+    const roster = readRoster(text, 'r');
+    const { submissionOf } = matchRoster(roster, names);
+    return roster.rows.map((row) => submissionOf.get(row));
+  };
+  const upload = (prefix: string): string => `${prefix}_assignsubmission_file_`;
+
+  it('is matched by participant number under anonymous marking, or if names have the same words', () => {
+    const anonymous = ['Participant_7', 'Participant_101'].map(upload);
+    assert.deepEqual(matches('Identifier,Grade\nParticipant 7,\nParticipant 101,\n', anonymous), anonymous);
+    const similar = [upload('Ana García López_1'), 'Ana López García_2'];
+    const text = 'Identifier,Full name\nParticipant 1,Ana García López\nParticipant 2,Ana López García\n';
+    assert.deepEqual(matches(text, similar), similar);
+  });
+
+  it("gives a group's grade to its members, not to the participant with the group's number", () => {
+    const text =
+      'Identifier,Full name,Group\nParticipant 1,Ana,Red\nParticipant 2,Bo,Red\nParticipant 3,Eva,Blue\n';
+    assert.deepEqual(matches(text, [upload('Red_3')]), [upload('Red_3'), upload('Red_3'), undefined]);
+  });
+
+  it("keeps the teacher's entries where there is no definite grade, and quotes a program as text", () => {
+    const open = submissionGrade('Ana', [itemGrade('reads', 0, { status: 'withheld', why: '<b>' })]);
+    const text =
+      'Identifier,Full name,Grade,Feedback comments\nParticipant 1,Ana,6,\nParticipant 2,Bo,9,Extension\n';
+    const roster = readRoster(text, 'r');
+    assert.deepEqual(
+      gradesCsv([open], 'en', { roster, matched: matchRoster(roster, ['Ana']) })
+        .split('\r\n')
+        .slice(1, 3),
+      [
+        'Participant 1,Ana,6,reads: 10 points withheld for manual review. &lt;b>',
+        'Participant 2,Bo,9,Extension',
+      ],
     );
   });
 });

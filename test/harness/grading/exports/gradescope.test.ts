@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { parse } from 'yaml';
+import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
+import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { autograder } from '../../../../harness/grading/exports/autograder.ts';
 import { gradescopeResults } from '../../../../harness/grading/exports/gradescope.ts';
 import { itemGrade, submissionGrade } from './grades.ts';
@@ -30,6 +33,24 @@ describe('results for Gradescope', () => {
         ['passed', 'after_due_date'],
       ],
     );
+  });
+
+  it('do not show a withheld item as failed', () => {
+    const grade = submissionGrade('ana', [itemGrade('clocks', 0, { status: 'withheld' })]);
+    const { output, tests } = gradescopeResults(grade, 'en') as { output: string; tests: object[] };
+    assert.match(output, /provisional/);
+    assert.deepEqual(
+      tests.flatMap(Object.keys).filter((name) => ['score', 'status'].includes(name)),
+      [],
+    );
+  });
+
+  it('come from the same rubric as a local grading, with no run dropped', () => {
+    for (const name of Object.keys(rubrics)) {
+      const files = autograder({ rubric: loadRubric(name), language: 'en' });
+      assert.deepEqual(parse(files['rubric.yaml'] ?? ''), loadRubric(name));
+      assert.doesNotMatch(files['run_autograder'] ?? '', /--budget/);
+    }
   });
 
   it('are there also where the grader fails', () => {

@@ -1,10 +1,17 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
 import { connect } from 'node:net';
+import { join } from 'node:path';
 import type { Rubric } from '../../../../harness/contract/grading.ts';
 import { handoutFiles } from '../../../../harness/grading/handout/handout.ts';
+import { writeHandout } from '../../../../harness/grading/handout/writeHandout.ts';
+import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
+import { readSubmission } from '../../../../harness/targets/submission/manifest.ts';
+import { models } from '../../../../nodes/index.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
 import { eventually } from '../../../eventually.ts';
 
 describe('the files of a hand-out', () => {
@@ -20,6 +27,30 @@ describe('the files of a hand-out', () => {
     const files = handoutFiles({ rubric, model: 'quorum', template: 'node', language: 'en' });
     assert.match(files['README.md'] ?? '', /Visible item/);
     assert.doesNotMatch(Object.values(files).join('\n'), /Secret item|stale-read|987654/);
+  });
+});
+
+describe('a hand-out for a rubric with an adapter', () => {
+  const folder = temporaryFolder();
+  const rubric = { title: 'Lab', model: 'raft', run: ['node', 'server.mjs'], client: 'adapter.ts' };
+  const items = [{ id: 'a', title: 'A', points: 1, tests: ['write-and-read'] }];
+
+  it("has the teacher's manifest, the adapter and what it imports, and no starter node", () => {
+    writeFiles(folder(), {
+      'rubric.json': JSON.stringify({ ...rubric, items }),
+      'adapter.ts': "import { connect } from 'node:net';\nimport { send } from './lib/wire.js';",
+      'lib/wire.ts': '',
+      'solution.ts': '',
+    });
+    const out = writeHandout({
+      rubric: join(folder(), 'rubric.json'),
+      template: 'node',
+      language: 'en',
+      out: join(folder(), 'out'),
+    });
+    const expected = ['README.md', 'adapter.ts', 'lib', 'lib/wire.ts', 'rubric.yaml', 'submission.json'];
+    assert.deepEqual(readdirSync(out, { recursive: true, encoding: 'utf8' }).sort(), expected);
+    assert.equal(readSubmission(out, models).manifest.client, 'adapter.ts');
   });
 });
 

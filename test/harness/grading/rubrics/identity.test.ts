@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Rubric, RubricItem } from '../../../../harness/contract/grading.ts';
 import { readGradebook } from '../../../../harness/grading/exports/gradeFolder.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
-import { rubricFor } from '../../../../harness/grading/rubrics/select.ts';
+import { defaultRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { rubricHash, upgradeHash } from '../../../../harness/grading/rubrics/identity.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -72,7 +72,7 @@ describe('a gradebook whose rubric hash includes the wording', () => {
 
   it('is recognised for a built-in rubric with the same tests, whose titles have changed since', () => {
     const old = readGradebook(join(released, 'builtin'))?.submissions[0] ?? assert.fail();
-    const current = rubricFor(submissions[0] ?? '', undefined);
+    const current = defaultRubric(submissions[0] ?? '', 'links').rubric;
     const items = current.items.map((item) => ({
       ...item,
       ...(item.tests && { tests: item.tests.filter((test) => !test.includes('-during-')) }),

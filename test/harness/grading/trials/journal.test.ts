@@ -28,6 +28,19 @@ describe('the journal of a grading', () => {
     second.close();
   });
 
+  it('never reuses a failed build or start, which a missing package may have caused', () => {
+    const kinds = ['build', 'start', 'api'] as const;
+    const first = new Journal(file);
+    for (const kind of kinds) keep(first, kind, 'broken', { problem: { kind, explanation: '' } });
+    first.close();
+    const second = new Journal(file);
+    assert.deepEqual(
+      kinds.map((kind) => second.lookUp(kind)?.outcome),
+      [undefined, undefined, 'broken'],
+    );
+    second.close();
+  });
+
   it('tries again what did not hold, but no violation that was proven', () => {
     const first = new Journal(file);
     keep(first, 'e', 'broken');

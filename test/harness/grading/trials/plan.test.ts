@@ -10,7 +10,7 @@ const rubric: Rubric = {
   options: { r: 2 },
   seeds: { public: [7, 8], hidden: [8, 9] },
   items: [
-    { id: 'one', title: 'One', points: 1, tests: ['stale-read'], options: { w: 2 } },
+    { id: 'one', title: 'One', points: 1, tests: ['stale-read'], options: { w: 2, handoff: 'on' } },
     { id: 'two', title: 'Two', points: 1, random: { runs: 3, seconds: 5, faults: [] }, guarantee: 'regular' },
     { id: 'three', title: 'Three', points: 1, random: { runs: 2, seconds: 5 } },
   ],
@@ -19,15 +19,14 @@ const [one, two] = rubric.items.map((item) => trialsOf(rubric, item));
 
 describe('the trials of a rubric', () => {
   it('are runs that anybody can repeat', () => {
+    // The test sets r and w itself, and would reject other values.
     assert.deepEqual(flagsOf(one?.[0]?.options ?? {}), [
       '--test',
       'stale-read',
       '--seed',
       '7',
       '--set',
-      'r=2',
-      '--set',
-      'w=2',
+      'handoff=on',
     ]);
     assert.deepEqual(flagsOf(two?.[2]?.options ?? {}), [
       ...['--seed', '9', '--time-limit', '5', '--faults', 'none', '--set', 'r=2'],

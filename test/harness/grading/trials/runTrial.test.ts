@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runTrial } from '../../../../harness/grading/trials/runTrial.ts';
+import type { TrialOptions } from '../../../../harness/grading/trials/trialOptions.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('a trial', () => {
@@ -17,6 +18,28 @@ describe('a trial', () => {
     });
     assert.deepEqual([done?.name, done?.outcome], ['seed 1', 'disturbed']);
     assert.ok(readdirSync(out).length <= 1);
+  });
+
+  it('is not started after the deadline, and does not count against the program', async () => {
+    const out = folder();
+    const done = await runTrial(trial, {
+      program: { model: 'eventual' },
+      out,
+      runs: out,
+      deadline: AbortSignal.abort(),
+    });
+    assert.equal(done?.outcome, 'disturbed');
+    assert.deepEqual(readdirSync(out), []);
+  });
+
+  it('keeps the namespaces in its repeat command only if the student needs them', async () => {
+    const out = folder();
+    const program = { submission: join(out, 'ana'), network: 'netns', sandbox: true };
+    const repeat = async (studentOptions: TrialOptions): Promise<string | undefined> =>
+      (await runTrial(trial, { program, studentOptions, out, runs: out, deadline: AbortSignal.abort() }))
+        ?.repeat;
+    assert.equal(await repeat({}), 'npm run jepsen -- --submission ana --time-limit 600');
+    assert.match((await repeat({ network: 'netns' })) ?? '', /--submission ana --network netns --time-limit/);
   });
 
   it('that cannot start has a repeat command in which a shell expands nothing', async () => {

@@ -1,0 +1,116 @@
+/** The README of a hand-out, in English and Spanish. */
+import { textIn, type Rubric } from '../../contract/grading.ts';
+
+interface ReadmeSpec {
+  readonly rubric: Rubric;
+  readonly model: string;
+  readonly starter: { readonly name: string; readonly program: string } | undefined;
+  readonly language: string;
+}
+
+const english = {
+  starter: (
+    file: string,
+  ) => `\`${file}\` is one node of a cluster. It serves requests, but does not replicate anything yet. Your task is to make the nodes work
+together as one system.`,
+  ownManifest: 'You may use any language: `submission.json` tells Ordeal how to start a node.',
+  fixedManifest:
+    '`submission.json` shows how your program is started. Hand in only your code: grading uses this file, not your copy.',
+  adapter: (file: string) =>
+    `\`${file}\` shows the requests that your program must serve. Grading uses this file, not your copy.`,
+  routes: ['Request', 'Response'],
+  failures:
+    'A node that cannot complete a request responds with 503, which means that a write may or may not take effect.',
+  leaders: `A follower may forward a request to the leader, or reject it with 421 and \`{"leader": "n2"}\`, which promises that it had no
+effect. \`GET /leader\` is optional: with \`{"leader": 2, "term": 5}\`, or a null leader during an election, tests can aim faults at the leader.`,
+  faults: `The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
+nodes. A killed node restarts in the same folder, so its files survive.`,
+  test: 'Test your node',
+  steps: [
+    'run a single node',
+    'once; your instructor provides this file',
+    'test a cluster under faults',
+    'compute your score',
+  ],
+  sandbox:
+    'If `grade` reports that the sandbox is unavailable, add `--unsafe-no-sandbox`. Your program then runs with your own permissions.',
+  rubric: 'Rubric',
+  items: ['Item', 'Points'],
+};
+
+const spanish: typeof english = {
+  starter: (
+    file,
+  ) => `\`${file}\` es un nodo de un clúster. Atiende solicitudes, pero todavía no replica nada. Tu tarea es lograr que los nodos funcionen
+como un solo sistema.`,
+  ownManifest: 'Puedes usar cualquier lenguaje: `submission.json` le indica a Ordeal cómo iniciar un nodo.',
+  fixedManifest:
+    '`submission.json` muestra cómo se inicia tu programa. Entrega solo tu código: la evaluación usa este archivo, no tu copia.',
+  adapter: (file) =>
+    `\`${file}\` muestra las solicitudes que debe atender tu programa. La evaluación usa este archivo, no tu copia.`,
+  routes: ['Solicitud', 'Respuesta'],
+  failures:
+    'Un nodo que no puede completar una solicitud responde con 503, que significa que una escritura puede tener efecto o no.',
+  leaders: `Un seguidor puede reenviar una solicitud al líder, o rechazarla con 421 y \`{"leader": "n2"}\`, que promete que no tuvo efecto.
+\`GET /leader\` es opcional: con \`{"leader": 2, "term": 5}\`, o un líder nulo durante una elección, las pruebas pueden dirigir los fallos al líder.`,
+  faults: `Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
+caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus archivos.`,
+  test: 'Prueba tu nodo',
+  steps: [
+    'ejecutar un solo nodo',
+    'una vez; tu docente proporciona este archivo',
+    'probar un clúster con fallos',
+    'calcular tu nota',
+  ],
+  sandbox:
+    'Si `grade` indica que el aislamiento (sandbox) no está disponible, añade `--unsafe-no-sandbox`. Tu programa se ejecutará con tus permisos.',
+  rubric: 'Rúbrica',
+  items: ['Criterio', 'Puntos'],
+};
+
+export function readme({ rubric, model, starter, language }: ReadmeSpec): string {
+  const words = language === 'es' ? spanish : english;
+  const hasLeader = ['raft', 'leader-follower'].includes(model);
+  const commands = [
+    starter && `${starter.program} ${starter.name} --id 1 --port 5001 --peers 5002,5003`,
+    'npm install /path/to/ordeal.tgz',
+    'npx ordeal jepsen --submission .',
+    `npx ordeal grade . --rubric rubric.yaml${language === 'es' ? ' --language es' : ''}`,
+  ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(54)} # ${words.steps[at]}`]));
+  const paragraphs = [
+    `# ${textIn(rubric.title, language)}`,
+    starter && words.starter(starter.name),
+    rubric.run === undefined ? words.ownManifest : words.fixedManifest,
+    rubric.client && words.adapter(rubric.client),
+    ...(starter
+      ? [table(words.routes, routesOf(model, hasLeader)), words.failures, hasLeader && words.leaders]
+      : []),
+    words.faults,
+    `## ${words.test}`,
+    ['```sh', ...commands, '```'].join('\n'),
+    words.sandbox,
+    `## ${words.rubric}`,
+    table(
+      words.items,
+      rubric.items.map(({ title, points }) => [textIn(title, language), String(points)]),
+    ),
+  ];
+  return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
+}
+
+function routesOf(model: string, hasLeader: boolean): readonly (readonly string[])[] {
+  if (model === 'crdt')
+    return [
+      ['`GET /value`', '200 {"value": 5}'],
+      ['`POST /increment {"amount": 5}`', '200'],
+    ];
+  return [
+    ['`GET /get/KEY`', '200 {"value": 1}, 404'],
+    ['`POST /put {"key": "k", "value": 1}`', '200'],
+    ...(hasLeader ? [['`POST /cas {"key": "k", "from": 1, "to": 2}`', '200, 409']] : []),
+  ];
+}
+
+function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}

@@ -1,0 +1,66 @@
+/** Removes the directed tests of an item that do not apply to a program, and says why. */
+import type { Omission, RubricItem, Text } from '../../contract/grading.ts';
+import { directedTestNamed, type DirectedTest } from '../../directed/index.ts';
+import type { Mismatch } from '../../directed/suited.ts';
+
+export interface FilteredItem {
+  readonly item: RubricItem;
+  /** No trial is left. */
+  readonly isEmpty: boolean;
+  readonly omission: Omission;
+}
+
+export function filterTests(
+  item: RubricItem,
+  mismatchOf: (test: DirectedTest) => Mismatch | undefined,
+): FilteredItem {
+  const { tests = [], ...withoutTests } = item;
+  const { id, title, random } = item;
+  const omitted = tests.flatMap((name) => {
+    const test = directedTestNamed(name);
+    const mismatch = test && mismatchOf(test);
+    return mismatch === undefined ? [] : [{ name, why: explain(mismatch) }];
+  });
+  const kept = tests.filter((test) => !omitted.some(({ name }) => name === test));
+  return {
+    item: kept.length === 0 ? withoutTests : { ...item, tests: kept },
+    isEmpty: kept.length === 0 && random === undefined,
+    omission: { id, title, tests: omitted },
+  };
+}
+
+function explain(mismatch: Mismatch): Text {
+  switch (mismatch.kind) {
+    case 'model':
+      return { en: 'is for another model', es: 'es para otro modelo' };
+    case 'deduplication':
+      return { en: 'needs "deduplicates": true', es: 'necesita "deduplicates": true' };
+    case 'operation':
+      return {
+        en: `needs the ${mismatch.name} operation, which the program does not declare`,
+        es: `necesita la operación ${mismatch.name}, que el programa no declara`,
+      };
+    case 'guarantee':
+      return {
+        en: `checks ${mismatch.name}, which the program does not claim`,
+        es: `comprueba ${mismatch.name}, que el programa no garantiza`,
+      };
+    case 'fault':
+      return mismatch.name === 'kill'
+        ? {
+            en: 'kills nodes, but the program is not durable',
+            es: 'mata nodos, pero el programa no es persistente',
+          }
+        : {
+            en: `needs the ${mismatch.name} fault, which does not apply to this program`,
+            es: `necesita el fallo ${mismatch.name}, que no se aplica a este programa`,
+          };
+    case 'option':
+      return {
+        en: `needs the option ${mismatch.name}=${mismatch.value}`,
+        es: `necesita la opción ${mismatch.name}=${mismatch.value}`,
+      };
+    case 'nodes':
+      return { en: `needs ${mismatch.count} nodes`, es: `necesita ${mismatch.count} nodos` };
+  }
+}

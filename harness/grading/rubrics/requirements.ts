@@ -1,0 +1,97 @@
+/**
+ * What a teacher's rubric requires of every program, whatever its submission.json declares. The requirement is the claim of the
+ * model with the rubric's options. A program may claim more, and may choose its data type, but it cannot claim less.
+ */
+import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import type { ProgramRules, RubricItem } from '../../contract/grading.ts';
+import { orElse } from '../../contract/orElse.ts';
+import type { ActionKind } from '../../contract/action.ts';
+import type { Manifest } from '../../contract/submission.ts';
+import { nodesUsual, repeats } from '../../directed/directedTest.ts';
+import { directedTestNamed } from '../../directed/index.ts';
+import { mismatches, type Mismatch, type Suited } from '../../directed/suited.ts';
+import { faultsDefault, survivedBy } from '../../faults/index.ts';
+import { implies } from '../../verdict/levels.ts';
+import { declaredProgram } from './adapt.ts';
+import { filterTests, type FilteredItem } from './omissions.ts';
+
+/** The fields of the manifest as the item needs them. `rules.options` include the item's. */
+export function requiredFields(declared: Manifest, rules: ProgramRules, item: RubricItem): Partial<Manifest> {
+  const { options = {}, nodes, ...stated } = rules;
+  const retries = item.tests?.some((name) => repeats(directedTestNamed(name) ?? { steps: [] })) === true;
+  const isTooSmall =
+    nodes === undefined && item.random !== undefined && (declared.nodes ?? nodesUsual) < nodesUsual;
+  const fields = {
+    ...(declared.durable === false && { durable: true }),
+    ...(retries && { deduplicates: true }),
+    ...(isTooSmall && { nodes: nodesUsual }),
+    ...stated,
+  };
+  const manifest = { ...declared, ...fields, ...(nodes !== undefined && { nodes }) };
+  return { ...fields, ...(declared.options && { options: allowedOptions(manifest, options) }) };
+}
+
+/** The manifest's options, without those that weaken the claim. */
+function allowedOptions(manifest: Manifest, fixed: OptionValues): OptionValues {
+  const { options: declared = {} } = manifest;
+  // Undefined for options that contradict each other.
+  const claimWith = (options: OptionValues): Promised | undefined =>
+    orElse(
+      () => promisedBy(declaredProgram({ ...manifest, options: { ...options, ...fixed } }, 'netns')),
+      undefined,
+    );
+  const required = claimWith({});
+  const isEnough = (options: OptionValues): boolean => covers(claimWith(options), required);
+  if (required === undefined || isEnough(declared)) return declared;
+  let allowed: OptionValues = {};
+  for (const [name, value] of Object.entries(declared))
+    if (isEnough({ ...allowed, [name]: value })) allowed = { ...allowed, [name]: value };
+  return allowed;
+}
+
+type Promised = ReturnType<typeof promisedBy>;
+
+function promisedBy({ model, options }: Suited) {
+  const faults = survivedBy(model, options).filter((fault) => faultsDefault.includes(fault));
+  return { guarantees: model.claim(options).guarantees, faults };
+}
+
+function covers(offered: Promised | undefined, required: Promised | undefined): boolean {
+  if (offered === undefined || required === undefined) return false;
+  return (
+    required.guarantees.every((level) => offered.guarantees.some((claimed) => implies(claimed, level))) &&
+    required.faults.every((fault) => offered.faults.includes(fault))
+  );
+}
+
+/** The item's trials for a program whose manifest has the required fields. */
+export function requiredTrials(item: RubricItem, program: Suited): FilteredItem {
+  return testsWithin(withPartitions(item, program), program);
+}
+
+/** The item without the tests that are for another model or data type, or use an operation that was removed from the API. */
+export function testsWithin(item: RubricItem, program: Suited): FilteredItem {
+  const offered = Object.keys(program.profile.operations) as ActionKind[];
+  return filterTests(item, (test) => mismatches(test, { ...program, offered }).find(isExcuse));
+}
+
+/** A test sets the options that it needs and checks its own guarantee, but it cannot change what the program is. */
+function isExcuse(mismatch: Mismatch): boolean {
+  return mismatch.kind === 'option'
+    ? mismatch.name === 'type'
+    : ['model', 'operation'].includes(mismatch.kind);
+}
+
+/** By default, a program whose links cannot be cut is spared partitions. Naming the fault withholds the item instead. */
+function withPartitions(item: RubricItem, program: Suited): RubricItem {
+  const { faults } = promisedBy(program);
+  const { random } = item;
+  if (
+    random === undefined ||
+    random.faults !== undefined ||
+    program.nodes === 1 ||
+    faults.includes('partition')
+  )
+    return item;
+  return { ...item, random: { ...random, faults: ['partition', ...faults] } };
+}

@@ -1,0 +1,106 @@
+/**
+ * The files that come with a rubric: the teacher's adapters and .proto files, and a manifest for each program whose `run` the
+ * rubric supplies. Grading, hand-outs and autograders all use these, and never an adapter from a submission.
+ */
+import { createHash } from 'node:crypto';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, isAbsolute, join, normalize, resolve } from 'node:path';
+import type { Adapter } from '../../contract/adapter.ts';
+import { UsageError } from '../../contract/exit.ts';
+import type { ProgramRules, Rubric } from '../../contract/grading.ts';
+import type { Manifest } from '../../contract/submission.ts';
+import { holds } from '../../runtime/sandbox/toolFolders.ts';
+import { loadAdapter } from '../../targets/submission/adapter.ts';
+import { isFile } from '../../targets/submission/manifestFile.ts';
+import { programsOf } from '../trials/plan.ts';
+
+/** File contents by relative path. */
+export type Files = Readonly<Record<string, string>>;
+
+/** Paths in `import`, `from` and `require`, in JavaScript, TypeScript and .proto files. */
+const imported = /\b(?:from|import|import public|require)\s*\(?\s*['"]([^'"\n]+)['"]/g;
+
+/** The adapters and .proto files in the rubric's `folder`, and the files there that they import. Throws UsageError. */
+export function supportFiles(rubric: Rubric, folder: string): Files {
+  const files = new Map<string, string>();
+  const add = (path: string): void => {
+    if (files.has(path)) return;
+    if (isAbsolute(path) || !holds(resolve(folder), resolve(folder, path)))
+      throw new UsageError(
+        `the rubric needs ${path}. Put that file in ${resolve(folder)} and use a relative path`,
+      );
+    const text = readFileSync(join(folder, path), 'utf8');
+    files.set(path, text);
+    for (const [, name = ''] of text.matchAll(imported)) {
+      const stem = join(dirname(path), name);
+      const found = [stem, stem.replace(/js$/, 'ts'), `${stem}.ts`, `${stem}.js`].find((file) =>
+        isFile(join(folder, file)),
+      );
+      if (found !== undefined && /^\.|\.proto$/.test(name)) add(found);
+    }
+  };
+  for (const { client, proto } of programsOf(rubric).values()) {
+    if (client !== undefined && !isFile(resolve(folder, client)))
+      throw new UsageError(`the rubric's adapter ${resolve(folder, client)} does not exist`);
+    if (client !== undefined) add(normalize(client));
+    // Otherwise it is the student's.
+    if (proto !== undefined && isFile(join(folder, proto))) add(normalize(proto));
+  }
+  return Object.fromEntries(files);
+}
+
+export function manifestFileName(program: string | undefined): string {
+  return program === undefined ? 'submission.json' : `${encodeURIComponent(program)}.submission.json`;
+}
+
+/** A manifest for each program whose `run` the rubric supplies. `locate` gives the path of an adapter. */
+export function manifestFiles(rubric: Rubric, locate = (client: string): string => client): Files {
+  const textOf = ({ client, ...rules }: ProgramRules): string => {
+    const manifest: Partial<Manifest> = {
+      name: 'submission',
+      ...rules,
+      ...(client !== undefined && { client: locate(client) }),
+    };
+    return `${JSON.stringify(manifest, null, 2)}\n`;
+  };
+  const supplied = [...programsOf(rubric)].filter(([, { run }]) => run !== undefined);
+  return Object.fromEntries(supplied.map(([program, rules]) => [manifestFileName(program), textOf(rules)]));
+}
+
+export function writeFiles(folder: string, files: Files): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+}
+
+/** The teacher's files during a grading. */
+export interface TeacherFiles {
+  /** The rubric's folder. Adapters are loaded from there, where their packages are. */
+  readonly source: string;
+  /** Holds the manifests. */
+  readonly folder: string;
+  /** Independent of both folders. */
+  readonly hash: string;
+  /** By the value of `client`. */
+  readonly adapters: ReadonlyMap<string, Adapter<unknown>>;
+}
+
+/** Loads the adapters now, so that a mistake in one stops the grading instead of costing points. Throws UsageError. */
+export async function stageTeacherFiles(
+  rubric: Rubric,
+  rubricFolder: string,
+  out: string,
+): Promise<TeacherFiles> {
+  const source = resolve(rubricFolder);
+  const folder = join(out, 'manifests');
+  const support = supportFiles(rubric, source);
+  const adapters = new Map<string, Adapter<unknown>>();
+  for (const { client } of programsOf(rubric).values())
+    if (client !== undefined) adapters.set(client, await loadAdapter(resolve(source, client)));
+  writeFiles(folder, { ...support, ...manifestFiles(rubric, (client) => resolve(source, client)) });
+  const hash = createHash('sha256')
+    .update(JSON.stringify([support, manifestFiles(rubric)]))
+    .digest('hex');
+  return { source, folder, hash, adapters };
+}

@@ -1,0 +1,34 @@
+/** Lists what students put in a folder, without what their tools and operating systems add. */
+import { lstatSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { orElse } from '../../contract/orElse.ts';
+
+/** Includes formats that cannot be unpacked, so that the student gets an error instead of being left out. */
+export const archiveEnding = /\.(zip|tgz|tar(\.(gz|bz2|xz|zst))?|rar|7z)$/i;
+
+/** macOS adds `__MACOSX` to its archives. */
+export const ignoredName = /^(\..*|__MACOSX|__pycache__|node_modules)$/;
+
+/** Empty for a file or an unreadable folder. */
+export function namesIn(folder: string): readonly string[] {
+  return orElse(() => readdirSync(folder).filter((name) => !ignoredName.test(name)), []);
+}
+
+export function foldersIn(folder: string): readonly string[] {
+  return namesIn(folder).filter((name) =>
+    statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory(),
+  );
+}
+
+export function archivesIn(folder: string): readonly string[] {
+  return namesIn(folder).filter((name) => archiveEnding.test(name));
+}
+
+/** Finder and Explorer put the compressed folder itself into an archive. Folders with a name in `keep` are not entered. */
+export function withoutWrappers(folder: string, keep: readonly string[] = []): string {
+  const [only, other] = namesIn(folder);
+  if (only === undefined || other !== undefined) return folder;
+  const isKept = keep.some((name) => name.toLowerCase() === only.toLowerCase());
+  const inner = join(folder, only);
+  return isKept || !lstatSync(inner).isDirectory() ? folder : withoutWrappers(inner, keep);
+}

@@ -1,0 +1,37 @@
+/**
+ * File systems on macOS and Windows ignore case, and macOS also how accents are encoded. So a command that works for the student
+ * may name `store.mjs` where the archive has `Store.mjs`. A link under the name in the command makes it work here too.
+ */
+import { lstatSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ProgramRules } from '../../contract/grading.ts';
+import { orElse } from '../../contract/orElse.ts';
+import { readHandwritten } from '../../targets/submission/handwrittenJson.ts';
+import { manifestName, readManifest } from '../../targets/submission/manifestFile.ts';
+import { namesIn } from './folders.ts';
+import { pathsIn } from './program.ts';
+
+const folded = (name: string): string => name.normalize('NFC').toLowerCase();
+
+/** In a folder unpacked from an archive, for the rubric's `paths` and those in every manifest. Never follows a link. */
+export function linkMisspelledFiles(folder: string, paths: readonly string[]): void {
+  const wanted = [...paths];
+  for (const name of namesIn(folder)) {
+    const path = join(folder, name);
+    const found = lstatSync(path);
+    if (found.isDirectory()) linkMisspelledFiles(path, paths);
+    if (found.isFile() && folded(name) === manifestName)
+      wanted.push(...orElse(() => pathsIn(readHandwritten(readManifest(path)).value as ProgramRules), []));
+  }
+  for (const path of wanted) link(folder, path.split('/'));
+}
+
+function link(folder: string, [wanted, ...rest]: readonly string[]): void {
+  if (wanted === undefined) return;
+  const exists = (name: string): boolean =>
+    lstatSync(join(folder, name), { throwIfNoEntry: false }) !== undefined;
+  const actual = namesIn(folder).find((name) => folded(name) === folded(wanted));
+  if (actual === undefined) return;
+  if (!exists(wanted)) symlinkSync(actual, join(folder, wanted));
+  if (lstatSync(join(folder, actual)).isDirectory()) link(join(folder, actual), rest);
+}

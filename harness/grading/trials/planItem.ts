@@ -1,0 +1,129 @@
+/** Decides how one rubric item runs for one submission: the program, the overrides of its manifest, and the trials. */
+import { basename, join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { NetworkKind } from '../../contract/config.ts';
+import { textIn, type Omission, type Rubric, type RubricItem, type Text } from '../../contract/grading.ts';
+import { orElse } from '../../contract/orElse.ts';
+import type { Manifest, Submission } from '../../contract/submission.ts';
+import { findProgram } from '../../runtime/netns/systemPath.ts';
+import { requireGradable } from '../../targets/submission/trust.ts';
+import { declaredProgram } from '../rubrics/adapt.ts';
+import { requiredFields, requiredTrials } from '../rubrics/requirements.ts';
+import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
+import { programOf } from '../submissions/program.ts';
+import { rulesFor } from './plan.ts';
+import type { TrialOptions } from './trialOptions.ts';
+
+export interface ItemPlan {
+  /** With only the trials that apply. */
+  readonly item: RubricItem;
+  readonly program: TrialOptions;
+  /** `program` on the student's machine, for reproduce commands. */
+  readonly studentOptions: TrialOptions;
+  readonly omission?: Omission;
+  /** Why the item cannot be run, although the student may not be at fault. */
+  readonly withheld?: Text;
+}
+
+export interface GradedProgram {
+  readonly folder: string;
+  readonly rubric: Rubric;
+  /** Absent for a default rubric, which is already adapted to the program's claims and requires nothing more. */
+  readonly teacher?: TeacherFiles | undefined;
+}
+
+/** Where students have the files of `grade init`. */
+const handoutFolder = 'handout';
+
+/** Throws UsageError if the program is missing or its submission.json is invalid. */
+export function planItem(
+  { folder, rubric, teacher }: GradedProgram,
+  item: RubricItem,
+  network: NetworkKind,
+): ItemPlan {
+  const submission = programOf(folder, rubric, item, teacher?.folder);
+  if (teacher === undefined) return basePlan(item, submission, {}, network);
+  const { client, ...stated } = rulesFor(rubric, item);
+  const options = { ...stated.options, ...item.options };
+  const adapterPath = client === undefined ? {} : { client: resolve(teacher.source, client) };
+  const fields = requiredFields(submission.manifest, { ...stated, ...adapterPath, options }, item);
+  const plan = basePlan(item, submission, fields, network, client);
+
+  const manifest = { ...submission.manifest, ...stated, ...fields };
+  const chosen = { ...fields.options, ...options };
+  const adapter = teacher.adapters.get(client ?? '');
+  const program = orElse(
+    () => declaredProgram({ ...manifest, options: chosen }, network, adapter),
+    undefined,
+  );
+  // If the manifest does not fit the rubric, each trial reports why.
+  if (program === undefined) return plan;
+  const { omission, isEmpty, item: required } = requiredTrials(item, program);
+  if (isEmpty) return { ...plan, withheld: noTestApplies(omission) };
+  return { ...plan, item: required, ...(omission.tests.length > 0 && { omission }) };
+}
+
+/** `client` is the teacher's adapter, as the rubric names it. */
+function basePlan(
+  item: RubricItem,
+  submission: Submission,
+  fields: Partial<Manifest>,
+  network: NetworkKind,
+  client?: string,
+): ItemPlan {
+  requireGradable({ ...submission, rules: fields });
+  const { folder, manifestFile } = submission;
+  const manifest = { ...submission.manifest, ...fields };
+  const rules = differences(fields, submission.manifest);
+  const asFlag = (value: object): TrialOptions =>
+    Object.keys(value).length > 0 ? { rules: JSON.stringify(value) } : {};
+  const missing = missingProgram(manifest);
+  return {
+    item,
+    program: {
+      submission: folder,
+      ...(manifestFile !== undefined && { manifest: manifestFile }),
+      ...asFlag(rules),
+    },
+    studentOptions: {
+      submission: basename(folder),
+      ...(manifestFile !== undefined && { manifest: join(handoutFolder, basename(manifestFile)) }),
+      ...asFlag({
+        ...rules,
+        ...(rules.client !== undefined && { client: join(handoutFolder, client ?? '') }),
+      }),
+      // Without namespaces, the links between hard-coded ports cannot be cut.
+      ...(network === 'netns' && manifest.ports !== undefined && { network }),
+    },
+    ...(missing !== undefined && { withheld: notInstalled(missing) }),
+  };
+}
+
+/** Keeps reproduce commands short. */
+function differences(fields: Partial<Manifest>, declared: Manifest): Partial<Manifest> {
+  const own: Readonly<Record<string, unknown>> = { durable: true, ...declared };
+  return Object.fromEntries(
+    Object.entries(fields).filter(([name, value]) => !isDeepStrictEqual(value, own[name])),
+  );
+}
+
+/** An interpreter or compiler that the manifest expects on the PATH, and that this machine lacks. */
+function missingProgram({ build, run, leader, proxy, env = {} }: Manifest): string | undefined {
+  if (Object.hasOwn(env, 'PATH')) return undefined;
+  return [build, run, leader?.run, proxy?.run]
+    .flatMap((command) => command?.slice(0, 1) ?? [])
+    .find((program) => /^[\w.+-]+$/.test(program) && findProgram(program) === null);
+}
+
+function notInstalled(program: string): Text {
+  return {
+    en: `${program} is not on the grading machine's PATH. If it is a file of the submission, write ./${program}`,
+    es: `${program} no está en el PATH de la máquina de evaluación. Si es un archivo de la entrega, escribe ./${program}`,
+  };
+}
+
+function noTestApplies({ tests }: Omission): Text {
+  const reasons = (language: string): string =>
+    tests.map(({ name, why }) => `${name} ${textIn(why, language)}`).join('; ');
+  return { en: `no test applies: ${reasons('en')}`, es: `ninguna prueba es aplicable: ${reasons('es')}` };
+}

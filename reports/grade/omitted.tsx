@@ -1,0 +1,48 @@
+/** The part of a student's report that lists the items and tests that were left out, and why. */
+import type { JSX } from 'preact';
+import { textIn, type Omission } from '../../harness/contract/grading.ts';
+import { visible } from '../data/text.ts';
+import type { GradeWords } from './words.ts';
+
+interface Props {
+  readonly omitted: readonly Omission[];
+  readonly words: GradeWords;
+  readonly language: string;
+}
+
+export function Omitted({ omitted, words, language }: Props): JSX.Element | null {
+  if (omitted.length === 0) return null;
+  const items = omitted.filter(({ points }) => points !== undefined);
+  const others = omitted.filter(({ points }) => points === undefined);
+  return (
+    <section id="omitted">
+      <h2>{words.omitted}</h2>
+      <Reasons omitted={items} words={words} language={language} />
+      {others.length > 0 && (
+        <details>
+          <summary>{words.otherTests}</summary>
+          <Reasons omitted={others} words={words} language={language} />
+        </details>
+      )}
+    </section>
+  );
+}
+
+function Reasons({ omitted, words, language }: Props): JSX.Element {
+  return (
+    <ul class="earned">
+      {omitted.map(({ id, title, points, tests }) => (
+        <li key={id}>
+          {visible(textIn(title, language))} {points !== undefined && <small>{words.leftOut(points)}</small>}
+          <ul class="note">
+            {tests.map(({ name, why }) => (
+              <li key={name}>
+                <code>{visible(name)}</code> {visible(textIn(why, language), 300)}
+              </li>
+            ))}
+          </ul>
+        </li>
+      ))}
+    </ul>
+  );
+}

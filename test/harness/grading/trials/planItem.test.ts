@@ -1,0 +1,167 @@
+/** What a rubric requires of a submission, whatever the submission declares. Nothing is started. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { textIn, type Rubric } from '../../../../harness/contract/grading.ts';
+import type { Manifest } from '../../../../harness/contract/submission.ts';
+import { planTest } from '../../../../harness/engine/planTest.ts';
+import { defaultRubric, loadRubric } from '../../../../harness/grading/rubrics/select.ts';
+import { stageTeacherFiles, writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
+import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
+import { planItem, type ItemPlan } from '../../../../harness/grading/trials/planItem.ts';
+import { combineOptions } from '../../../../harness/grading/trials/trialOptions.ts';
+import { models } from '../../../../nodes/index.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+describe('the plan of an item', () => {
+  const folder = temporaryFolder();
+  const ana = (): string => join(folder(), 'ana');
+  const manifestOf = (fields: Partial<Manifest>): string =>
+    JSON.stringify({ name: 'ana', run: ['node', 'node.mjs', '{peers}'], ...fields });
+  const submit = (fields: Partial<Manifest>): void =>
+    writeFiles(ana(), { 'submission.json': manifestOf(fields) });
+
+  async function planOf(rubric: Rubric, id: string): Promise<ItemPlan> {
+    const teacher = await stageTeacherFiles(rubric, folder(), join(folder(), 'out'));
+    const item = rubric.items.find((one) => one.id === id) ?? assert.fail(id);
+    return planItem({ folder: ana(), rubric, teacher }, item, 'netns');
+  }
+
+  /** The faults and guarantees of the item's random run. */
+  async function randomRunOf(
+    rubric: Rubric,
+  ): Promise<{ nodes: number; faults: readonly string[]; claim: readonly string[] }> {
+    const { program, item } = await planOf(rubric, 'faults');
+    const trial = trialsOf(rubric, item).at(-1) ?? assert.fail();
+    const { config, model } = await planTest(combineOptions(program, trial.options));
+    return { nodes: config.nodes, faults: config.faults, claim: model.claim(config.options).guarantees };
+  }
+
+  describe('under a built-in rubric', () => {
+    for (const { name: model } of models)
+      it(`has trials that a plain ${model} program can run, worth 100 points`, async () => {
+        const rubric = loadRubric(model);
+        submit({ model, durable: false });
+        assert.equal(
+          rubric.items.reduce((sum, { points }) => sum + points, 0),
+          100,
+        );
+        for (const { id } of rubric.items) {
+          const { program, item, withheld } = await planOf(rubric, id);
+          assert.equal(withheld, undefined, id);
+          // The clock test needs a package that this machine may lack.
+          const trials = trialsOf(rubric, item).filter(({ name }) => name !== 'clock-decides');
+          for (const trial of trials) await planTest(combineOptions(program, trial.options));
+        }
+      });
+
+    const weaker: readonly Partial<Manifest>[] = [
+      { model: 'quorum', durable: false },
+      { model: 'quorum', options: { r: 1, w: 1 } },
+      { model: 'quorum', options: { timestamps: 'wall' } },
+      { model: 'crdt', options: { durable: 'off' } },
+      { model: 'raft', options: { reads: 'follower' } },
+      { model: 'raft', nodes: 1 },
+      { model: 'leader-follower', options: { failover: 'highest-log', ack: 'none' } },
+    ];
+    for (const fields of weaker)
+      it(`is no easier with ${JSON.stringify(fields)}`, async () => {
+        const { model = '' } = fields;
+        submit({ model });
+        const plain = await randomRunOf(loadRubric(model));
+        submit(fields);
+        assert.deepEqual(await randomRunOf(loadRubric(model)), plain);
+      });
+
+    it('keeps options that claim as much, and a weaker claim that the rubric allows', async () => {
+      submit({ model: 'quorum', options: { r: 1, w: 3, readRepair: 'sync' } });
+      assert.equal((await planOf(loadRubric('quorum'), 'faults')).program.rules, undefined);
+      submit({ model: 'raft', durable: false });
+      const lenient = await randomRunOf({
+        ...loadRubric('raft'),
+        durable: false,
+        options: { reads: 'follower' },
+      });
+      assert(!lenient.faults.includes('kill') && !lenient.claim.includes('linearizable'));
+    });
+
+    it('does not spare a program partitions because it names no peers', async () => {
+      submit({ model: 'quorum', run: ['node', 'node.mjs'] });
+      await assert.rejects(randomRunOf(loadRubric('quorum')), /partition cannot be injected/);
+    });
+
+    it('follows the data type', async () => {
+      submit({ model: 'crdt' });
+      assert(!(await planOf(loadRubric('crdt'), 'sum')).item.tests?.includes('subtraction-undone'));
+      submit({ model: 'crdt', options: { type: 'pn-counter' } });
+      assert((await planOf(loadRubric('crdt'), 'sum')).item.tests?.includes('subtraction-undone'));
+    });
+
+    it('is withheld if no test is left, or this machine lacks the interpreter', async () => {
+      const why = async (id: string): Promise<string> =>
+        textIn((await planOf(loadRubric('raft'), id)).withheld ?? '', 'en');
+      submit({ model: 'raft', api: { operations: { cas: null } } });
+      assert.match(await why('whole'), /^no test applies: cas-without-comparison needs the cas operation/);
+      submit({ model: 'raft', run: ['no-such-interpreter', 'node.x'] });
+      assert.match(await why('starts'), /^no-such-interpreter is not on the grading machine's PATH/);
+    });
+  });
+
+  describe('under the default rubric', () => {
+    it('is left out with a reason if the program claims too little', () => {
+      submit({ model: 'eventual', durable: false });
+      const { rubric, omitted } = defaultRubric(ana(), 'links');
+      const dropped = omitted.filter(({ points }) => points !== undefined);
+      assert(!rubric.items.some(({ id }) => id === 'durable'));
+      assert.deepEqual(
+        dropped.map(({ id, points }) => [id, points]),
+        [['durable', 10]],
+      );
+      assert.match(textIn(dropped[0]?.tests[0]?.why ?? '', 'en'), /not durable/);
+    });
+
+    it('keeps its partitions despite fixed ports, if there are namespaces', () => {
+      submit({ model: 'raft', run: ['node', 'node.mjs'], ports: [5001, 5002, 5003] });
+      const hasMajority = (network: 'netns' | 'links'): boolean =>
+        defaultRubric(ana(), network).rubric.items.some(({ id }) => id === 'majority');
+      assert.deepEqual([hasMajority('netns'), hasMajority('links')], [true, false]);
+    });
+  });
+
+  const items = [{ id: 'a', title: 'A', points: 1, tests: ['write-and-read', 'cas-without-comparison'] }];
+  const adapter = 'export default { operations: { read: () => null, write: () => {} } };';
+
+  it('finds the programs in a folder that Finder compressed', async () => {
+    writeFiles(ana(), {
+      'ana/quorum/submission.json': manifestOf({ model: 'quorum' }),
+      '__MACOSX/._ana': '',
+    });
+    const { program } = await planOf(loadRubric('course'), 'quorum-reads');
+    assert.equal(program.submission, join(ana(), 'ana/quorum'));
+  });
+
+  it("uses the rubric's manifest and adapter, whatever the submission contains", async () => {
+    writeFiles(folder(), { 'adapter.mjs': adapter });
+    const own = {
+      'lab/adapter.mjs': 'throw 1',
+      'lab/submission.json': manifestOf({ client: 'adapter.mjs' }),
+    };
+    writeFiles(ana(), { 'notes.txt': '', 'lab/node.mjs': '', ...own });
+    const rubric = { title: 'R', model: 'raft', run: ['node', 'node.mjs'], client: 'adapter.mjs', items };
+    const { program, studentOptions, item } = await planOf(rubric, 'a');
+    assert.deepEqual(item.tests, ['write-and-read']);
+    assert.deepEqual(studentOptions, { submission: 'lab', manifest: 'handout/submission.json' });
+    assert.equal((await planTest({ ...program, test: 'write-and-read' })).profile.name, 'adapter');
+  });
+
+  it("rejects a submission's adapter, unless the rubric's replaces it", async () => {
+    writeFiles(folder(), { 'adapter.mjs': adapter });
+    submit({ model: 'raft', client: 'adapter.mjs' });
+    await assert.rejects(
+      planOf({ title: 'R', items }, 'a'),
+      /does not load an adapter that a submission names/,
+    );
+    const { program, studentOptions } = await planOf({ title: 'R', client: 'adapter.mjs', items }, 'a');
+    assert.equal(program.rules, JSON.stringify({ client: join(folder(), 'adapter.mjs') }));
+    assert.equal(studentOptions.rules, '{"client":"handout/adapter.mjs"}');
+  });
+});
