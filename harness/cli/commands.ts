@@ -5,6 +5,7 @@ import { unknownName } from '../contract/choice.ts';
 /** Each command is loaded only when it is asked for: starting up fast matters more than one long list of imports. */
 const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   jepsen: async () => (await import('./jepsen/jepsen.ts')).jepsenCommand(),
+  init: async () => (await import('./init.ts')).initCommand(),
   sim: async () => (await import('./sim/sim.ts')).simCommand(),
   check: async () => (await import('./check/check.ts')).checkCommand(),
   node: async () => (await import('./cluster/node.ts')).nodeCommand(),

@@ -135,7 +135,7 @@ function routeLines(kind: string, routes: readonly Route[]): readonly string[] {
   return [
     `no other route for ${kind} was found${named}. If the program has one, set it in submission.json:`,
     `  "api": { "operations": { "${kind}": { "path": "/…" } } }`,
-    'otherwise add one: the program cannot be checked without it',
+    'otherwise add one, or write a client adapter ("client")',
   ];
 }
 
@@ -146,7 +146,7 @@ function indented(text: string): readonly string[] {
 const lineLengthMax = 90;
 
 /** Formats JSON, keeping short values on one line. */
-function laidOut(value: Json): string {
+export function laidOut(value: Json): string {
   const short = JSON.stringify(value, null, 1)
     .replace(/\n\s*/g, ' ')
     .replace(/\[ | \]/g, (found) => found.trim());

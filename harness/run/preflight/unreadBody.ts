@@ -8,7 +8,9 @@ import { isObject } from '../../../nodes/kernel/wire.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Problem } from '../../contract/results.ts';
+import type { Manifest } from '../../contract/submission.ts';
 import { bodyWithFields } from './guesses.ts';
+import { withOperations } from './problem.ts';
 
 /** `datos.get("clave")`, `body['valor']` */
 const lookedUp = /(?:\.get\(|\[)\s*["'](\w+)["']/g;
@@ -19,6 +21,7 @@ export function unreadBody(
   { operations }: ApiProfile,
   history: readonly Op[],
   sources: readonly string[],
+  api?: Manifest['api'],
 ): Problem | null {
   const body = operations.write?.body;
   const succeeded = history.filter(({ process, type }) => process !== 'nemesis' && type === 'ok');
@@ -37,7 +40,7 @@ export function unreadBody(
   const found = sources.flatMap((source) => [...source.matchAll(lookedUp)].map(([, member = '']) => member));
   const likely = bodyWithFields(body, found);
   if (JSON.stringify(likely) === JSON.stringify(bodyWithFields(body, []))) return null;
-  const suggestion: JsonObject = { api: { operations: { write: { body: likely } } } };
+  const suggestion: JsonObject = { api: withOperations(api, [['write', { body: likely }]]) };
   return {
     kind: 'api',
     explanation: [

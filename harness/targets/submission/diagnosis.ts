@@ -83,7 +83,7 @@ export function submissionPreflight(
     if (!neverFound(values) || profile.isTranslated === true) return valuesInText(manifest, values);
     const sources = sourcesIn(folder);
     return (
-      unreadBody(manifest.name, profile, history, sources) ??
+      unreadBody(manifest.name, profile, history, sources, manifest.api) ??
       keyNotSent(manifest, profile, values, sources.flatMap(routesIn))
     );
   }
