@@ -67,6 +67,7 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
     ),
     ...(declared.onlyGrows === true && { onlyGrows: true }),
     ...(declared.hasStringValues === true && { hasStringValues: true }),
-    ...(status !== undefined && leader && ready && { leader, ready }),
+    ...(status !== undefined && ready && { ready }),
+    ...(status !== undefined && declared.leader && leader && { leader }),
   };
 }

@@ -118,7 +118,7 @@ async function start(
     throw error;
   });
   const warnings = async (): Promise<readonly string[]> =>
-    nodes > 1 && isCuttable(manifest, config.network)
+    nodes > 1 && config.test === undefined && isCuttable(manifest, config.network)
       ? unusedLinkWarnings(manifest, await cluster.traffic())
       : [];
   return { cluster, connect: () => connectTo(clients), warnings, close: () => cluster.close() };

@@ -32,6 +32,23 @@ describe('what an answer means by its members', () => {
     assert.deepEqual(meant(read, { valor: 'None' }, { nothing: { valor: 'None' } }), found(null));
   });
 
+  it('a flag such as wrongLeader means failure when it is true', () => {
+    for (const profile of [{ isOwnProto: true }, { isForeign: true }]) {
+      assert.equal(meant(write, { wrongLeader: true }, undefined, profile).kind, 'unclear');
+      assert.equal(meant(write, { wrongLeader: false }, undefined, profile).kind, 'ok');
+      assert.equal(meant(write, { not_leader: false, ok: false }, undefined, profile).kind, 'unclear');
+      assert.equal(meant(read, { wrongLeader: true, valor: '' }, undefined, profile).kind, 'unclear');
+    }
+  });
+
+  it('an empty field is still a missing key if the profile only names failures', () => {
+    const proto = { isOwnProto: true };
+    const answers = { fail: { refused: true } };
+    assert.deepEqual(meant(read, { refused: false, valor: '' }, answers, proto), found(null));
+    assert.equal(meant(read, { refused: true, valor: '' }, answers, proto).kind, 'noEffect');
+    assert.equal(meant(read, { ok: false, valor: '' }, { ok: { ok: true } }, proto).kind, 'unclear');
+  });
+
   it('with `ok`, all others are unclear; `fail` did nothing', () => {
     const answers = { ok: { 'data.code': 0, status: 'HECHO' }, fail: { 'data.code': 7 } };
     assert.equal(meant(write, { status: 'HECHO', data: { code: 0 } }, answers).kind, 'ok');

@@ -152,6 +152,28 @@ describe('the API preflight', () => {
     }
   });
 
+  it('gives a first election until the start-up timeout', () => {
+    const redirect: WireOutcome = {
+      kind: 'answer',
+      status: 302,
+      body: {},
+      raw: { text: '', location: 'http:///leader' },
+    };
+    for (const leaderless of [says(200, '{"status":"ERROR: no leader"}'), redirect]) {
+      const late = store((_, __, atMs) => (atMs < 2500 ? leaderless : null));
+      assert.deepEqual(look(late), { endedMs: null, found: {} });
+      assert.equal(look(late, { readyMs: 2000 }).endedMs, 2000);
+    }
+  });
+
+  it('suspects string values when a body cannot be parsed', () => {
+    const typed = store((asked) => (writes(asked) ? says(400, '{"error":"Failed to parse JSON"}') : null));
+    assert.match(
+      look(typed, { profile: { ...keyValueProfile, isForeign: true } }).found['write'] ?? '',
+      /as a string/,
+    );
+  });
+
   it('also stops a directed test that uses only one node', () => {
     const { endedMs, found } = look(() => missing, { asked: nodes.slice(0, 1) });
     assert.notEqual(endedMs, null);

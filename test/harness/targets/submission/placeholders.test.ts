@@ -30,6 +30,10 @@ describe('placeholders of submissions', () => {
       ['{peerUrls}', '["http://127.0.0.1:7001","http://127.0.0.1:7003"]'],
       ['{peers}', '1=http://127.0.0.1:7001,3=http://127.0.0.1:7003'],
       ['{leaderUrl} {isLeader}', 'http://127.0.0.1:7001 0'],
+      ['{peerAddresses}', '127.0.0.1:7001,127.0.0.1:7003'],
+      ['{peerUrlList}', 'http://127.0.0.1:7001,http://127.0.0.1:7003'],
+      ['{allPorts} {role}', '7001,5002,7003 follower'],
+      ['{allAddresses}', '127.0.0.1:7001,127.0.0.1:5002,127.0.0.1:7003'],
       ['{dataDir}/log', '/runs/x/data/log'],
       ['--r={option.r} {option.level}', '--r=2 ONE'],
       ['{"json": {port}}', '{"json": 5002}'],
@@ -48,7 +52,7 @@ describe('placeholders of submissions', () => {
 
   it('reveal whether a node is given its peers', () => {
     assert.equal(namesPeers(['--port', '{port}', '{nodes}']), false);
-    for (const name of ['peerPorts', 'peerUrls', 'peers', 'leaderUrl'])
+    for (const name of ['peerPorts', 'peerUrls', 'peers', 'leaderUrl', 'peerAddresses', 'allUrlList'])
       assert.equal(namesPeers(['x', `--p={${name}}`]), true, name);
   });
 });

@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { toWire } from '../../../../harness/client/profile.ts';
+import { crdtProfile } from '../../../../harness/client/profiles/crdt.ts';
+import type { AdapterNode } from '../../../../harness/contract/adapter.ts';
+import type { WireOutcome } from '../../../../harness/contract/world.ts';
+import { openTarget } from '../../../../harness/targets/index.ts';
+import { adapterProblems, adapterProfile } from '../../../../harness/targets/submission/adapter.ts';
+import {
+  adapterClient,
+  adapterNode,
+  setUpCluster,
+} from '../../../../harness/targets/submission/adapterClient.ts';
+import { readSubmission, underRules } from '../../../../harness/targets/submission/manifest.ts';
+import { adapterFile, requireGradable } from '../../../../harness/targets/submission/trust.ts';
+import { models } from '../../../../nodes/index.ts';
+import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+/** A node whose gRPC method /Store/Get always has this outcome. */
+function nodeWith(outcome: WireOutcome): AdapterNode {
+  const place = { node: nodeId(1), number: 1, host: '127.0.0.1', port: 1, peers: [], dataDirectory: '/data' };
+  const client = { send: () => Promise.resolve(outcome), close: () => undefined };
+  return adapterNode(place, '/copy', { client, methods: ['/Store/Get'] });
+}
+
+describe('a client adapter', () => {
+  const folder = temporaryFolder();
+  const writeManifest = (fields: object): void =>
+    writeFileSync(
+      join(folder(), 'submission.json'),
+      JSON.stringify({ name: 'x', model: 'raft', run: ['x'], ...fields }),
+    );
+
+  it('is not loaded from a submission under --sandbox', async () => {
+    const mark = join(folder(), 'loaded');
+    writeFileSync(join(folder(), 'adapter.cjs'), `require('fs').writeFileSync(${JSON.stringify(mark)}, '');`);
+    writeManifest({ client: 'adapter.cjs' });
+    await assert.rejects(
+      openTarget({ submission: folder(), network: 'netns', sandbox: true }),
+      /--sandbox does not load an adapter.*--manifest FILE/,
+    );
+    assert.ok(!existsSync(mark));
+  });
+
+  it('and a shared folder are accepted in grading only if the teacher asks for them', () => {
+    writeManifest({ client: 'adapter.ts', sharedFolder: true });
+    const own = readSubmission(folder(), models);
+    assert.throws(() => requireGradable(own), /grading does not load an adapter/);
+    const withClient = underRules(own, '{"client": "teacher.ts"}', models);
+    assert.equal(adapterFile(withClient), resolve('teacher.ts'));
+    assert.throws(() => requireGradable(withClient), /only the rubric can set "sharedFolder"/);
+    const supplied = readSubmission(folder(), models, 'test/submissions/shape-log/submission.json');
+    requireGradable(supplied);
+    assert.equal(adapterFile(supplied), resolve('test/submissions/shape-log/adapter.ts'));
+  });
+
+  it('has its mistakes listed', () => {
+    assert.deepEqual(adapterProblems({ setUp() {}, operations: { read: 1, wirte() {} } }), [
+      'setUp is unknown; did you mean setup?',
+      'operations.read must be a function',
+      'operations.wirte is unknown; did you mean write?',
+    ]);
+    assert.match(adapterProblems(undefined).join(), /default export must be an object/);
+  });
+
+  it('gets no key where the model has a single counter', () => {
+    const done = (): Promise<void> => Promise.resolve();
+    const profile = adapterProfile({ operations: { increment: done, add: done } }, crdtProfile);
+    assert.deepEqual(toWire(profile, { kind: 'increment', key: 'c', amount: 2 }).body, { amount: 2 });
+    assert.deepEqual(toWire(profile, { kind: 'add', key: 's', element: 2 }).body, { key: 's', element: 2 });
+    assert.equal(adapterProfile({ setup() {} }, crdtProfile), crdtProfile);
+  });
+
+  it('learns from a gRPC call that nothing happened only if the request never left', async () => {
+    assert.deepEqual(await nodeWith({ kind: 'answer', status: 200, body: { a: 1 } }).call('/Store/Get'), {
+      a: 1,
+    });
+    await assert.rejects(nodeWith({ kind: 'refused' }).call('/Store/Get'), { name: 'NotApplied' });
+    await assert.rejects(
+      nodeWith({ kind: 'timeout' }).call('/Store/Got'),
+      /there is no method \/Store\/Got, only \/Store\/Get/,
+    );
+    for (const outcome of [{ kind: 'timeout' }, { kind: 'answer', status: 503, body: {} }] as const)
+      await assert.rejects(nodeWith(outcome).call('/Store/Get'), { name: 'Error' });
+  });
+
+  it('has its setup retried, and the last error reported if time runs out', async () => {
+    const nodes = [nodeWith({ kind: 'timeout' })];
+    let attempts = 0;
+    const setup = (): void => assert.ok(++attempts % 3 === 0, 'no leader yet');
+    const client = adapterClient({ connect: () => null, setup }, nodes);
+    await setUpCluster(client, nodes, new AbortController().signal);
+    assert.equal(attempts, 3);
+    await assert.rejects(
+      setUpCluster(client, nodes, AbortSignal.abort()),
+      /n1 did not become ready: the adapter's setup threw: no leader yet/,
+    );
+  });
+});

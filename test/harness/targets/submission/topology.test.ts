@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict';
+import type { Manifest } from '../../../../harness/contract/submission.ts';
+import { hostsFileText, uniqueAddress } from '../../../../harness/runtime/netns/fixedAddresses.ts';
+import { networkFor } from '../../../../harness/targets/index.ts';
+import { unusedLinkWarnings } from '../../../../harness/targets/submission/diagnosis.ts';
+import {
+  fixedAddressesOf,
+  startWaves,
+  topologyProblems,
+} from '../../../../harness/targets/submission/topology.ts';
+import { nodeId } from '../../../../nodes/kernel/ids.ts';
+
+const base: Manifest = { name: 'x', model: 'raft', run: ['x'] };
+const proxy = { run: ['proxy'] };
+
+describe('the topology of a submission', () => {
+  it('starts the listed groups first, then nodes, then proxies', () => {
+    const waves = (fields: Partial<Manifest>): string =>
+      startWaves({ ...base, proxy, ...fields }, 3)
+        .map((wave) => wave.join(' '))
+        .join(', ');
+    assert.equal(waves({}), 'n1 n2 n3, n4');
+    assert.equal(waves({ startOrder: ['proxy'] }), 'n4, n1 n2 n3');
+    assert.equal(waves({ startOrder: ['proxy', 'leader'] }), 'n4, n1, n2 n3');
+    assert.equal(waves({ startOrder: ['nodes', 'leader'] }), 'n2 n3, n1, n4');
+  });
+
+  it('gives each host name an address, which processes on that host share', () => {
+    const addresses = fixedAddressesOf({
+      ...base,
+      hosts: ['db', '192.0.2.7', 'db'],
+      ports: [5001, 5001, 5002],
+    });
+    assert.equal(
+      hostsFileText(addresses),
+      '127.0.0.1 localhost\n10.77.1.1 db n1\n192.0.2.7 n2\n10.77.1.1 db n3\n',
+    );
+    assert.equal(uniqueAddress(nodeId(3), addresses)?.port, 5002);
+  });
+
+  it('cannot identify a node by a port that others on its address use too', () => {
+    const addresses = fixedAddressesOf({ ...base, ports: [8080, 8080, 9090] });
+    assert.deepEqual(
+      [1, 2, 3].map((number) => uniqueAddress(nodeId(number), addresses)?.port),
+      [undefined, undefined, 9090],
+    );
+  });
+
+  it('reports hosts that do not fit', () => {
+    assert.deepEqual(
+      topologyProblems({ ...base, hosts: ['10.77.0.1', '300.1.1.1'], startOrder: ['proxy'] }),
+      [
+        'hosts lists 2 hosts, but the cluster has 3 nodes',
+        'hosts needs "ports", with one port for each host',
+        "hosts: 10.77.0.1 cannot be a node's address",
+        "hosts: 300.1.1.1 cannot be a node's address",
+        'startOrder names "proxy", but there is none',
+      ],
+    );
+  });
+
+  it('is suspected if no link was ever used', () => {
+    const idle = {
+      from: nodeId(1),
+      to: nodeId(2),
+      passed: 0,
+      held: 0,
+      dropped: 0,
+      delayed: 0,
+      duplicated: 0,
+      reset: 0,
+    };
+    assert.match(
+      unusedLinkWarnings(base, [idle]).join(),
+      /no node ever connected to another.*\{peerUrlList\}/,
+    );
+    assert.deepEqual(unusedLinkWarnings(base, [idle, { ...idle, reset: 1 }]), []);
+  });
+
+  it('never lets hard-coded hosts run outside namespaces', () => {
+    const submission = 'test/submissions/shape-hosts';
+    assert.equal(networkFor({ submission }), 'netns');
+    assert.equal(networkFor({ submission: '.', manifest: `${submission}/submission.json` }), 'netns');
+    assert.throws(
+      () => networkFor({ submission, network: 'links' }),
+      /needs --network netns, because it sets "hosts"/,
+    );
+    const other = 'test/submissions/eventual-node';
+    assert.equal(networkFor({ submission: other }), 'links');
+    assert.equal(networkFor({ submission: other, rules: '{"ports": [8080, 8080, 8080]}' }), 'netns');
+  });
+});
