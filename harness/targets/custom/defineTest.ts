@@ -93,7 +93,15 @@ type ResultOf<F> = F extends (...args: never[]) => infer R ? NullIfVoid<Awaited<
 type RecordedValue<F> = unknown extends ValueOf<F> ? Json : NullIfVoid<ValueOf<F>>;
 
 /** An operation to invoke. `value` may be omitted if the operation takes none. */
-export type Call<Ops> = {
+export type Call<Ops> = string extends keyof Ops ? AnyCall : CallOf<Ops>;
+
+/** Applies while `operations` is still being inferred. The literal in `f` keeps TypeScript from widening names to `string`. */
+interface AnyCall {
+  readonly f: '' | (string & Record<never, never>);
+  readonly value?: unknown;
+}
+
+type CallOf<Ops> = {
   [F in keyof Ops]: null extends RecordedValue<Ops[F]>
     ? { readonly f: F; readonly value?: RecordedValue<Ops[F]> }
     : { readonly f: F; readonly value: RecordedValue<Ops[F]> };
@@ -211,16 +219,15 @@ export interface WorkloadTest<
 export type TestDefinition = CustomTest | WorkloadTest;
 
 /** Types a test. Make it the default export of a file, and run that with `verify` or `ordeal jepsen --system FILE`. */
-export function defineTest<Connection, Role extends string = string, Option extends string = never>(
-  test: WorkloadTest<Connection, Role, Option>,
-): WorkloadTest<Connection, Role, Option>;
 export function defineTest<
   Connection,
-  Ops extends CustomOperations<Connection, NodeOf<Role, Option>>,
+  Ops extends Readonly<Record<string, unknown>>,
   State,
   Role extends string = string,
   Option extends string = never,
->(test: CustomTest<Connection, Ops, State, Role, Option>): CustomTest<Connection, Ops, State, Role, Option>;
-export function defineTest(test: object): object {
+>(
+  // A union instead of overloads, so that a type error points to the wrong field.
+  test: CustomTest<Connection, Ops, State, Role, Option> | WorkloadTest<Connection, Role, Option>,
+): typeof test {
   return test;
 }

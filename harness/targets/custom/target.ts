@@ -7,16 +7,19 @@ import type { Database } from '../database/database.ts';
 import { databaseTarget, rejectConflicts } from '../database/target.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
 import { asStartFailure, asUsageError, guarded, guardedClient } from './guard.ts';
-import { loadDefinition } from './load.ts';
+import { loadDefinition, type Loaded } from './load.ts';
 import { testTarget } from './testTarget.ts';
 
 export async function customTarget(path: string, settings: RunSettings): Promise<SystemUnderTest> {
   rejectConflicts(settings);
-  const loaded = await loadDefinition(path);
+  return loadedTarget(await loadDefinition(path), resolve(path), settings);
+}
+
+export function loadedTarget(loaded: Loaded, given: string, settings: RunSettings): SystemUnderTest {
   const target =
     'test' in loaded
-      ? testTarget(loaded, resolve(path), settings)
-      : databaseTarget(guardedSystem(loaded.system), resolve(path), settings);
+      ? testTarget(loaded, given, settings)
+      : databaseTarget(guardedSystem(loaded.system), given, settings);
   return {
     ...target,
     warnings: (config) => [...loaded.warnings, ...(target.warnings?.(config) ?? [])],

@@ -1,0 +1,127 @@
+/** `verify` and `--repeat` on users' tests, with real processes. */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { libraryFile } from '../../harness/build/processes.ts';
+import { VerificationError, verify, type RunResult } from '../../harness/index.ts';
+import { installLine } from '../../harness/targets/database/installed.ts';
+import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
+import { runCommand } from '../command.ts';
+import { eventually } from '../eventually.ts';
+import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
+import { needs } from '../programs.ts';
+import { temporaryFolder } from './folder.ts';
+import { processesWith } from './processes.ts';
+
+/** A test of a server that must respond `pong`. `fields` replace its own. */
+const pingTest = (fields: string): string => `
+import { appendFileSync } from 'node:fs';
+import { connect } from 'node:net';
+const server = "http.createServer((_, response) => response.end('pong')).listen(8080, process.env.HOST)";
+export default {
+  nodes: { app: { port: 8080, command: () => ['node', '-e', server], env: (node) => ({ HOST: node.address }),
+    started: (node) => appendFileSync(import.meta.filename + '.starts', node.name) } },
+  connect: (node) => node.url,
+  operations: { ping: async (url) => (await fetch(url)).text() },
+  generate: () => ({ f: 'ping' }),
+  spec: { init: 0, step: (state, _, output) => (output === 'unknown' || output.value === 'pong' ? state : 'inconsistent') },
+  faults: [],
+  ${fields}
+};`;
+
+describe('a user’s own test', () => {
+  const folder = temporaryFolder();
+  const write = (fields: string): string => {
+    const file = join(folder(), 'ping.mjs');
+    writeFileSync(file, pingTest(fields));
+    return file;
+  };
+
+  it('finds the oversell of the inventory example, and says where to look and how to repeat it', async function () {
+    needsNamespaces(this);
+    const line = installLine(postgresql);
+    needs(this, line === null ? [] : [line]);
+    const options = {
+      set: { sale: 'unlocked' },
+      faults: [],
+      timeLimit: 2,
+      seed: 1,
+      repeat: 5,
+      out: folder(),
+    };
+    await assert.rejects(verify('test/examples/inventory/inventory.ordeal.ts', options), (error) => {
+      assert.ok(error instanceof VerificationError);
+      assert.match(error.message, /^inventory: Not linearizable.*\n {2}\S/);
+      assert.match(
+        error.message,
+        /^repeat {2}.* --system \S+inventory\.ordeal\.ts .*--set sale=unlocked --seed \d$/m,
+      );
+      assert.ok(existsSync(new URL(/^report {2}(.*)$/m.exec(error.message)?.[1] ?? '')));
+      return true;
+    });
+  });
+
+  it('runs its hook after each start, and survives an uncaught error of its driver', async () => {
+    const file = write(`connect: (node) => (connect(1, node.address), node.url),`);
+    const schedule = join(folder(), 'schedule.json');
+    writeFileSync(
+      schedule,
+      '[{"fault": "kill", "atMs": 500, "durationMs": 100, "params": {"target": "one"}}]',
+    );
+    const flags = ['--schedule', schedule, '--time-limit', '1', '--network', 'loopback', '--out', folder()];
+    const { code, stdout, stderr } = await runCommand(['jepsen', '--system', file, ...flags]);
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /your connect on n1 later caused an uncaught error .*ECONNREFUSED/);
+    assert.equal(readFileSync(`${file}.starts`, 'utf8'), 'n1n1');
+  });
+
+  it('reaches a running cluster, repeats until a violation, and is checked again only with --spec', async () => {
+    let runs = 0;
+    const server = createServer((request, response) => {
+      if (request.url === '/setup') runs++;
+      response.end(runs < 2 ? 'pong' : 'bang');
+    }).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    try {
+      const { port } = server.address() as AddressInfo;
+      const file = write(`nodes: ['http://127.0.0.1:${port}'], setup: (url) => fetch(url + '/setup'),`);
+      const flags = ['--repeat', '5', '--seed', '7', '--time-limit', '0.5', '--out', folder(), '--json'];
+      const { code, stdout, stderr } = await runCommand(['jepsen', '--system', file, ...flags]);
+      const result = JSON.parse(stdout) as RunResult;
+      assert.deepEqual([code, result.seed, runs], [1, 8, 2], stderr);
+      const unnamed = await runCommand(['check', result.folder]);
+      assert.equal(unnamed.code, 2);
+      assert.match(unnamed.stdout + unnamed.stderr, /--spec \S+ping\.mjs/);
+      assert.equal((await runCommand(['check', result.folder, '--spec', file])).code, 1);
+    } finally {
+      server.close();
+    }
+  });
+
+  it('throws without a verdict, too', async () => {
+    const file = write(
+      `nodes: ['http://one.invalid'], connect: () => { throw new Error('bad password') }, readySeconds: 0.1,`,
+    );
+    await assert.rejects(verify(pathToFileURL(file), { network: 'loopback', out: folder() }), {
+      name: 'VerificationError',
+      message: /^ping: No verdict\n[^]*n1: connect threw: bad password/,
+    });
+  });
+
+  it('leaves nothing running when the test runner is killed', async () => {
+    const file = write('');
+    const call = `import(${JSON.stringify(await libraryFile())}).then(({ verify }) => verify(process.argv[1]))`;
+    const runner = spawn(process.execPath, ['-e', call, file], { cwd: folder(), stdio: 'ignore' });
+    try {
+      await eventually('the server', () => existsSync(`${file}.starts`));
+    } finally {
+      runner.kill('SIGKILL');
+    }
+    await eventually('the end of all its processes', () => processesWith(folder()).length === 0);
+  });
+});
