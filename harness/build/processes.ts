@@ -7,7 +7,6 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compiled, sourceFolders } from './compiled.js';
 import { kept } from './kept.js';
-import { projectFile } from './projectFile.ts';
 
 /** The file of a program that clusters consist of. */
 export async function processProgram(name: 'node' | 'supervisor'): Promise<string> {
@@ -38,12 +37,6 @@ export function simJobProgram(name: 'simMain' | 'programMain'): Promise<string> 
 /** The file of a job that measures in virtual time. */
 export function benchJobProgram(): Promise<string> {
   return jobProgram('harness/bench/simulated/benchSimMain');
-}
-
-/** The file that a user's test gets when it imports `ordeal`. */
-export async function libraryFile(): Promise<string> {
-  if (!existsSync(projectFile('harness/index.ts'))) return projectFile('dist/index.js');
-  return join(await compiled({ entries: ['harness/index.ts'], folders: sourceFolders }), 'harness/index.mjs');
 }
 
 async function jobProgram(entry: string): Promise<string> {

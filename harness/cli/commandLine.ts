@@ -110,7 +110,11 @@ export function runCommandLine(commands: Commands): void {
     // Whoever read the output has gone, as `head` does; there is nobody to tell.
     process.exit(error.code === 'EPIPE' ? exitCodes.harness : report(error));
   });
-  run(commands, process.argv[2], process.argv.slice(3)).catch((error: unknown) => {
-    process.exitCode = report(error);
-  });
+  const [, , name, ...args] = process.argv;
+  void run(commands, name, args)
+    .catch((error: unknown) => {
+      process.exitCode = report(error);
+    })
+    // A file that `check --spec` loaded may hold timers or sockets. That command writes synchronously, so nothing is lost.
+    .then(() => name === 'check' && setTimeout(() => process.exit()).unref());
 }

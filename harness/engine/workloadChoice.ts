@@ -1,7 +1,6 @@
 /** Chooses the workload of a run, and rejects one that cannot run or could show nothing. Throws UsageError. */
 import { guarantees, type OptionValues } from '../../nodes/kernel/model.ts';
 import { workloadNamed } from '../../workloads/index.ts';
-import type { Checker } from '../checkers/checker.ts';
 import { serviceOf } from '../client/profile.ts';
 import { isObserver } from '../contract/action.ts';
 import { choose, namesOf } from '../contract/choice.ts';
@@ -14,20 +13,8 @@ import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { isServed, needsOf, whyNot, workloadsOf } from './workloadSupport.ts';
 
 export function chooseWorkload(target: SystemUnderTest, settings: RunSettings): Workload {
-  const { customWorkload, checkers = [], model } = target;
-  const workload =
-    customWorkload === undefined
-      ? builtInWorkload(target, settings)
-      : choose(`${model.name} workload`, [customWorkload], settings.workload ?? customWorkload.name);
-  return checkers.length === 0 ? workload : withCheckers(workload, checkers);
-}
-
-/** Verdicts are stored by name, so a checker with the name of one of the workload's would never run. */
-export function withCheckers(workload: Workload, checkers: readonly Checker[]): Workload {
-  const builtIn = [...workload.always, ...Object.values(workload.entails ?? {}).flat()];
-  const taken = checkers.find(({ name }) => builtIn.some((other) => other.name === name));
-  if (taken !== undefined) throw new UsageError(`the checker name '${taken.name}' is already in use`);
-  return { ...workload, always: [...workload.always, ...checkers] };
+  const builtIn = (): Workload => builtInWorkload(target, settings);
+  return target.workloadFor?.(settings.workload, builtIn) ?? builtIn();
 }
 
 function builtInWorkload(target: SystemUnderTest, { workload, set = [] }: RunSettings): Workload {

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
-import { libraryFile } from '../build/processes.ts';
+import { libraryFile } from '../build/library.ts';
 import { projectFile } from '../build/projectFile.ts';
 import { UsageError } from '../contract/exit.ts';
 import { describeUserError, runAsUser } from './userCode.ts';

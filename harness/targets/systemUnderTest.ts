@@ -3,7 +3,6 @@
  * Code outside a target uses these capabilities and never tests which kind it has.
  */
 import type { Claim, Guarantee, OptionValues, System } from '../../nodes/kernel/model.ts';
-import type { Checker } from '../checkers/checker.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { NetworkKind, RunConfig } from '../contract/config.ts';
@@ -36,10 +35,6 @@ export interface SystemUnderTest<Model extends System = System> {
   readonly toleratesDuplicates?: true;
   /** How long a node may take to start, where that extends the deadline of a run. */
   readonly startupMs?: number;
-  /** The only workload that it runs, if it defines its own. */
-  readonly customWorkload?: Workload;
-  /** Checkers that decide the verdict together with the workload's. */
-  readonly checkers?: readonly Checker[];
   /** The optional operations that it is known to implement. Default: all of its profile. */
   readonly offered?: readonly ActionKind[];
 
@@ -48,6 +43,8 @@ export interface SystemUnderTest<Model extends System = System> {
   /** The faults that it claims to survive and that this machine can inject. */
   survivedFaults(options: OptionValues): readonly string[];
   validateFaults(faults: readonly string[], context: FaultContext): void;
+  /** For a system that brings its own workload or checkers. `builtIn` makes the default choice. */
+  workloadFor?(requested: string | undefined, builtIn: () => Workload): Workload;
   /** The cluster size, where its options determine one. */
   requiredNodes?(options: OptionValues): number | undefined;
   validateSize?(nodes: number): void;

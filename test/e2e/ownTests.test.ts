@@ -7,7 +7,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { libraryFile } from '../../harness/build/processes.ts';
+import { libraryFile } from '../../harness/build/library.ts';
 import { VerificationError, verify, type RunResult } from '../../harness/index.ts';
 import { installLine } from '../../harness/targets/database/installed.ts';
 import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
@@ -23,6 +23,8 @@ const pingTest = (fields: string): string => `
 import { appendFileSync } from 'node:fs';
 import { connect } from 'node:net';
 const server = "http.createServer((_, response) => response.end('pong')).listen(8080, process.env.HOST)";
+// Must not keep any command from ending.
+setInterval(() => undefined, 60_000);
 export default {
   nodes: { app: { port: 8080, command: () => ['node', '-e', server], env: (node) => ({ HOST: node.address }),
     started: (node) => appendFileSync(import.meta.filename + '.starts', node.name) } },
@@ -30,6 +32,8 @@ export default {
   operations: { ping: async (url) => (await fetch(url)).text() },
   generate: () => ({ f: 'ping' }),
   spec: { init: 0, step: (state, _, output) => (output === 'unknown' || output.value === 'pong' ? state : 'inconsistent') },
+  final: { f: 'ping' },
+  timeoutMs: 10_000,
   faults: [],
   ${fields}
 };`;
@@ -73,9 +77,9 @@ describe('a user’s own test', () => {
       schedule,
       '[{"fault": "kill", "atMs": 500, "durationMs": 100, "params": {"target": "one"}}]',
     );
-    const flags = ['--schedule', schedule, '--time-limit', '1', '--network', 'loopback', '--out', folder()];
+    const flags = ['--schedule', schedule, '--time-limit', '1.5', '--network', 'loopback', '--out', folder()];
     const { code, stdout, stderr } = await runCommand(['jepsen', '--system', file, ...flags]);
-    assert.equal(code, 0, stderr);
+    assert.equal(code, 0, stdout + stderr);
     assert.match(stdout, /your connect on n1 later caused an uncaught error .*ECONNREFUSED/);
     assert.equal(readFileSync(`${file}.starts`, 'utf8'), 'n1n1');
   });

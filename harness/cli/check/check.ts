@@ -32,7 +32,10 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .usage('[options] <files...>')
     .argument('[files...]', 'history files, run folders, or - for standard input')
     .optionsGroup('What to check:')
-    .option('--spec <name>', 'the kind of object, such as cas-register or queue (default: inferred)')
+    .option(
+      '--spec <name>',
+      'the kind of object, such as queue, or a file with your own spec or test (default: inferred)',
+    )
     .option(
       '--guarantee <level>',
       "such as sequential, or strongest to find all that hold (default: the run's claim, or the spec's strongest)",
@@ -74,8 +77,22 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .action(async (files: readonly string[], { list, report, ...flags }: Flags, command: Command) => {
       if (list) streams.stdout.write(`${operationsTable()}\n\n${formatsTable()}\n\n${guaranteesTable()}\n`);
       else if (files.length === 0) command.error("error: missing required argument 'files'");
-      else run(files, flags, streams, report === undefined ? undefined : await reportTo(report, files));
+      else
+        run(
+          files,
+          await withSpecFile(flags),
+          streams,
+          report === undefined ? undefined : await reportTo(report, files),
+        );
     });
+}
+
+/** The names of built-in specs have no dot or slash. */
+async function withSpecFile(flags: Flags): Promise<Flags> {
+  const { spec = '', ...others } = flags;
+  if (!/[./]/.test(spec)) return flags;
+  const { loadSpecFile } = await import('../../engine/check/specFile.ts');
+  return { ...others, ownChecks: await loadSpecFile(spec) };
 }
 
 /** An option whose placeholder shows its choices, which keeps its line in the help short. */

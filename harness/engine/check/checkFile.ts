@@ -41,6 +41,7 @@ function resolve(options: CheckFileOptions): InputOptions {
   const { guarantee, sort, mapping, columns, spec, initial, nilRead, failedCas, ownWrites } = options;
   return {
     ...(sort && { sort }),
+    ...(options.ownChecks && { ownChecks: options.ownChecks }),
     mapping: overridden(mapping === undefined ? {} : validMapping(mapping), {
       ...(columns && { columns }),
       ...(spec !== undefined && { spec }),

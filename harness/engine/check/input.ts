@@ -14,6 +14,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 import { inferSpecs, mismatchOf, operationNames, specsWith } from './inferSpec.ts';
 import type { InputOptions } from './options.ts';
+import { ownInputOf } from './ownInput.ts';
 import { planFor } from './plan.ts';
 import type { Recording } from './recording.ts';
 import { misfit, shapeMismatch } from './shapes.ts';
@@ -32,6 +33,8 @@ export interface CheckInput {
 
 /** Throws UsageError if the history does not match the spec. */
 export function checkInputOf(recording: Recording, options: InputOptions): CheckInput {
+  const own = ownInputOf(recording, options);
+  if (own !== undefined) return own;
   const { path, file, run } = recording.source;
   const { initial, nulls = [], operations, spec: given } = options.mapping;
   const recorded = renamed(recording.history, recording.mapped ? undefined : operations);

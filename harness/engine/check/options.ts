@@ -2,9 +2,13 @@
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { Budget } from '../../checkers/checker.ts';
+import type { RunConfig } from '../../contract/config.ts';
 import type { Reading } from '../../history/columns/events.ts';
+import type { History } from '../../history/columns/history.ts';
 import type { Mapping } from '../../history/tables/mapping.ts';
 import type { Columns } from '../../history/tables/roles.ts';
+import type { SequentialSpec } from '../../specs/spec.ts';
+import type { CheckPlan } from '../../verdict/checkPlan.ts';
 
 export const defaultBudgetSeconds = 60;
 
@@ -12,10 +16,19 @@ export type CheckProgress =
   | { readonly phase: 'reading'; readonly bytes: number }
   | { readonly phase: 'checking'; readonly operations: number };
 
+/** A user's own spec and checkers (specFile.ts), applied to one history. */
+export type OwnChecks = (
+  config: RunConfig | undefined,
+  history: History,
+  guarantee: Guarantee | undefined,
+) => { readonly spec: SequentialSpec | undefined; readonly plan: CheckPlan };
+
 /** The flags of `check` in camel case. `nilRead`, `failedCas` and `ownWrites` default to the format's conventions. */
 export interface CheckFileOptions extends Partial<Reading> {
   /** Default: inferred from the operations. */
   readonly spec?: string;
+  /** Replaces `spec`. */
+  readonly ownChecks?: OwnChecks;
   /** A guarantee, or `strongest`. Default: what the run claimed, or else the strongest guarantee of the spec. */
   readonly guarantee?: string;
   /** Default: `auto`, which detects the format. */
@@ -40,7 +53,7 @@ export interface CheckFileOptions extends Partial<Reading> {
 }
 
 /** What determines how a file is read and what is checked. */
-export interface InputOptions extends Pick<CheckFileOptions, 'sort'> {
+export interface InputOptions extends Pick<CheckFileOptions, 'sort' | 'ownChecks'> {
   readonly guarantee?: Guarantee | 'strongest';
   /** Only what the user chose. */
   readonly mapping: Mapping;

@@ -1,6 +1,7 @@
 /** A history as it was read from a file, with what is known about its origin. No spec has been applied to it yet. */
 import { dirname } from 'node:path';
 import { choose } from '../../contract/choice.ts';
+import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { InternalFailure, Problem } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -31,6 +32,7 @@ export interface Source {
   readonly format: HistoryFormat;
   /** Set for the history of an Ordeal run. */
   readonly run?: StoredRun | undefined;
+  readonly config?: RunConfig | undefined;
   /** Why the run's program could not be tested. */
   readonly problem?: Problem | undefined;
   readonly internalFailure?: InternalFailure;
@@ -51,17 +53,17 @@ export function sourceAt(path: string, formatName: string, onBytes?: OnBytes): S
     file,
     format,
     onBytes,
-    ...(config && { run: runOf(config), ...readFindings(dirname(file)) }),
+    ...(config && { config, run: runOf(config), ...readFindings(dirname(file)) }),
   };
 }
 
 /** Throws UsageError if the file is malformed. */
 export function readRecording(source: Source, { reading, mapping, sort }: InputOptions): Recording {
-  const { file, format, run, onBytes } = source;
+  const { file, format, config, onBytes } = source;
   const recording = { ...readHistoryFile(file, format, reading, { mapping, sort, onBytes }), source };
   // If the results are in an ignored column, every read would seem to have returned null.
   const read =
-    run === undefined && mapping.columns?.output === undefined && readWithoutResults(recording.history);
+    config === undefined && mapping.columns?.output === undefined && readWithoutResults(recording.history);
   const table = read ? tableOf(recording, Infinity) : undefined;
   const column = table && possibleOutput(table);
   if (column === undefined) return recording;

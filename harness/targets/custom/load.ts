@@ -50,7 +50,8 @@ export function definitionOf(exported: unknown, file: string): Loaded {
   return { test, name: test.name ?? (stem && stem !== 'index' ? stem : basename(folder)), folder, warnings };
 }
 
-function fileAt(path: string): string {
+/** The file itself, or the index file of a folder. */
+export function fileAt(path: string): string {
   if (!existsSync(path) || !statSync(path).isDirectory()) return path;
   const file = entries.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
   if (file !== undefined) return file;

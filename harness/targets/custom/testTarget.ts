@@ -1,10 +1,9 @@
 /** A test from `defineTest` as a system under test. */
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Claim, OptionSpec } from '../../../nodes/kernel/model.ts';
+import type { OptionSpec } from '../../../nodes/kernel/model.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { choose } from '../../contract/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
 import { runLimits, type RunSettings } from '../../contract/runOptions.ts';
 import { faultNamed, faults as builtInFaults } from '../../faults/index.ts';
 import type { Workload } from '../../generator/workload.ts';
@@ -19,7 +18,7 @@ import { withCustomFaults } from './faults.ts';
 import { guardedClient } from './guard.ts';
 import type { LoadedTest } from './load.ts';
 import { countOf, declaredRoles, sizedRoles, type DeclaredRole } from './roles.ts';
-import { checkersOf, customWorkload, customWorkloadName } from './workload.ts';
+import { checkersOf, claimOf, customWorkload, customWorkloadName, withCheckers } from './workload.ts';
 
 /** The least time that the `start` or `stop` of a user's fault gets. */
 const faultMs = 5000;
@@ -54,8 +53,11 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     ...base,
     model,
     baseModel: model,
-    ...(workload && { customWorkload: workload }),
-    checkers,
+    workloadFor: (requested, builtIn) =>
+      withCheckers(
+        workload ? choose(`${name} workload`, [workload], requested ?? workload.name) : builtIn(),
+        checkers,
+      ),
     survivedFaults: (options) => [...base.survivedFaults(options), ...customFaults],
     validateFaults: (faults, context) =>
       base.validateFaults(
@@ -135,21 +137,6 @@ function summaryOf(
     ) as NonNullable<Database['immune']>,
   };
   return { ...client, ...summary, status } as unknown as Database;
-}
-
-/** `because` is empty, since no vendor's promise is at stake. */
-export function claimOf(test: TestDefinition, workload: Workload | undefined): Claim {
-  const hasSpec = workload === undefined || workload.custom?.spec !== undefined;
-  const level = test.guarantee ?? (hasSpec ? 'linearizable' : undefined);
-  if (level === undefined) return { guarantees: [], because: '' };
-  const guarantee = guaranteeNamed<never>(level);
-  if (workload?.checker(guarantee) === null)
-    throw new UsageError(
-      hasSpec
-        ? `this spec cannot be checked for ${guarantee}; a spec of your own supports linearizable and sequential`
-        : `checking ${guarantee} needs a spec`,
-    );
-  return { guarantees: [guarantee], because: '' };
 }
 
 function optionsOf({ options = {} }: TestDefinition): readonly OptionSpec[] {

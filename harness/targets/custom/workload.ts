@@ -1,5 +1,5 @@
 /** The workload and the checkers of a user's test. */
-import { guarantees, type Guarantee } from '../../../nodes/kernel/model.ts';
+import { guarantees, type Claim, type Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { finalReads, onKeys } from '../../../workloads/singleKey.ts';
@@ -10,6 +10,7 @@ import { copyAsJson } from '../../client/userResults.ts';
 import { choose, unknownName } from '../../contract/choice.ts';
 import type { Operation } from '../../contract/event.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
+import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 import { fromState, type Invocation } from '../../generator/index.ts';
 import { exhausted } from '../../generator/leaves.ts';
@@ -60,7 +61,7 @@ export function customWorkload(test: CustomTest, name: string): Workload {
 }
 
 /** Accepts the name of a built-in spec, and what `defineSpec` takes or returns. Throws UsageError. */
-export function specOf(given: object | string, name: string): SequentialSpec {
+function specOf(given: object | string, name: string): SequentialSpec {
   if (typeof given === 'string') return choose('spec', specs, given);
   if ('describe' in given) return given as SequentialSpec;
   try {
@@ -108,6 +109,29 @@ export function checkersOf({ checkers = [] }: TestDefinition): readonly Checker[
   const taken = names.find((name, at) => names.indexOf(name) !== at);
   if (taken !== undefined) throw new UsageError(`the checker name '${taken}' is already in use`);
   return all;
+}
+
+/** `because` is empty, since no vendor's promise is at stake. */
+export function claimOf(test: TestDefinition, workload: Workload | undefined): Claim {
+  const hasSpec = workload === undefined || workload.custom?.spec !== undefined;
+  const level = test.guarantee ?? (hasSpec ? 'linearizable' : undefined);
+  if (level === undefined) return { guarantees: [], because: '' };
+  const guarantee = guaranteeNamed<never>(level);
+  if (workload?.checker(guarantee) === null)
+    throw new UsageError(
+      hasSpec
+        ? `this spec cannot be checked for ${guarantee}; a spec of your own supports linearizable and sequential`
+        : `checking ${guarantee} needs a spec`,
+    );
+  return { guarantees: [guarantee], because: '' };
+}
+
+/** Verdicts are stored by name, so a checker with the name of one of the workload's would never run. */
+export function withCheckers(workload: Workload, checkers: readonly Checker[]): Workload {
+  const builtIn = [...workload.always, ...Object.values(workload.entails ?? {}).flat()];
+  const taken = checkers.find(({ name }) => builtIn.some((other) => other.name === name));
+  if (taken !== undefined) throw new UsageError(`the checker name '${taken.name}' is already in use`);
+  return { ...workload, always: [...workload.always, ...checkers] };
 }
 
 function asChecker(name: string, check: HistoryCheck): Checker {

@@ -33,7 +33,7 @@ const kinds: readonly Alternatives[] = [
 export function decide(input: CheckInput, effort: Effort): CheckedFile {
   const result = evaluate(input, effort);
   const { valid, milliseconds } = result.row;
-  if (valid === 'unknown' || input.recording.source.run !== undefined) return result;
+  if (valid === 'unknown' || input.recording.source.config !== undefined) return result;
   const choice = decisiveChoice(input, valid, kinds, effort);
   if (choice === undefined) return result;
   const { levels } = input.plan;

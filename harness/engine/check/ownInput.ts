@@ -1,0 +1,55 @@
+/** The input for a user's own spec and checkers. Checking a run folder never executes the file that it names. */
+import { UsageError } from '../../contract/exit.ts';
+import { shellQuote } from '../../contract/shellQuote.ts';
+import type { History } from '../../history/columns/history.ts';
+import { renamed } from '../../history/usualWords.ts';
+import { defineSpec } from '../../specs/define.ts';
+import type { SequentialSpec } from '../../specs/spec.ts';
+import type { CheckPlan } from '../../verdict/checkPlan.ts';
+import type { InputOptions } from './options.ts';
+import type { Recording } from './recording.ts';
+
+interface OwnInput {
+  readonly recording: Recording;
+  readonly options: InputOptions;
+  readonly spec: SequentialSpec;
+  readonly history: History;
+  readonly plan: CheckPlan;
+  readonly warnings: readonly string[];
+}
+
+/** Undefined if a built-in spec applies. Throws UsageError. */
+export function ownInputOf(recording: Recording, options: InputOptions): OwnInput | undefined {
+  const { config, path } = recording.source;
+  const { ownChecks, mapping, guarantee } = options;
+  const history = renamed(recording.history, recording.mapped ? undefined : mapping.operations);
+  // Stands in where there is no spec, to describe operations.
+  const anySpec = (): SequentialSpec => defineSpec<null>({ name: 'custom', init: null, step: () => null });
+  const common = { recording, options, history, warnings: recording.warnings };
+  if (ownChecks === undefined) {
+    if (config?.system?.hasOwnChecks !== true || mapping.spec !== undefined) return undefined;
+    const nothing = `its checks are in a file, which is executed only if you name it: pass --spec ${shellQuote(config.system.given)}`;
+    return { ...common, spec: anySpec(), plan: { ...noChecks, nothing } };
+  }
+  if (mapping.initial !== undefined)
+    throw new UsageError(`${path}: --initial does not apply to a spec from a file; change its init instead`);
+  if (recording.isTimeless && guarantee !== 'sequential')
+    throw new UsageError(
+      `${path} has no invocation times, so a spec from a file needs --guarantee sequential`,
+    );
+  const { spec = anySpec(), plan } = ownChecks(
+    config,
+    history,
+    guarantee === 'strongest' ? undefined : guarantee,
+  );
+  return { ...common, spec, plan };
+}
+
+const noChecks: CheckPlan = {
+  levels: [],
+  checkerOf: () => null,
+  whyNot: () => 'there is no spec',
+  always: [],
+  measures: [],
+  observers: [],
+};

@@ -1,0 +1,42 @@
+/** `check --spec FILE`: the spec and checkers that a user's file exports, as a test or as a bare spec. */
+import { basename } from 'node:path';
+import { workloads } from '../../../workloads/index.ts';
+import { choose } from '../../contract/choice.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { specOfWorkload, type Workload } from '../../generator/workload.ts';
+import { claimQuestion, requiringFaults } from '../../run/claimQuestion.ts';
+import { importUserModule } from '../../runtime/userModule.ts';
+import type { TestDefinition } from '../../targets/custom/defineTest.ts';
+import { definitionOf, fileAt } from '../../targets/custom/load.ts';
+import { checkersOf, claimOf, customWorkload, withCheckers } from '../../targets/custom/workload.ts';
+import type { OwnChecks } from './options.ts';
+
+/** Runs the file. Throws UsageError. */
+export async function loadSpecFile(path: string): Promise<OwnChecks> {
+  const file = fileAt(path);
+  const { test, name } = testIn(await importUserModule(file), file);
+  const custom = test.workload === undefined ? customWorkload(test, name) : undefined;
+  const claim = claimOf(test, custom);
+  return (config, history, guarantee) => {
+    // A run may have used another built-in workload than the test's default.
+    const base: Workload = custom ?? choose('workload', workloads, config?.workload ?? test.workload ?? '');
+    const workload = withCheckers(base, checkersOf(test));
+    const plan = claimQuestion(workload, claim, guarantee ?? config?.guarantee ?? null);
+    return { spec: specOfWorkload(workload), plan: config ? requiringFaults(plan, history) : plan };
+  };
+}
+
+/** A bare spec becomes a test that has nothing else. */
+function testIn(exported: unknown, file: string): { readonly test: TestDefinition; readonly name: string } {
+  const fields = Object(exported) as Readonly<Record<string, unknown>>;
+  // A module without a default export may have a single named one.
+  const [only, other] = Object.values(fields);
+  const spec = [fields, ...(other === undefined ? [Object(only) as object] : [])].find(
+    (one) => 'step' in one,
+  );
+  const [name = ''] = basename(file).split('.');
+  if (spec !== undefined) return { test: { spec, operations: {} } as unknown as TestDefinition, name };
+  const loaded = 'nodes' in fields ? definitionOf(fields, file) : undefined;
+  if (loaded !== undefined && 'test' in loaded) return loaded;
+  throw new UsageError(`--spec ${file} must export a test or a spec as its default export`);
+}

@@ -1,0 +1,31 @@
+/** `check --spec FILE` on histories that were recorded elsewhere. */
+import assert from 'node:assert/strict';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { check, fileIn, lines, rowOf, stale, valid } from './inProcess.ts';
+
+const cell = `{ init: null, step: (state, { f, value }, output) =>
+  f === 'write' ? value : output === 'unknown' || output.value === state ? state : 'inconsistent' }`;
+
+describe('check --spec FILE', () => {
+  const folder = temporaryFolder();
+
+  it('checks a history against the spec that the file exports', async () => {
+    for (const [name, text] of Object.entries({
+      'cell.mjs': `export default ${cell}`,
+      'named.mjs': `export const cell = ${cell}`,
+    })) {
+      const spec = fileIn(folder(), name, text);
+      assert.equal((await rowOf(fileIn(folder(), 'valid.jsonl', lines(valid)), '--spec', spec)).valid, true);
+      const { exitCode, stdout } = await check(fileIn(folder(), 'stale.jsonl', lines(stale)), '--spec', spec);
+      assert.equal(exitCode, 1, stdout);
+    }
+  });
+
+  it('rejects a file that exports something else', async () => {
+    const history = fileIn(folder(), 'valid.jsonl', lines(valid));
+    await assert.rejects(
+      check(history, '--spec', fileIn(folder(), 'other.mjs', 'export default 1')),
+      /must export a test or a spec/,
+    );
+  });
+});
