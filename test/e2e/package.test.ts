@@ -13,6 +13,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -80,6 +81,26 @@ describe('the installed package', () => {
       assert.equal(stderr, '');
       assert.match(stdout, /^false npx ordeal jepsen --model quorum --test stale-read .*\n$/);
     }
+  });
+
+  it('verifies a test in TypeScript, with top-level await, in a project that is not an ES module', () => {
+    // Installed offline, the package may lack its optional dependencies.
+    if (!existsSync(join(project, 'node_modules/tsx')))
+      symlinkSync(resolve('node_modules/tsx'), join(project, 'node_modules/tsx'));
+    const test = `import { defineTest } from 'ordeal';
+      const response: number = await Promise.resolve(2);
+      export default defineTest({
+        nodes: ['http://one.invalid'], connect: () => null, operations: { get: () => response }, generate: () => ({ f: 'get' }),
+        spec: { init: 1, step: (state, _, output) => (output === 'unknown' || output.value === state ? state : 'inconsistent') },
+      });`;
+    writeFileSync(join(project, 'one.ordeal.ts'), test);
+    const call = `require('ordeal').verify('one.ordeal.ts', { timeLimit: 0.3, network: 'loopback' }).catch((error) => console.log(error.message))`;
+    const { stdout } = spawnSync(process.execPath, ['-e', call], { cwd: project, encoding: 'utf8' });
+    assert.match(
+      stdout,
+      /^one: Not linearizable[^]*^repeat {2}npx ordeal jepsen --system \S+one\.ordeal\.ts /m,
+    );
+    assert.equal(ordeal('check', 'runs/latest', '--spec', 'one.ordeal.ts').code, 1);
   });
 
   it('simulates, with the same outcome as the sources', () => {
@@ -234,7 +255,7 @@ const shown = [...readFileSync('harness/docs/library.md', 'utf8').matchAll(/```j
 );
 
 /** A program that uses what the package promises, with its types. */
-const typed = `import { check, History, type CheckResult, type SequentialSpec } from 'ordeal';
+const typed = `import { check, defineTest, History, type CheckResult, type SequentialSpec } from 'ordeal';
 
 const flag: SequentialSpec<boolean> = {
   name: 'flag',
@@ -258,6 +279,8 @@ const result: CheckResult = check(history, { spec: flag, guarantee: ['linearizab
 export const held: readonly string[] = result.levels.held;
 // @ts-expect-error no such option
 check(history, { spec: 'register', budge: 1 });
+// @ts-expect-error no such operation
+defineTest({ nodes: [], connect: () => 0, operations: { get: () => 0 }, generate: () => ({ f: 'put' }) });
 `;
 
 describe('the library alone', () => {

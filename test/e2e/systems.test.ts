@@ -31,8 +31,7 @@ describe('a database under test', () => {
     runCommand(['jepsen', ...args, '--out', join(folder(), 'runs'), '--json']);
 
   it('is described as the manual shows', async () => {
-    const page = readFileSync('harness/docs/databases.md', 'utf8');
-    const described = /```js\n([^]*?)```/.exec(page)?.[1] ?? '';
+    const described = readFileSync('test/examples/system/index.js', 'utf8');
     const programs = join(folder(), 'bin');
     mkdirSync(programs);
     writeFileSync(join(programs, 'my-server'), server);

@@ -6,6 +6,7 @@ import { foundUnits } from './found.ts';
 import { fuzzUnits } from './fuzz.ts';
 import { maelstromUnits } from './maelstrom.ts';
 import { modelUnits } from './models.ts';
+import { inventoryUnits } from './ownTests.ts';
 import { plantedUnits } from './planted.ts';
 import { processUnits } from './processes.ts';
 import { simulate } from './runs.ts';
@@ -113,6 +114,7 @@ export const longUnits: readonly Unit[] = [
     foundUnits,
     ...databaseUnits.map((findings) => findings.slice(1)),
     maelstromUnits,
+    inventoryUnits,
     ...modelUnits,
     ...plantedUnits,
     foundBySimulator,

@@ -8,6 +8,7 @@ import { finalReadsAlone } from '../../history/formats/finalReads.ts';
 import { HistoryFileError } from '../../history/historyWriter.ts';
 import { inUsualAnswers } from '../../history/usualAnswers.ts';
 import { counterIn, inUsualWords, renamed } from '../../history/usualWords.ts';
+import { requiringFaults } from '../../run/claimQuestion.ts';
 import { counter } from '../../specs/counter.ts';
 import { specs, whyNotInitial } from '../../specs/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -64,7 +65,8 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
 
   const isAlias = initial !== undefined && isNullAlias(history, spec, initial);
   const subject = { spec, ...(initial === undefined || isAlias ? {} : { initial }) };
-  const plan = planFor(recording, options, subject, final !== undefined);
+  const planned = planFor(recording, options, subject, final !== undefined);
+  const plan = run === undefined ? planned : requiringFaults(planned, history);
   // Some checks that always run compare times, which proves nothing if the clients' clocks differ.
   const isSkewed =
     recording.hasClocks && !plan.levels.some(comparesTimes) && readBeforeWritten(history, spec) >= 0;

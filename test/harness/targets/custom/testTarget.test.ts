@@ -56,7 +56,7 @@ describe('a user’s test', () => {
 
   it('holds on a correct system, with fresh keys for a repeated seed, and ends with the final reads', async () => {
     const last = new Map<string, number>();
-    for (const _ of ['first', 'second']) {
+    for (let round = 0; round < 2; round++) {
       const { valid, reasons, history, model } = await run(tickets(last));
       assert.deepEqual([valid, reasons, model, history.at(-1)?.f], [true, [], 'tickets', 'peek']);
     }
