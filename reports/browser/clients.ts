@@ -158,11 +158,9 @@ export class Clients {
     const xAt = (step: number): number => scene.xOf(points[step] ?? 0);
     const first = firstWhere(steps.length, (step) => xAt(step) >= 0);
     const last = firstWhere(steps.length, (step) => xAt(step) > scene.width);
-    if (last - first > barsMax)
-      return {
-        below: [svg('text', { class: 'tick', x: 6, y: this.stateTop + 15 }, 'zoom in to see states')],
-        above: [],
-      };
+    const note = (text: string, x: number): SVGElement =>
+      svg('text', { class: 'tick', x: Math.max(0, this.clipped(x)) + 6, y: this.stateTop + 15 }, text);
+    if (last - first > barsMax) return { below: [note('zoom in to see states', 0)], above: [] };
 
     const below: SVGElement[] = [];
     let [from, state] = [-8, steps[first - 1]?.state ?? order.initial];
@@ -171,9 +169,10 @@ export class Clients {
       below.push(this.box('state', from, xAt(first + at), this.stateTop, state));
       [from, state] = [xAt(first + at), step.state];
     }
-    // Beyond a partial order the state is unknown.
     const end = valid === true ? Infinity : blocked ? this.right(blocked.row) : xAt(steps.length - 1);
     if (end > from) below.push(this.box('state', from, end, this.stateTop, state));
+    if (valid !== true)
+      below.push(note(blocked ? 'no linearization from here' : 'the search stopped here', end));
 
     const around = Math.max(0, first - 1);
     const marks = steps

@@ -29,17 +29,20 @@ export function startExplorer(model: Model): (link: string) => void {
     stage.focus({ preventScroll: true });
   };
 
-  showViolation(scene, explorer.blamed[0]);
-  explorer.draw();
-  open(location.hash);
+  if (parseLink(location.hash)) open(location.hash);
+  else {
+    showViolation(scene, explorer.blamed[0]);
+    explorer.draw();
+  }
   addEventListener('hashchange', () => open(location.hash));
   // A link to the current address causes no hashchange.
   addEventListener('click', ({ target }) => {
     if ((target as Element).closest('a')?.getAttribute('href') === location.hash) open(location.hash);
   });
   new ResizeObserver(() => {
+    const { width } = scene;
     explorer.measure();
-    explorer.draw();
+    if (scene.width !== width) explorer.draw();
   }).observe(stage);
   listenToKeys(explorer, update);
   listenToPointer(explorer, update);

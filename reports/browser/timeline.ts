@@ -58,7 +58,11 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
 
   byId('zoom-note').hidden = false;
   showAll();
-  new ResizeObserver(() => scatter.draw()).observe(stack);
+  let width = stack.clientWidth;
+  new ResizeObserver(() => {
+    if (stack.clientWidth !== width) scatter.draw();
+    width = stack.clientWidth;
+  }).observe(stack);
   matchMedia('(prefers-color-scheme: dark)').onchange = () => scatter.draw();
 }
 

@@ -54,6 +54,18 @@ describe('a page in a browser', () => {
       assert.deepEqual(complaints, []);
     });
 
+    it('draws only the operations in view, and merges them when there are many', async () => {
+      const run = syntheticRun({ seed: 7, operations: 5_000, seconds: 20, faults: true, staleRead: true });
+      const { page, complaints } = await open(renderReport(run), { link: '#op=1234' });
+      assert.equal(await page.textContent('#matching'), '5,000 operations');
+      const bars = await page.locator('#clients .op').count();
+      assert.ok(bars > 0 && bars < 100, `${bars} bars`);
+      await page.keyboard.press('0');
+      assert.ok((await boxOf(page, '#clients .dense.ok')).width > 900);
+      assert.equal(await page.locator('#clients .op').count(), 1, 'the violation');
+      assert.deepEqual(complaints, []);
+    });
+
     it('shows faults above the clients, and times to scale on request', async () => {
       const { page, complaints } = await open(renderReport(small));
       await page.check('#to-scale');
