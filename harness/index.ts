@@ -1,13 +1,7 @@
 /** What the package exports: `defineTest`, `verify` and `runTest`, the checkers with their specs and guarantees, and the types of all of them. */
 export { guarantees, type Guarantee } from '../nodes/kernel/model.ts';
 export type { Json } from '../nodes/kernel/wire.ts';
-export {
-  check,
-  CheckError,
-  type CheckOptions,
-  type CheckResult,
-  type FoundAnomaly,
-} from './verdict/check.ts';
+export { CheckError, type CheckOptions, type CheckResult, type FoundAnomaly } from './verdict/check.ts';
 export { deadlineBudget, nodeBudget, unlimited } from './checkers/budget.ts';
 export type { Budget, Checker } from './checkers/checker.ts';
 export type { Anomaly, Validity, Verdict } from './contract/verdict.ts';
@@ -54,7 +48,7 @@ export type { Results } from './contract/results.ts';
 export type { EventInput, HistoryInput } from './history/eventInput.ts';
 export type { OperationInput } from './history/operationInput.ts';
 export { MalformedHistory, type Op, type Operation, type OpType, type Process } from './contract/event.ts';
-export { readHistory, type ReadOptions } from './history/readHistory.ts';
+export { check, readHistory, type ReadOptions } from './engine/check/library.ts';
 export {
   defineSpec,
   determinised,

@@ -45,6 +45,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/index.ts': [
     'nodes/kernel',
     ...rooms('contract', 'specs', 'history', 'checkers', 'verdict'),
+    'harness/engine/check/library.ts',
     'harness/engine/runTest.ts',
     'harness/engine/verify.ts',
     'harness/targets/custom/defineTest.ts',

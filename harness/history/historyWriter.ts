@@ -86,9 +86,11 @@ export class HistoryFileError extends UsageError {
   readonly file: string;
   /** From 1. */
   readonly line: number;
+  readonly problem: string;
   constructor(file: string, line: number, problem: string) {
     super(`${file}:${line}: ${problem}`);
     this.file = file;
     this.line = line;
+    this.problem = problem;
   }
 }

@@ -11,7 +11,7 @@ import { closest } from '../../nodes/kernel/options.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { nodeBudget } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
-import { judgeHistory, type Judgement } from './judgeHistory.ts';
+import { judgeHistory, type Effort, type Judgement } from './judgeHistory.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
 import { recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
@@ -73,11 +73,22 @@ export class CheckError extends Error {
 
 const searchNodesDefault = 100_000_000;
 
-/**
- * Checks a history. Throws CheckError for invalid options, and MalformedHistory for an invalid sequence of events, such
- * as a process with two operations in flight or an operation that the spec does not define.
- */
+/** Checks events as they are given. Throws CheckError or MalformedHistory. */
 export function check(input: HistoryInput, options: CheckOptions): CheckResult {
+  const { subject, history, plan, effort } = requestOf(input, options);
+  return resultOf(judgeHistory(history, plan, effort), subject.spec);
+}
+
+interface Request {
+  readonly subject: Subject;
+  readonly reading: Partial<Reading>;
+  readonly history: History;
+  readonly plan: CheckPlan;
+  readonly effort: Effort;
+}
+
+/** Validates the arguments of `check`. */
+export function requestOf(input: HistoryInput, options: CheckOptions): Request {
   const unknown = unknownOption(options ?? {}, optionNames);
   if (unknown !== undefined) throw new CheckError(unknown);
   const subject = subjectOf(options);
@@ -90,11 +101,18 @@ export function check(input: HistoryInput, options: CheckOptions): CheckResult {
   refuseUnfit(history, subject.spec);
   const plan = recordedCheckPlan(subject, levels, options.checkers);
   refuseNamesakes(plan, options.checkers);
-  const judgement = judgeHistory(history, plan, {
-    budget: budgetOf(options),
-    strongest: options.guarantee === 'strongest' ? 'asked' : 'never',
-  });
-  const { valid, checkers } = judgement;
+  const strongest = options.guarantee === 'strongest' ? 'asked' : 'never';
+  return {
+    subject,
+    reading: readingOf(options),
+    history,
+    plan,
+    effort: { budget: budgetOf(options), strongest },
+  };
+}
+
+export function resultOf(judgement: Judgement, spec: SequentialSpec): CheckResult {
+  const { valid, checkers, history } = judgement;
   const { held, violated, undecided, strongestHeld } = judgement.levels;
   const result = {
     valid,
@@ -105,7 +123,7 @@ export function check(input: HistoryInput, options: CheckOptions): CheckResult {
       anomalies.map((anomaly) => ({ checker, ...anomaly })),
     ),
   };
-  evidence.set(result, { judgement, spec: subject.spec });
+  evidence.set(result, { judgement, spec });
   return result;
 }
 

@@ -22,6 +22,7 @@ interface Flags extends Omit<CheckFileOptions, 'initial'> {
   readonly initial?: string;
   readonly json?: boolean;
   readonly list?: boolean;
+  readonly merge?: boolean;
   readonly report?: string;
 }
 
@@ -44,11 +45,12 @@ export function checkCommand(streams: Streams = unbuffered): Command {
       '--initial <value>',
       'initial value of every key, as JSON (default: empty; nil or 0 for EDN registers)',
     )
-    .option('--budget <seconds>', 'search time limit per file', seconds(86_400), defaultBudgetSeconds)
+    .option('--budget <seconds>', 'time limit per file', seconds(86_400), defaultBudgetSeconds)
     .optionsGroup('How to read the files:')
     .option('--format <name>', 'file format, such as jsonl, csv or edn', 'auto')
     .option('--mapping <file>', 'override how a table is read: JSON, or a file with it', parseMapping)
     .option('--columns <role=name,…>', 'name the columns of a table, such as start=t0,end=t1', parseColumns)
+    .option('--merge', 'check per-client files as one history, in order of time')
     .addOption(oneOf('--sort', ['file', 'time'], 'order events as in the file (default) or by timestamp'))
     .addOption(
       oneOf(
@@ -82,7 +84,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
           files,
           await withSpecFile(flags),
           streams,
-          report === undefined ? undefined : await reportTo(report, files),
+          report === undefined ? undefined : await reportTo(report, flags.merge ? 1 : files.length),
         );
     });
 }
@@ -113,11 +115,12 @@ tested, 130 interrupted, 254 usage error or rejected file, 255 harness error.`;
 
 function run(
   files: readonly string[],
-  { initial, json, ...flags }: Flags,
+  { initial, json, merge, ...flags }: Flags,
   { stdout, stderr }: Streams,
   writeReport?: (checked: CheckedFile) => void,
 ): void {
-  if (flags.exportEdn !== undefined && files.length !== 1)
+  const histories = merge ? [files] : files;
+  if (flags.exportEdn !== undefined && histories.length !== 1)
     throw new UsageError(`--export-edn takes one input file, not ${files.length}`);
   const options: CheckFileOptions = {
     ...flags,
@@ -127,9 +130,9 @@ function run(
   const rows: CheckRow[] = [];
   // A rejected file does not stop the others from being checked.
   const errors = new Set<string>();
-  const checkOne = (file: string): void => {
+  const checkOne = (file: string | readonly string[]): void => {
     try {
-      const onProgress = progressPrinter(file, (line) => stderr.write(line));
+      const onProgress = progressPrinter([file].flat().join(' + '), (line) => stderr.write(line));
       const checked = checkFile(file, { ...options, onProgress });
       for (const warning of checked.row.warnings) stderr.write(`warning: ${legible(warning)}\n`);
       rows.push(checked.row);
@@ -140,11 +143,11 @@ function run(
       errors.add(error.message);
     }
   };
-  const isFinished = finished(() => files.forEach(checkOne));
+  const isFinished = finished(() => histories.forEach(checkOne));
   if (json && (rows.length > 0 || !isFinished)) stdout.write(`${JSON.stringify(rows)}\n`);
   if (!isFinished) {
     for (const message of errors) stderr.write(`error: ${legible(message)}\n`);
-    stderr.write(`interrupted: ${rows.length} of ${files.length} files were checked\n`);
+    stderr.write(`interrupted: ${rows.length} of ${histories.length} files were checked\n`);
     process.exitCode = exitCodes.interrupted;
     return;
   }

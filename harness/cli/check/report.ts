@@ -79,7 +79,8 @@ function describeTable({
 function reasonsOf({ row, input, judgement }: CheckedFile): readonly string[] {
   const isStrongestRequested = input.options.guarantee === 'strongest';
   const { checkers, deciding, levels } = judgement;
-  const lines = [...whatHappened(input, judgement)];
+  const explanation = whatHappened(input, judgement);
+  const lines: string[] = [];
   if (row.valid === 'unknown' && input.plan.nothing !== undefined) lines.push(`  ${input.plan.nothing}`);
   const printed = new Set<string>();
   const verdicts = deciding.flatMap((name) => {
@@ -90,7 +91,14 @@ function reasonsOf({ row, input, judgement }: CheckedFile): readonly string[] {
       : [{ name, verdict }];
   });
   verdicts.sort((one, other) => weightOf(one.verdict) - weightOf(other.verdict));
-  for (const { name, verdict } of verdicts) lines.push(...describeVerdict(name, verdict, input, printed));
+  for (const { name, verdict } of verdicts) {
+    // The explanation of a run replaces the checkers' proofs.
+    const isExplained = explanation.length > 0 && verdict.valid === false;
+    lines.push(
+      ...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, input, printed),
+    );
+  }
+  lines.splice(verdicts.filter(({ verdict }) => verdict.valid === false).length, 0, ...explanation);
   if (row.valid === false || isStrongestRequested)
     lines.push(...describeLevels(levels, isStrongestRequested));
   const staleness = checkers.get('staleness');
@@ -116,7 +124,9 @@ function whatHappened(
     model,
   };
   const explanation = explainRun(en, [...history.ops()], results);
-  return explanation === undefined ? [] : explanationLines(explanation);
+  if (explanation === undefined) return [];
+  const more = `  ${plural(explanation.others, 'more violation')}; --json prints all`;
+  return [...explanationLines(explanation), ...(explanation.others > 0 ? [more] : [])];
 }
 
 /** Violations first, then unknown results. */

@@ -5,11 +5,8 @@ import type { CheckedFile } from '../../engine/check/evaluate.ts';
 import { spelled } from '../spelling.ts';
 
 /** What to do with the checked file once its verdict is printed. */
-export async function reportTo(
-  target: string,
-  files: readonly string[],
-): Promise<(checked: CheckedFile) => void> {
-  if (files.length !== 1) throw new UsageError(`--report takes one input file, not ${files.length}`);
+export async function reportTo(target: string, histories: number): Promise<(checked: CheckedFile) => void> {
+  if (histories !== 1) throw new UsageError(`--report takes one input file, not ${histories}`);
   const { reportWriter } = await import('../../engine/check/writeReport.ts');
   return reportWriter(target, `${spelled('npm run check --')} ${shellCommand(process.argv.slice(3))}`);
 }

@@ -1,59 +1,76 @@
 /** Checks one recorded history: reads it, infers what the options leave open, and runs the checkers. */
 import { deadlineBudget, shareOf } from '../../checkers/budget.ts';
 import type { Budget } from '../../checkers/checker.ts';
-import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
+import { History } from '../../history/columns/history.ts';
+import { inPart } from '../../history/formats/merged.ts';
+import { decide, withoutVerdict } from './ambiguity/decide.ts';
 import type { CheckedFile } from './evaluate.ts';
 import { exportEdn } from './exportEdn.ts';
-import { overridden, validMapping } from '../../history/tables/mapping.ts';
-import { decide } from './ambiguity/decide.ts';
 import { checkInputOf } from './input.ts';
-import { defaultBudgetSeconds, type CheckFileOptions, type InputOptions } from './options.ts';
-import { readRecording, sourceAt } from './recording.ts';
+import { defaultBudgetSeconds, inputOptionsOf, type CheckFileOptions } from './options.ts';
+import { mergedSource, readRecording, sourceAt, type Recording, type Source } from './recording.ts';
+
+/** A file of this size is read whatever the budget, so that a small budget still gives a spec and a count. */
+const alwaysReadBytes = 1 << 20;
+/** The part of the budget that each pass gets even after the deadline. Without it, no alternative could be tried. */
+const partAfterDeadline = 0.1;
+
+class OutOfBudget extends Error {}
 
 /**
- * Checks a history file or a run folder, synchronously. Throws UsageError if the options are invalid or the file is
- * missing or malformed, and the signal's reason once it is aborted.
+ * Checks a history file or a run folder, synchronously. An array of files is merged into one history. Throws UsageError if
+ * the options are invalid or a file is missing or malformed, and the signal's reason once it is aborted.
  */
-export function checkFile(path: string, options: CheckFileOptions = {}): CheckedFile {
-  const { budget = defaultBudgetSeconds, format = 'auto', signal, onProgress } = options;
-  signal?.throwIfAborted();
-  const resolved = resolve(options);
-  const source = sourceAt(path, format, (bytes) => {
-    onProgress?.({ phase: 'reading', bytes });
-    signal?.throwIfAborted();
-  });
-  const input = checkInputOf(readRecording(source, resolved), resolved);
-  if (options.exportEdn !== undefined) exportEdn(input.history, path, options.exportEdn);
-  const startBudget = (operations: number): Budget =>
-    observed(
-      deadlineBudget(() => performance.now(), 1000 * budget),
-      () => {
-        onProgress?.({ phase: 'checking', operations });
-        return signal?.aborted !== true;
-      },
-    );
-  const checked = decide(input, { ...options, startBudget });
-  signal?.throwIfAborted();
-  return checked;
+export function checkFile(path: string | readonly string[], given: CheckFileOptions = {}): CheckedFile {
+  given.signal?.throwIfAborted();
+  const { format = 'auto' } = given;
+  if (typeof path === 'string') return checkSource(sourceAt(path, format), [path], given);
+  try {
+    return checkSource(mergedSource(path, format), path, given);
+  } catch (error) {
+    throw inPart(error, path);
+  }
 }
 
-function resolve(options: CheckFileOptions): InputOptions {
-  const { guarantee, sort, mapping, columns, spec, initial, nilRead, failedCas, ownWrites } = options;
-  return {
-    ...(sort && { sort }),
-    ...(options.ownChecks && { ownChecks: options.ownChecks }),
-    mapping: overridden(mapping === undefined ? {} : validMapping(mapping), {
-      ...(columns && { columns }),
-      ...(spec !== undefined && { spec }),
-      ...(initial !== undefined && { initial }),
-    }),
-    reading: {
-      ...(nilRead && { nilRead }),
-      ...(failedCas && { failedCas }),
-      ...(ownWrites && { ownWrites }),
-    },
-    ...(guarantee !== undefined && { guarantee: guaranteeNamed(guarantee, 'strongest') }),
+function checkSource(located: Source, paths: readonly string[], given: CheckFileOptions): CheckedFile {
+  const { budget = defaultBudgetSeconds, brief, measure, signal, onProgress } = given;
+  const options = inputOptionsOf(given);
+  /** Set at the first byte, because waiting for a pipe is not part of the budget. */
+  let deadlineMs: number | undefined;
+  const leftMs = (): number => (deadlineMs ??= performance.now() + 1000 * budget) - performance.now();
+  let recording: Recording | undefined;
+  const onBytes = (bytes: number): void => {
+    onProgress?.({ phase: 'reading', bytes });
+    signal?.throwIfAborted();
+    if (leftMs() < 0 && bytes > alwaysReadBytes && recording === undefined) throw new OutOfBudget();
   };
+  const source = { ...located, onBytes };
+  try {
+    recording = readRecording(source, options);
+  } catch (error) {
+    if (!(error instanceof OutOfBudget)) throw error;
+    const unread = { source, history: History.of([]), warnings: [], isTimeless: false, lineOf: () => 1 };
+    const reason = `reading the file took more than the budget of ${budget} s; raise --budget`;
+    return withoutVerdict(checkInputOf(unread, options), reason, 0);
+  }
+  const input = checkInputOf(recording, options);
+  if (given.exportEdn !== undefined) exportEdn(input.history, paths, given.exportEdn);
+  const checked = decide(input, {
+    strongest: options.guarantee === 'strongest' ? 'asked' : brief ? 'never' : 'when-open',
+    measured: measure ? 'when-violated' : 'never',
+    isFurtherBrief: true,
+    ...(brief && { minimisedMax: 0 }),
+    startBudget: (operations) =>
+      observed(
+        deadlineBudget(() => performance.now(), Math.max(leftMs(), 1000 * budget * partAfterDeadline)),
+        () => {
+          onProgress?.({ phase: 'checking', operations });
+          return signal?.aborted !== true;
+        },
+      ),
+  });
+  signal?.throwIfAborted();
+  return checked;
 }
 
 /**

@@ -1,7 +1,6 @@
 /** Runs the checkers on one input, and describes the result. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import { atMost, shareOf } from '../../checkers/budget.ts';
-import type { Budget } from '../../checkers/checker.ts';
 import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
@@ -78,8 +77,9 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
 }
 
 /** The verdict alone, without explanations. */
-export function verdictOn(input: CheckInput, { startBudget }: Effort): Validity {
-  return inProvenOrder(input, { startBudget, brief: true }).judgement.valid;
+export function verdictOn(input: CheckInput, { startBudget }: Pick<Effort, 'startBudget'>): Validity {
+  return inProvenOrder(input, { startBudget, strongest: 'never', measured: 'never', minimisedMax: 0 })
+    .judgement.valid;
 }
 
 /** A violation that depends on an order that the timestamps do not prove is unknown. */
@@ -90,7 +90,7 @@ function inProvenOrder(input: CheckInput, effort: Effort): Evaluation {
   if (looser === undefined || found.judgement.valid !== false || !plan.levels.some(comparesTimes))
     return found;
   if (anomaliesOf(found.judgement).some(({ ops, minimal = ops }) => isProved(history, minimal))) return found;
-  const loose = checkInputOf({ ...recording, history: looser() }, options);
+  const loose = checkInputOf({ ...recording, history: looser().readAs(recording.history.reading) }, options);
   return fromNilOrZero({ ...loose, plan: relaxedPlan(plan) }, effort);
 }
 
@@ -112,13 +112,16 @@ function fromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
   const budget = effort.startBudget(history.operations.length);
   const { format, path } = recording.source;
   const isOpen = format.leavesStartOpen && isStartOpen(input) && /^(?:cas-)?register$/.test(spec.name);
-  const judgement = judge(input, effort, isOpen ? shareOf(budget, partFromNil) : budget);
+  const judgement = judgeHistory(history, input.plan, {
+    ...effort,
+    budget: isOpen ? shareOf(budget, partFromNil) : budget,
+  });
   if (!isOpen || judgement.valid !== false) return { input, judgement };
   const { plan } = checkInputOf(recording, {
     ...options,
     mapping: { ...options.mapping, spec: spec.name, initial: 0 },
   });
-  const fromZero = judge({ ...input, plan }, effort, budget);
+  const fromZero = judgeHistory(history, plan, { ...effort, budget });
   const [violated, anomalies] = [
     fromZero.levels.violated.length - judgement.levels.violated.length,
     anomaliesOf(fromZero).length - anomaliesOf(judgement).length,
@@ -126,20 +129,6 @@ function fromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
   if (fromZero.valid === false && (violated || anomalies) >= 0) return { input, judgement };
   const warning = `${path}: ${startAtZero.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to choose`;
   return { input: { ...input, plan, warnings: [...input.warnings, warning] }, judgement: fromZero };
-}
-
-function judge(
-  { history, plan, options }: CheckInput,
-  { brief, measure }: Effort,
-  budget: Budget,
-): Judgement {
-  return judgeHistory(history, plan, {
-    budget,
-    strongest: options.guarantee === 'strongest' ? 'asked' : brief ? 'never' : 'when-open',
-    measured: measure ? 'when-violated' : 'never',
-    isFurtherBrief: true,
-    ...(brief && { minimisedMax: 0 }),
-  });
 }
 
 /** A hint must not take long. */

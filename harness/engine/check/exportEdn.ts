@@ -7,10 +7,12 @@ import { toEdn } from '../../history/formats/toEdn.ts';
 /** Lines are buffered into writes of this many characters. */
 const pieceLength = 1 << 16;
 
-/** Writes the history read from `source` to `target`, which must be a different file. Throws UsageError. */
-export function exportEdn(history: History, source: string, target: string): void {
-  const isSource = existsSync(target) && existsSync(source) && realpathSync(source) === realpathSync(target);
-  if (isSource) throw new UsageError(`--export-edn ${target} would overwrite the input file`);
+/** Writes the history read from `sources` to `target`, which must be a different file. Throws UsageError. */
+export function exportEdn(history: History, sources: readonly string[], target: string): void {
+  const isTarget = (source: string): boolean =>
+    existsSync(source) && realpathSync(source) === realpathSync(target);
+  if (existsSync(target) && sources.some(isTarget))
+    throw new UsageError(`--export-edn ${target} would overwrite the input file`);
   try {
     writeLines(target, toEdn(history));
   } catch (error) {

@@ -3,12 +3,15 @@ import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { Budget } from '../../checkers/checker.ts';
 import type { RunConfig } from '../../contract/config.ts';
+import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
 import type { Reading } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
-import type { Mapping } from '../../history/tables/mapping.ts';
+import { overridden, validMapping, type Mapping } from '../../history/tables/mapping.ts';
 import type { Columns } from '../../history/tables/roles.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
+import type { Effort as CheckEffort } from '../../verdict/judgeHistory.ts';
+import type { Subject } from '../../verdict/levels.ts';
 
 export const defaultBudgetSeconds = 60;
 
@@ -58,9 +61,31 @@ export interface InputOptions extends Pick<CheckFileOptions, 'sort' | 'ownChecks
   /** Only what the user chose. */
   readonly mapping: Mapping;
   readonly reading: Partial<Reading>;
+  /** Replaces the plan that would be chosen. */
+  readonly plan?: (subject: Subject) => CheckPlan;
 }
 
-export interface Effort extends Pick<CheckFileOptions, 'brief' | 'measure'> {
+export interface Effort extends Omit<CheckEffort, 'budget'> {
   /** Starts the budget for one pass over a history with this many operations. */
   readonly startBudget: (operations: number) => Budget;
+}
+
+/** Throws UsageError for an invalid mapping or guarantee. */
+export function inputOptionsOf(options: CheckFileOptions): InputOptions {
+  const { guarantee, sort, mapping, columns, spec, initial, nilRead, failedCas, ownWrites } = options;
+  return {
+    ...(sort && { sort }),
+    ...(options.ownChecks && { ownChecks: options.ownChecks }),
+    mapping: overridden(mapping === undefined ? {} : validMapping(mapping), {
+      ...(columns && { columns }),
+      ...(spec !== undefined && { spec }),
+      ...(initial !== undefined && { initial }),
+    }),
+    reading: {
+      ...(nilRead && { nilRead }),
+      ...(failedCas && { failedCas }),
+      ...(ownWrites && { ownWrites }),
+    },
+    ...(guarantee !== undefined && { guarantee: guaranteeNamed(guarantee, 'strongest') }),
+  };
 }

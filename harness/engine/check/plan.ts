@@ -24,6 +24,7 @@ export function planFor(
     claim,
   } = recording;
   const claimed = (options.guarantee === undefined && claim?.levels) || [];
+  if (options.plan) return options.plan(subject);
   if (isTimeless) return untimedPlanFor(subject, options, claimed);
   const isAsRecorded = options.mapping.spec === undefined && options.mapping.initial === undefined;
   const own = run !== undefined && isAsRecorded ? runPlan(run, options, subject.spec) : undefined;

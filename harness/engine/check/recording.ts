@@ -1,8 +1,10 @@
 /** A history as it was read from a file, with what is known about its origin. No spec has been applied to it yet. */
+import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { choose } from '../../contract/choice.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { orElse } from '../../contract/orElse.ts';
 import type { InternalFailure, Problem } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
@@ -15,6 +17,7 @@ import {
   recognisedFormat,
   type WholeRead,
 } from '../../history/formats/index.ts';
+import { mergedFormat } from '../../history/formats/merged.ts';
 import { inferMapping } from '../../history/tables/infer.ts';
 import type { MappedTable } from '../../history/tables/mapping.ts';
 import { Table } from '../../history/tables/table.ts';
@@ -44,7 +47,7 @@ export interface Recording extends WholeRead {
 }
 
 /** Finds the history in a file or folder, and its format. Throws UsageError. */
-export function sourceAt(path: string, formatName: string, onBytes?: OnBytes): Source {
+export function sourceAt(path: string, formatName: string): Source {
   const { file, config } = locate(path);
   const format =
     formatName === 'auto' ? recognisedFormat(file) : choose('format', historyFormats, formatName);
@@ -52,10 +55,22 @@ export function sourceAt(path: string, formatName: string, onBytes?: OnBytes): S
     path,
     file,
     format,
-    onBytes,
     ...(config && { config, run: runOf(config), ...readFindings(dirname(file)) }),
   };
 }
+
+/** The same for per-client files that form one history. */
+export function mergedSource(paths: readonly string[], formatName: string): Source {
+  const [first, ...others] = paths.map((path) => sourceAt(path, formatName));
+  if (first === undefined) throw new UsageError('there are no files to merge');
+  if (others.length === 0) return first;
+  if (new Set([first, ...others].map(({ file }) => realpathOf(file))).size < paths.length)
+    throw new UsageError('a file is named twice, so its operations would be merged twice');
+  const path = others.length > 2 ? `${first.path} + ${others.length} files` : paths.join(' + ');
+  return { path, file: path, format: mergedFormat([first, ...others]) };
+}
+
+const realpathOf = (file: string): string => orElse(() => realpathSync(file), file);
 
 /** Throws UsageError if the file is malformed. */
 export function readRecording(source: Source, { reading, mapping, sort }: InputOptions): Recording {

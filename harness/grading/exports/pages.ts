@@ -10,7 +10,7 @@ import { renderSubmission } from '../../../reports/grade/submission.tsx';
 import type { Gradebook, SubmissionGrade } from '../../contract/grading.ts';
 import { orElse } from '../../contract/orElse.ts';
 import type { Results } from '../../contract/results.ts';
-import { readHistory } from '../../history/readHistory.ts';
+import { readHistory } from '../../engine/check/library.ts';
 import { readConfig, runPaths, writeWhole } from '../../run/runFolder.ts';
 
 export function writePages(out: string, book: Gradebook, language: string): void {

@@ -13,7 +13,7 @@ import { shellCommand, shellQuote } from '../../contract/shellQuote.ts';
 import { settingsOf } from '../../engine/options.ts';
 import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
-import { readHistory } from '../../history/readHistory.ts';
+import { readHistory } from '../../engine/check/library.ts';
 import { runPaths } from '../../run/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { keptBuild } from '../../targets/submission/build.ts';

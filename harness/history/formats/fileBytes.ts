@@ -17,12 +17,21 @@ export type OnBytes = (bytes: number) => void;
 export const standardInput = '-';
 
 const headBytes = 1 << 16;
-/** What is packed is unpacked in memory. */
-const unpackedBytesMax = 1 << 30;
+/** Histories compress about 20 times. Decompression is synchronous, in memory, and cannot be interrupted. */
+const expansionMax = 200;
+const [unpackedMegabytesMin, unpackedMegabytesMax] = [64, 1024];
 
 /** Opens a file for as long as `use` runs. Throws UsageError if it cannot be read. */
 export function withBytesOf<T>(file: string, use: (source: ByteSource) => T, onBytes?: OnBytes): T {
-  return withPacked(file, (source) => use(asUtf8(unpacked(file, source))), onBytes);
+  return withPacked(file, (packed) => {
+    const source = asUtf8(unpacked(file, packed));
+    let total = 0;
+    return use((into) => {
+      const count = source(into);
+      onBytes?.((total += count));
+      return count;
+    });
+  });
 }
 
 /** The first bytes of a file, as Latin-1 text: what tells formats apart is ASCII. */
@@ -35,14 +44,13 @@ export function headOf(file: string, bytes = 4096): string {
   });
 }
 
-function withPacked<T>(file: string, use: (source: ByteSource) => T, onBytes?: OnBytes): T {
+function withPacked<T>(file: string, use: (source: ByteSource) => T): T {
   const { fd, isCopy } = orRefused(file, () => opened(file));
   let at = 0;
   try {
     return use((into) => {
       const count = orRefused(file, () => readSync(fd, into, 0, into.length, at));
       at += count;
-      onBytes?.(at);
       return count;
     });
   } finally {
@@ -75,16 +83,18 @@ function isGzip(head: Buffer): boolean {
 }
 
 function gunzipped(file: string, bytes: Buffer, finishFlush?: number): Buffer {
+  const expected = Math.ceil((expansionMax * bytes.length) / 2 ** 20);
+  const megabytes = Math.min(unpackedMegabytesMax, Math.max(unpackedMegabytesMin, expected));
   try {
     return gunzipSync(bytes, {
-      maxOutputLength: unpackedBytesMax,
+      maxOutputLength: megabytes * 2 ** 20,
       chunkSize: headBytes,
       ...(finishFlush === undefined ? {} : { finishFlush }),
     });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE')
       throw new UsageError(
-        `${file} decompresses to more than ${unpackedBytesMax / 1024 ** 3} GB; run gunzip on it first`,
+        `${file} decompresses to more than ${megabytes} MB, the limit for a gzip file of its size; if it is a history, run gunzip on it first`,
       );
     throw new UsageError(`${file} is a corrupt gzip file: ${messageOf(error)}`);
   }

@@ -3,6 +3,7 @@ import { refuseOtherCompletions } from '../columns/completions.ts';
 import type { Reading } from '../columns/events.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { MalformedHistory } from '../../contract/event.ts';
+import { orElse } from '../../contract/orElse.ts';
 import { History } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import { csv } from './csv.ts';
@@ -115,7 +116,12 @@ function readOrExplained(file: string, read: () => HistoryRead): HistoryRead {
   try {
     return read();
   } catch (error) {
-    if (error instanceof UsageError) refuseOther(file, headOf(file));
+    // Merged files have a name that is not a path.
+    if (error instanceof UsageError)
+      refuseOther(
+        file,
+        orElse(() => headOf(file), ''),
+      );
     throw error;
   }
 }

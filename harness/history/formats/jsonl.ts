@@ -7,8 +7,6 @@
 import { isUtf8 } from 'node:buffer';
 import { DuplicateName } from '../../contract/exactJson.ts';
 import { usualReading } from '../columns/events.ts';
-import { Growing } from '../columns/growing.ts';
-import { firstNotBelow } from '../columns/sorted.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { parseEvent } from '../eventText.ts';
 import { HistoryFileError } from '../historyWriter.ts';
@@ -66,8 +64,7 @@ export function readBytes(file: string, source: ByteSource): HistoryRead {
 
 const lineFeed = 0x0a;
 const chunkBytes = 1 << 20;
-/** More than any event, and less than the longest string that there can be. */
-const lineBytesMax = 1 << 28;
+const lineBytesMax = 64 * 2 ** 20;
 
 /** Reads all lines that have an end; answers what is left. */
 function readLines(file: string, source: ByteSource, builder: HistoryBuilder, blanks: BlankLines): Buffer {
@@ -84,11 +81,7 @@ function readLines(file: string, source: ByteSource, builder: HistoryBuilder, bl
     takeLines(file, builder, blanks, scanner, bytes.subarray(0, linesEnd));
     held = end - linesEnd;
     if (held > lineBytesMax)
-      throw new HistoryFileError(
-        file,
-        blanks.lineOf(builder.length),
-        `the line is longer than ${lineBytesMax} bytes`,
-      );
+      throw new HistoryFileError(file, blanks.lineOf(builder.length), 'expected lines of at most 64 MB');
     const target = 2 * held > bytes.length ? Buffer.allocUnsafe(2 * bytes.length) : bytes;
     bytes.copy(target, 0, linesEnd, end);
     bytes = target;
@@ -103,7 +96,9 @@ function takeLines(
   lines: Buffer,
 ): void {
   for (let at = 0; at < lines.length;) {
-    const next = scanner.take(lines, at);
+    const blank = lines[at] === lineFeed;
+    if (blank) blanks.add(builder.length);
+    const next = blank ? at + 1 : scanner.take(lines, at);
     if (next !== unrecognised) at = next;
     else {
       const end = lines.indexOf(lineFeed, at);
@@ -127,18 +122,20 @@ function readLine(file: string, builder: HistoryBuilder, blanks: BlankLines, byt
   appendEvent(builder, found, refuse, excerpt(line));
 }
 
-/** Where lines are empty: events after them stand further down. */
+/** Empty lines, which shift the line numbers of later events. Memory grows with the gaps, not with their length. */
 class BlankLines {
-  /** By empty line: the index of the event after it. */
-  private readonly next = new Growing(Int32Array);
+  private readonly gaps: { readonly before: number; total: number }[] = [];
 
+  /** Counts an empty line before the event at this index. */
   add(index: number): void {
-    this.next.push(index);
+    const last = this.gaps.at(-1);
+    if (last?.before === index) last.total++;
+    else this.gaps.push({ before: index, total: (last?.total ?? 0) + 1 });
   }
 
-  /** The line of an event, from 1. O(log of the empty lines). */
+  /** From 1. */
   lineOf(index: number): number {
-    return 1 + index + firstNotBelow(this.next.filled(), index + 1);
+    return 1 + index + (this.gaps.findLast(({ before }) => before <= index)?.total ?? 0);
   }
 }
 

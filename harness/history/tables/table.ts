@@ -11,6 +11,11 @@ export interface Row {
 /** A cell is undefined where a JSON object lacks the field. */
 type Column = (Json | undefined)[];
 
+/** About 2 GB. */
+const lengthMax = 10_000_000;
+/** Later field names are dropped: JSON objects that each have their own are not a table. */
+const columnsMax = 1000;
+
 export class Table {
   /** For messages. */
   readonly file: string;
@@ -27,10 +32,12 @@ export class Table {
     const lines: number[] = [];
     const columns = new Map<string, Column>();
     for (const { line, fields } of rows) {
+      if (lines.length === lengthMax)
+        throw new HistoryFileError(file, line, 'a table may have at most 10 million rows; split it by key');
       for (const name of Object.keys(fields)) {
         let column = columns.get(name);
-        if (column === undefined) columns.set(name, (column = []));
-        column[lines.length] = fields[name];
+        if (column === undefined && columns.size < columnsMax) columns.set(name, (column = []));
+        if (column !== undefined) column[lines.length] = fields[name];
       }
       if (lines.push(line) === rowsMax) break;
     }

@@ -5,7 +5,7 @@ import { inEnglish } from '../inEnglish.ts';
 import { usualWord } from '../usualWords.ts';
 import { isObserver } from './cells.ts';
 import { ignoredColumns, type MappedTable } from './mapping.ts';
-import { keySpaces } from './roles.ts';
+import { columnsOf, keySpaces } from './roles.ts';
 import { failureWords, isNoError, isOutcome } from './statuses.ts';
 
 /** Who made a request, where and when, and other details that are neither its key nor its result. */
@@ -17,6 +17,12 @@ export const isRun = (name: string): boolean =>
   /^(?:run|trial|experiment|test|scenario|iteration|repetition|round|seed)(?:id|no|nr|number|name|case)?$/.test(
     inEnglish(name),
   );
+
+/** An ignored column may still have a known meaning, such as a transaction id in a table of events. */
+function unknownColumns(mapped: MappedTable): string[] {
+  const known = Object.values(columnsOf(mapped.table.names, mapped.mapping.columns));
+  return ignoredColumns(mapped).filter((name) => !known.includes(name));
+}
 
 /** Columns that could be a missing key, or the missing part of one. */
 export function possibleKeys(mapped: MappedTable): string[] {
@@ -30,7 +36,7 @@ export function possibleKeys(mapped: MappedTable): string[] {
     const { size } = new Set(cells.map(keyText));
     return size > 1 && size * (event === undefined ? 1 : 2) < cells.length;
   };
-  return ignoredColumns(mapped).filter(
+  return unknownColumns(mapped).filter(
     (name) => isRun(name) || (mayBeKey(name) && repeats(mapped.table.values(name))),
   );
 }
@@ -39,7 +45,7 @@ export function possibleKeys(mapped: MappedTable): string[] {
 export function possibleErrors(mapped: MappedTable): string[] {
   const { status, error } = mapped.mapping.columns;
   if ((status ?? error) !== undefined) return [];
-  return ignoredColumns(mapped).filter((name) => {
+  return unknownColumns(mapped).filter((name) => {
     // 500 is a failure among status codes, and a limit or a size elsewhere.
     const isError = (text: string): boolean =>
       (failureWords.test(text) && (/status|code|http|resp|result/i.test(name) || !/^\d+$/.test(text))) ||
@@ -65,7 +71,7 @@ export function possibleOutput(mapped: MappedTable): string | undefined {
         : [];
     });
   const written = new Set(cells(mapping.columns.value, false));
-  return ignoredColumns(mapped).find((name) => {
+  return unknownColumns(mapped).find((name) => {
     const results = isRun(name) ? [] : cells(name, true).filter((cell) => !nothing.test(cell));
     if (results.length > 0 && cells(name, false).every(isOutcome)) return true;
     return !metadata.test(name) && results.some((cell) => written.has(cell));

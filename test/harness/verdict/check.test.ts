@@ -3,7 +3,7 @@ import { check, CheckError, type CheckOptions } from '../../../harness/verdict/c
 import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
 import type { EventInput } from '../../../harness/history/eventInput.ts';
-import { readHistory } from '../../../harness/history/readHistory.ts';
+import { readHistory } from '../../../harness/engine/check/library.ts';
 import { type Op } from '../../../harness/contract/event.ts';
 import { specs } from '../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';

@@ -4,10 +4,12 @@ import { nullId } from '../../../history/columns/interner.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { inEnglish } from '../../../history/inEnglish.ts';
 import { overridden, type Mapping } from '../../../history/tables/mapping.ts';
+import { typeOf } from '../../../history/tables/statuses.ts';
 import { isRun, possibleErrors, possibleKeys } from '../../../history/tables/unmapped.ts';
 import { shellQuote } from '../../../contract/shellQuote.ts';
 import { checkInputOf, isStartOpen, type CheckInput } from '../input.ts';
 import { readRecording, tableOf } from '../recording.ts';
+import { distinct } from '../shapes.ts';
 import { untimedPlan } from '../untimed.ts';
 import { isKeyValue, isNullToken, readBeforeWritten, valueFlow } from '../valueFlow.ts';
 
@@ -48,7 +50,12 @@ export function* statusColumns(input: CheckInput, valid: boolean): Iterable<Alte
     ? (recording.mapped?.table.values(column) ?? [])
     : [];
   const count = (status: number): number => cells.filter((cell) => cell === status).length;
-  if (options.mapping.statuses?.[0] === undefined && count(0) > 0 && count(0) >= count(1)) {
+  if (
+    options.mapping.statuses?.[0] === undefined &&
+    count(0) > 0 &&
+    count(0) >= count(1) &&
+    !(valid && hasResults(input))
+  ) {
     const [codes, booleans] = [
       { 0: 'ok', 1: 'info' },
       { 0: 'info', 1: 'ok' },
@@ -68,6 +75,13 @@ export function* statusColumns(input: CheckInput, valid: boolean): Iterable<Alte
     };
 }
 
+/** Whether a successful read returned something. If that is correct, its status really means success. */
+function hasResults({ history, spec }: CheckInput): boolean {
+  return [...spec.observers, 'dequeue', 'pop'].some((f) =>
+    distinct(history, f, 'output').some((id) => id !== nullId),
+  );
+}
+
 /** Separating runs can also reveal a violation: a read of a value from an earlier run. */
 export function* missingKeys(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const table = input.options.mapping.columns?.key === undefined ? tableOf(input.recording) : undefined;
@@ -83,11 +97,8 @@ export function* missingKeys(input: CheckInput, valid: boolean): Iterable<Altern
 
 /** A table of operations may come from any system, whereas Jepsen-style tests start with empty objects. */
 function mayStartWithData({ recording: { mapped }, options: { mapping } }: CheckInput): boolean {
-  return (
-    mapped !== undefined &&
-    (mapped.mapping.columns.event ?? mapping.spec) === undefined &&
-    mapping.initial === undefined
-  );
+  if (mapped === undefined || mapping.spec !== undefined || mapping.initial !== undefined) return false;
+  return !mapped.table.values(mapped.mapping.columns.event).some((type) => typeOf(type) === 'invoke');
 }
 
 /** A value that was never written, such as -1, may be what a client returns for a missing one. */

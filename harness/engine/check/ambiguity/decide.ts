@@ -35,18 +35,15 @@ export function decide(input: CheckInput, effort: Effort): CheckedFile {
   const { valid, milliseconds } = result.row;
   if (valid === 'unknown' || input.recording.source.config !== undefined) return result;
   const choice = decisiveChoice(input, valid, kinds, effort);
-  if (choice === undefined) return result;
-  const { levels } = input.plan;
-  const verdicts = new Map(levels.map((level) => [level, undecided(choice)]));
+  return choice === undefined ? result : withoutVerdict(input, choice, milliseconds);
+}
+
+export function withoutVerdict(input: CheckInput, reason: string, milliseconds: number): CheckedFile {
+  const { history, plan } = input;
+  const checkers = new Map(plan.levels.map((level) => [level, undecided(reason)]));
   return checked(
     input,
-    {
-      ...result.judgement,
-      valid: 'unknown',
-      levels: levelsIn(verdicts),
-      checkers: verdicts,
-      deciding: levels,
-    },
+    { history, plan, valid: 'unknown', levels: levelsIn(checkers), checkers, deciding: plan.levels },
     milliseconds,
   );
 }

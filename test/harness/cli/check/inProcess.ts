@@ -1,9 +1,11 @@
 /** `npm run check` in the process of the test, and histories to give it. */
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
+import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
+import * as library from '../../../../harness/engine/check/library.ts';
 import type { CheckRow } from '../../../../harness/engine/check/evaluate.ts';
 import { parseDrawing } from '../../checkers/notation.ts';
 
@@ -31,6 +33,7 @@ export async function check(...args: string[]): Promise<Checked> {
 
 /** What `--json` says of a file, as far as tests look. */
 export interface Row {
+  readonly file: string;
   readonly valid: unknown;
   readonly spec: string;
   readonly operations: number;
@@ -44,7 +47,16 @@ export interface Row {
 export async function rowOf(...args: string[]): Promise<Row> {
   const [row] = JSON.parse((await check(...args, '--json')).stdout) as Row[];
   assert(row);
+  if (args.length === 1) assertLibraryAgrees(row);
   return row;
+}
+
+/** Every file that a test checks without flags is also given to the library, which always needs a spec. */
+function assertLibraryAgrees({ file, spec, warnings }: Row): void {
+  if (!statSync(file).isFile() || warnings.some((warning) => warning.includes('has no invocation times')))
+    return;
+  const { valid } = library.check(library.readHistory(file), { spec });
+  assert.equal(valid, checkFile(file, { spec }).row.valid, 'the library and the command disagree');
 }
 
 /** Asserts that a file gets no verdict, and that the reason names this choice. */

@@ -33,6 +33,8 @@ describe('npm run check of a run', () => {
     const { exitCode, stdout } = await check(stored(results, staleRead.history).folder);
     assert.equal(exitCode, 1);
     assert.match(stdout, /\n {2}n3 returned null after .*\n {2}Likely cause: .*\n {2}Fix: .*ReadIndex/);
+    assert.match(stdout, /^.*\n {2}linearizable is violated\n/);
+    assert.doesNotMatch(stdout, /non-linearizable|counterexample/);
   });
 
   it('judges nothing where the program could not be judged, says why, and exits with 3', async () => {

@@ -1,0 +1,77 @@
+/** Several files, each with the operations of different clients, as one table. Their times must come from one clock. */
+import { basename, extname } from 'node:path';
+import { UsageError } from '../../contract/exit.ts';
+import { keyText } from '../../specs/describe.ts';
+import { HistoryFileError } from '../historyWriter.ts';
+import type { MappedTable } from '../tables/mapping.ts';
+import { readTable } from '../tables/readTable.ts';
+import { columnsOf } from '../tables/roles.ts';
+import { Table, type Row } from '../tables/table.ts';
+import { Times } from '../tables/times.ts';
+import { csv } from './csv.ts';
+import { withBytesOf, type OnBytes } from './fileBytes.ts';
+import type { HistoryFormat } from './format.ts';
+import { sortedByTime } from './orderOfTimes.ts';
+
+/** A line of the merged table is the position of its file times this, plus its line in that file. */
+const linesPerFile = 2 ** 32;
+
+export interface Part {
+  readonly file: string;
+  readonly format: HistoryFormat;
+}
+
+/** A format that reads these files, whatever name it is given. Clients in different files are different processes. */
+export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
+  const [{ format }] = parts;
+  return {
+    ...format,
+    read: (name, onBytes, mapping) => {
+      const all = Table.of(
+        name,
+        parts.flatMap((part, at) => rowsOf(part, at, onBytes)),
+      );
+      const { process = 'process' } = columnsOf(all.names, mapping?.columns);
+      const table = all.with(process, (row) => {
+        const [at, client] = [Math.floor((all.lines[row] ?? 0) / linesPerFile), all.cell(process, row)];
+        const { file = '' } = parts[at] ?? {};
+        return client === 'nemesis' ? client : `${at} ${keyText(client ?? basename(file, extname(file)))}`;
+      });
+      const read = readTable(table, mapping, format === csv);
+      if (read.mapped === undefined) return read;
+      rejectIncomparable(read.mapped, format === csv);
+      if (read.mapped.mapping.columns.event === undefined) return read;
+      const { origin, ...sorted } = sortedByTime(name, read.history, read.warnings);
+      return { ...read, ...sorted, lineOf: (index) => read.lineOf?.(origin[index] ?? 0) ?? 1 };
+    },
+  };
+}
+
+function rowsOf({ file, format: { name, rows } }: Part, at: number, onBytes?: OnBytes): Row[] {
+  if (rows === undefined)
+    throw new UsageError(
+      `${file}: only tables and JSON can be merged; concatenate ${name} files and pass --sort time`,
+    );
+  const numbered = ({ line, fields }: Row): Row => ({ line: at * linesPerFile + line, fields });
+  return withBytesOf(file, (source) => Array.from(rows(file, source), numbered), onBytes);
+}
+
+/** Only times can order the events of different files, and a column under two names would be read as two. */
+function rejectIncomparable({ table, mapping: { columns } }: MappedTable, hasHeader: boolean): void {
+  const times = new Times();
+  const { names } = table;
+  for (let row = 0; row < table.length; row++) {
+    if (columns.event !== undefined && times.read(table.cell(columns.time, row)) === undefined)
+      table.reject(row, 'merging needs a time on every event; name its column with --columns time=NAME');
+    const missing = hasHeader ? names.find((name) => !table.has(name, row)) : undefined;
+    if (missing !== undefined)
+      table.reject(row, `merged tables need the same columns, but this one has no '${missing}'`);
+  }
+}
+
+/** The same error, with a line of the merged table replaced by its own file and line. */
+export function inPart(error: unknown, files: readonly string[]): unknown {
+  if (!(error instanceof HistoryFileError) || files.includes(error.file)) return error;
+  const file = files[Math.floor(error.line / linesPerFile)] ?? error.file;
+  return new HistoryFileError(file, error.line % linesPerFile, error.problem);
+}
