@@ -8,6 +8,7 @@ const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   init: async () => (await import('./init.ts')).initCommand(),
   sim: async () => (await import('./sim/sim.ts')).simCommand(),
   check: async () => (await import('./check/check.ts')).checkCommand(),
+  runs: async () => (await import('./runs.ts')).runsCommand(),
   node: async () => (await import('./cluster/node.ts')).nodeCommand(),
   cluster: async () => (await import('./cluster/cluster.ts')).clusterCommand(),
   bench: async () => (await import('./bench/bench.ts')).benchCommand(),

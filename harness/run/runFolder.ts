@@ -123,19 +123,29 @@ export function readConfig(folder: string): RunConfig | undefined {
 
 /** What the results of a run say that its history does not. A history can be checked without them, so they may be missing. */
 export function readFindings(folder: string): Pick<Results, 'problem' | 'internalFailure'> {
+  const { problem, internalFailure } = readResults(folder) ?? {};
+  return { ...(problem && { problem }), ...(internalFailure && { internalFailure }) };
+}
+
+/** Undefined if the run has no results, or malformed ones. */
+export function readResults(folder: string): Results | undefined {
   try {
     const results: unknown = JSON.parse(textOf(readFileSync(runPaths(folder).results)));
-    if (schemaProblems('results', results).length > 0) return {};
-    const { problem, internalFailure } = results as Results;
-    return { ...(problem && { problem }), ...(internalFailure && { internalFailure }) };
+    return schemaProblems('results', results).length === 0 ? (results as Results) : undefined;
   } catch {
-    return {};
+    return undefined;
   }
 }
 
 /** `2026-11-21T11-26-53`, UTC: sorts by time, and is a file name everywhere. */
 function timeName(time: Date): string {
   return time.toISOString().slice(0, 19).replaceAll(':', '-');
+}
+
+/** The inverse of `timeName`; undefined for a folder that was renamed. */
+export function startTimeOf(name: string): Date | undefined {
+  const time = new Date(name.replace(/^(.{10}T\d\d)-(\d\d)-(\d\d)-.*/s, '$1:$2:$3Z'));
+  return !Number.isNaN(time.getTime()) && name.startsWith(timeName(time)) ? time : undefined;
 }
 
 /** Makes the folder, or the same with -2, -3 … : mkdir fails for all but one of those who try at the same time. */
@@ -155,7 +165,13 @@ function makeUnique(out: string, name: string): string {
 function pointTo(folder: string, latest: string): void {
   const temporary = `${folder}.latest`;
   writing(latest, () => {
-    symlinkSync(basename(folder), temporary);
+    try {
+      symlinkSync(basename(folder), temporary);
+    } catch (error) {
+      // Windows and some file systems allow no links, and this one is only a convenience.
+      if (codeOf(error) === 'EPERM') return;
+      throw error;
+    }
     try {
       renameSync(temporary, latest);
     } catch (error) {

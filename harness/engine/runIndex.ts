@@ -1,0 +1,44 @@
+/** Lists the runs stored in a folder, and writes their index page. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { indexTitle, renderRunIndex, type RunSummary } from '../../reports/runIndex.tsx';
+import { UsageError } from '../contract/exit.ts';
+import { orElse } from '../contract/orElse.ts';
+import { describeTarget } from '../contract/target.ts';
+import { readConfig, readResults, runPaths, startTimeOf, writeWhole } from '../run/runFolder.ts';
+
+/** Newest first. Links such as `latest`, and folders without a valid config.json, are left out. */
+export function listRuns(out: string): readonly RunSummary[] {
+  if (statSync(out, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
+  return readdirSync(out, { withFileTypes: true })
+    .flatMap((entry) => (entry.isDirectory() ? (summaryOf(out, entry.name) ?? []) : []))
+    .sort((one, other) => other.time.localeCompare(one.time) || other.name.localeCompare(one.name));
+}
+
+function summaryOf(out: string, name: string): RunSummary | undefined {
+  const paths = runPaths(join(out, name));
+  const config = orElse(() => readConfig(paths.folder), undefined);
+  if (config === undefined) return undefined;
+  const results = readResults(paths.folder);
+  return {
+    name,
+    time: (startTimeOf(name) ?? statSync(paths.config).mtime).toISOString(),
+    valid: results?.valid ?? null,
+    reason: results?.reasons[0] ?? null,
+    target: describeTarget(config).name,
+    workload: config.workload,
+    test: config.test ?? null,
+    faults: config.faults,
+    seed: config.seed,
+    hasReport: existsSync(paths.report),
+  };
+}
+
+/** Returns the path of the page. Throws UsageError rather than overwrite a page that is not an index of runs. */
+export function writeRunIndex(out: string, runs: readonly RunSummary[]): string {
+  const file = join(out, 'index.html');
+  if (existsSync(file) && !readFileSync(file, 'utf8').includes(`<title>${indexTitle}</title>`))
+    throw new UsageError(`${file} is not an index of runs: move it, or move the runs to another folder`);
+  writeWhole(file, renderRunIndex(runs));
+  return file;
+}

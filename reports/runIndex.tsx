@@ -1,0 +1,101 @@
+/** The index of a folder of runs: a sortable table that links to their reports. */
+import type { JSX } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import type { Validity } from '../harness/contract/verdict.ts';
+import { plural } from './data/format.ts';
+import { visible } from './data/text.ts';
+import { sorting } from './grade/sorting.ts';
+import { style } from './grade/style.ts';
+import { documentOf } from './page/document.ts';
+
+/** One stored run: an element of `ordeal runs --json`. */
+export interface RunSummary {
+  /** The name of its folder. */
+  readonly name: string;
+  /** When it started, in ISO 8601. */
+  readonly time: string;
+  /** Null if it has no results, because it is still running or was killed. */
+  readonly valid: Validity | null;
+  /** The first reason why it is not valid. */
+  readonly reason: string | null;
+  readonly target: string;
+  readonly workload: string;
+  /** The directed test, if it ran one. */
+  readonly test: string | null;
+  readonly faults: readonly string[];
+  readonly seed: number;
+  readonly hasReport: boolean;
+}
+
+export const indexTitle = 'Ordeal runs';
+
+/** `rank` puts the runs that need attention first. */
+const verdicts = {
+  false: { label: '✗ violation', style: 'lost', rank: 3 },
+  unknown: { label: '? unknown', style: 'open', rank: 2 },
+  null: { label: '– unfinished', style: '', rank: 1 },
+  true: { label: '✓ valid', style: 'full', rank: 0 },
+} as const;
+
+export function verdictLabel({ valid }: RunSummary): string {
+  return verdicts[`${valid}`].label;
+}
+
+export function timeLabel({ time }: RunSummary): string {
+  return time.slice(0, 19).replace('T', ' ');
+}
+
+const headings = ['Time (UTC)', 'Verdict', 'Target', 'Workload or test', 'Faults', 'Seed', 'Reason'];
+const reasonStyle = '.matrix{width:100%}.matrix td:last-child{white-space:normal;min-width:18rem}';
+
+/** `runs` must be sorted newest first. */
+export function renderRunIndex(runs: readonly RunSummary[]): string {
+  const violations = runs.filter(({ valid }) => valid === false).length;
+  const body = renderToString(
+    <main>
+      <section>
+        <h1>
+          {plural(runs.length, 'run')}, {violations} with a violation
+        </h1>
+        <div class="scroll">
+          <table class="matrix">
+            <thead>
+              <tr>
+                {headings.map((heading, at) => (
+                  <th key={heading} scope="col" aria-sort={at === 0 ? 'descending' : undefined}>
+                    <button type="button">{heading}</button>
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {runs.map((run) => (
+                <Row key={run.name} run={run} />
+              ))}
+            </tbody>
+          </table>
+        </div>
+      </section>
+    </main>,
+  );
+  return documentOf({ title: indexTitle, body, style: style + reasonStyle, ownScript: sorting });
+}
+
+function Row({ run }: { readonly run: RunSummary }): JSX.Element {
+  const verdict = verdicts[`${run.valid}`];
+  return (
+    <tr>
+      <td data-value={Date.parse(run.time)}>
+        <a href={`${encodeURIComponent(run.name)}/${run.hasReport ? 'report.html' : ''}`}>{timeLabel(run)}</a>
+      </td>
+      <td class={verdict.style} data-value={verdict.rank}>
+        {verdict.label}
+      </td>
+      <td>{visible(run.target, 40)}</td>
+      <td>{visible(run.test ?? run.workload, 40)}</td>
+      <td>{visible(run.faults.join(', ') || 'none', 60)}</td>
+      <td data-value={run.seed}>{run.seed}</td>
+      <td>{visible(run.reason ?? '', 160)}</td>
+    </tr>
+  );
+}

@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { nodeBudget } from '../../../harness/checkers/budget.ts';
+import { UsageError } from '../../../harness/contract/exit.ts';
+import { listRuns, writeRunIndex } from '../../../harness/engine/runIndex.ts';
+import { judge } from '../../../harness/run/judgeRun.ts';
+import { createRunFolder } from '../../../harness/run/runFolder.ts';
+import { register } from '../../../workloads/register.ts';
+import { runCommand } from '../../command.ts';
+import { temporaryFolder } from '../../e2e/folder.ts';
+import { parseDrawing } from '../checkers/notation.ts';
+import { usualConfig } from '../run/usualConfig.ts';
+
+describe('the index of runs', () => {
+  const folder = temporaryFolder();
+
+  /** Without `read`, the run has no results. */
+  function store(seed: number, read?: string): void {
+    const config = { ...usualConfig, seed };
+    const run = createRunFolder(config, { out: folder(), startedAt: new Date(seed * 60_000) });
+    run.writeConfig(config);
+    if (read === undefined) return;
+    const { history } = parseDrawing(`p0  |- x: write 1 -|  |- x: read -> ${read} -|`);
+    const claim = { guarantees: ['linearizable'], because: '' } as const;
+    run.writeResults(
+      judge({ history, config, claim, workload: register, budget: nodeBudget(1e4), faults: {} }),
+    );
+    run.writeReport('');
+  }
+
+  beforeEach(() => {
+    store(1, '1');
+    store(2, '"<img>"');
+    store(3);
+    mkdirSync(join(folder(), 'other'));
+    writeFileSync(join(folder(), 'other', 'config.json'), '{');
+  });
+
+  it('lists each run once, newest first, and skips other folders', () => {
+    assert.deepEqual(
+      listRuns(folder()).map(({ time, valid, target, seed }) => [time, valid, target, seed]),
+      [
+        ['1970-01-01T00:03:00.000Z', null, 'raft', 3],
+        ['1970-01-01T00:02:00.000Z', false, 'raft', 2],
+        ['1970-01-01T00:01:00.000Z', true, 'raft', 1],
+      ],
+    );
+    assert.deepEqual(listRuns(join(folder(), 'missing')), []);
+  });
+
+  it('is printed, and written as a page that links to the reports and escapes values', async () => {
+    const { code, stdout } = await runCommand(['runs', folder()]);
+    assert.equal(code, 0);
+    assert.match(stdout, /^1970-01-01 00:02:00 +✗ violation +raft +register +2$/m);
+    const page = readFileSync(join(folder(), 'index.html'), 'utf8');
+    assert.match(page, /href="1970-01-01T00-02-00-raft-register-2\/report\.html"/);
+    assert.match(page, /&lt;img/);
+  });
+
+  it('replaces its own page, but no other', () => {
+    const runs = listRuns(folder());
+    writeRunIndex(folder(), runs);
+    writeFileSync(writeRunIndex(folder(), runs), '<title>Mine</title>');
+    assert.throws(() => writeRunIndex(folder(), runs), UsageError);
+  });
+});
