@@ -71,9 +71,13 @@ export type Operations<Connection> = ClientOperations<Connection, DatabaseNode>;
 export interface ServerProgram {
   readonly name: string;
   /** The Debian package that provides it. */
-  readonly package: string;
-  /** A folder to search after the PATH. `*` matches any folder name, highest version first. */
-  readonly folder?: string;
+  readonly package?: string;
+  /** The command that installs it, if there is no such package. */
+  readonly install?: string;
+  /** The oldest version that works, compared with the output of `--version`. */
+  readonly minVersion?: string;
+  /** Folders to search after the PATH. `*` matches the rest of a folder name, highest version first. */
+  readonly folder?: string | readonly string[];
 }
 
 /** One node, as a definition sees it. */

@@ -1,7 +1,18 @@
 /** Some servers, such as PostgreSQL's, do not run as root. */
+import { spawnSync } from 'node:child_process';
 
-/** A command prefix that maps root to an unprivileged user who owns the caller's files. Empty for other users. */
+const nobody = 65_534;
+const mapped = ['unshare', '--user', `--map-user=${nobody}`, `--map-group=${nobody}`];
+/** For containers, which usually forbid user namespaces. The capability keeps the run folder accessible. */
+const switched = [
+  ...['setpriv', `--reuid=${nobody}`, `--regid=${nobody}`, '--clear-groups'],
+  ...['--inh-caps=+dac_override', '--ambient-caps=+dac_override'],
+];
+
+let prefix: readonly string[] | undefined;
+
+/** A command prefix that turns root into an unprivileged user with access to the caller's files. Empty for other users. */
 export function dropRoot(): readonly string[] {
-  const isRoot = process.getuid?.() === 0;
-  return isRoot ? ['unshare', '--user', '--map-user=65534', '--map-group=65534'] : [];
+  if (process.getuid?.() !== 0) return [];
+  return (prefix ??= spawnSync('unshare', [...mapped.slice(1), 'true']).status === 0 ? mapped : switched);
 }

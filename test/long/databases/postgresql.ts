@@ -20,5 +20,9 @@ export const postgresqlFindings: readonly Finding[] = [
     ],
     verdict: 'violated',
   },
-  { name: 'serializable does not', args: ['--workload', 'rw-register'], verdict: 'holds' },
+  {
+    name: 'serializable does not',
+    args: ['--workload', 'rw-register', '--set', 'isolation=serializable'],
+    verdict: 'holds',
+  },
 ];

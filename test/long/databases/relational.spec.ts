@@ -16,7 +16,16 @@ const flagsOf = {
     ...['--set', 'standby=asynchronous', '--workload', 'register', '--time-limit', '7'],
     ...['--schedule', 'test/samples/primary-cut-off.json'],
   ],
-  mariadb: ['--workload', 'list-append', '--time-limit', '3', '--faults', 'none'],
+  mariadb: [
+    '--set',
+    'snapshotIsolation=off',
+    '--workload',
+    'list-append',
+    '--time-limit',
+    '3',
+    '--faults',
+    'none',
+  ],
 };
 
 describe('relational databases under test', () => {

@@ -35,6 +35,8 @@ export async function ask(
   if (outcome.kind === 'refused') throw new NotApplied('connection refused');
   if (outcome.kind !== 'answer') throw new Error(outcome.kind === 'broken' ? outcome.why : 'no response');
   const { status, body: answer } = outcome;
-  if (status !== 200) throw new Error(`${status} ${JSON.stringify(fieldsOf(answer)['error'])}`);
-  return fieldsOf(answer);
+  const fields = fieldsOf(answer);
+  // etcd 3.6 no longer sends `error`.
+  if (status !== 200) throw new Error(`${status} ${JSON.stringify(fields['error'] ?? fields['message'])}`);
+  return fields;
 }

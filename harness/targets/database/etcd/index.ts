@@ -8,7 +8,7 @@ import { status } from './status.ts';
 export const etcd: Database<Connection> = {
   name: 'etcd',
   summary: 'etcd: a key-value store on Raft, with transactions and lease-based locks',
-  programs: [{ name: 'etcd', package: 'etcd-server' }],
+  programs: [{ name: 'etcd', package: 'etcd-server', minVersion: '3.4' }],
   port,
   nodesDefault: 3,
   options: [

@@ -1,6 +1,7 @@
 /** MariaDB: one server. */
 import type { Guarantee, OptionValues } from '../../../../nodes/kernel/model.ts';
 import type { Database } from '../database.ts';
+import { compareVersions, versionOf } from '../installed.ts';
 import { operations, reliedOn } from '../sql.ts';
 import { Connection } from './connection.ts';
 import { command, port, prepare } from './server.ts';
@@ -21,10 +22,12 @@ const levels = {
 const detectsConflicts = ({ isolation, snapshotIsolation }: OptionValues): boolean =>
   isolation === 'repeatable-read' && snapshotIsolation === 'on';
 
+const programs = ['mariadbd', 'mariadb-install-db'].map((name) => ({ name, package: 'mariadb-server' }));
+
 export const mariadb: Database<Connection> = {
   name: 'mariadb',
   summary: 'MariaDB: one server with InnoDB',
-  programs: ['mariadbd', 'mariadb-install-db'].map((name) => ({ name, package: 'mariadb-server' })),
+  programs,
   port,
   nodesDefault: 1,
   options: [
@@ -39,7 +42,10 @@ export const mariadb: Database<Connection> = {
       name: 'snapshotIsolation',
       type: 'choice',
       choices: ['off', 'on'],
-      default: 'off',
+      // The vendor's default for the installed version. A getter, so that only commands that need it run the server.
+      get default() {
+        return compareVersions(versionOf({ programs }) ?? '0', '11.6.2') >= 0 ? 'on' : 'off';
+      },
       meaning: 'abort repeatable-read transactions on write-write conflicts (innodb_snapshot_isolation)',
     },
   ],

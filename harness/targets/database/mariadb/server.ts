@@ -15,11 +15,20 @@ create user if not exists ${name}@'%';
 grant all on ${name}.* to ${name}@'%';
 `;
 
+/** Debian and Ubuntu confine the server to its usual folders since 11.8.6-4. */
+const appArmorHint = `
+  hint: AppArmor may keep mariadbd out of the run folder. Add the rule "/path/to/runs/** rwk," to /etc/apparmor.d/local/mariadbd, then run: sudo apparmor_parser -r /etc/apparmor.d/mariadbd`;
+
 export async function prepare(node: DatabaseNode): Promise<void> {
   const file = join(node.folder, 'schema.sql');
   if (existsSync(file)) return;
   const flags = ['--skip-test-db', '--auth-root-authentication-method=normal'];
-  await node.run([...dropRoot(), node.program('mariadb-install-db'), ...commonTo(node), ...flags]);
+  try {
+    await node.run([...commandFor('mariadb-install-db', node), ...flags]);
+  } catch (error) {
+    if (existsSync('/etc/apparmor.d/mariadbd')) (error as Error).message += appArmorHint;
+    throw error;
+  }
   writeFileSync(file, schema);
 }
 
@@ -36,19 +45,21 @@ export function command(node: DatabaseNode): readonly string[] {
     // Faults kill processes, not the machine, so unsynced writes survive.
     'innodb-flush-log-at-trx-commit': 2,
     'transaction-isolation': String(options['isolation']).toUpperCase(),
-    'innodb-snapshot-isolation': options['snapshotIsolation'],
+    // `loose` lets servers that predate the setting start, which is right only if it is off.
+    [`${options['snapshotIsolation'] === 'off' ? 'loose-' : ''}innodb-snapshot-isolation`]:
+      options['snapshotIsolation'],
   };
   const flags = Object.entries(settings).map(([setting, value]) => `--${setting}=${value}`);
-  return [...dropRoot(), node.program('mariadbd'), ...commonTo(node), '--skip-name-resolve', ...flags];
+  return [...commandFor('mariadbd', node), '--skip-name-resolve', ...flags];
 }
 
 /**
  * Temporary tables are named after process ids, which repeat across namespaces, so each node needs its own
- * tmpdir.
+ * temporary folder. It is passed in the environment because mariadb-install-db splits `--tmpdir` at spaces.
  */
-function commonTo({ folder }: DatabaseNode): readonly string[] {
+function commandFor(program: string, node: DatabaseNode): readonly string[] {
   return [
-    ...['--no-defaults', `--datadir=${join(folder, 'database')}`, `--tmpdir=${folder}`],
-    '--innodb-log-file-size=16M',
+    ...[...dropRoot(), 'env', `TMPDIR=${node.folder}`, node.program(program)],
+    ...['--no-defaults', `--datadir=${join(node.folder, 'database')}`, '--innodb-log-file-size=16M'],
   ];
 }

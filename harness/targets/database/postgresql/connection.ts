@@ -8,6 +8,15 @@ import { port, standbyName, user } from './server.ts';
 
 const connectMs = 1_000;
 
+/** The driver takes every setting that is not given from the user's PG… variables, which are meant for another server. */
+const independentOfEnvironment = {
+  ssl: false,
+  sslnegotiation: 'postgres',
+  options: '-c search_path=public',
+  client_encoding: 'utf8',
+  replication: 'false',
+} as const;
+
 /** SQLSTATE: the transaction was rolled back, by a conflict or a deadlock. */
 const rolledBack = /^40(?!003)/;
 /** SQLSTATEs with which a standby rejects writes and serializable transactions. */
@@ -37,6 +46,7 @@ export class Connection implements SqlConnection {
       user,
       database: user,
       connectionTimeoutMillis: connectMs,
+      ...independentOfEnvironment,
     });
     const connection = new Connection(client);
     await client.connect();

@@ -6,7 +6,13 @@ import { Connection, status } from './connection.ts';
 import { operate } from './failover.ts';
 import { command, port, prepare } from './server.ts';
 
-const folder = '/usr/lib/postgresql/*/bin';
+/** Debian, PostgreSQL's own RPMs, and Homebrew on ARM and on Intel. */
+const folder = [
+  '/usr/lib/postgresql/*/bin',
+  '/usr/pgsql-*/bin',
+  '/opt/homebrew/opt/postgresql@*/bin',
+  '/usr/local/opt/postgresql@*/bin',
+];
 const programs = ['postgres', 'initdb', 'pg_basebackup', 'pg_isready'];
 
 /** Each isolation level's guarantee, with a quotation from the manual. */
@@ -37,8 +43,8 @@ export const postgresql: Database<Connection> = {
       name: 'isolation',
       type: 'choice',
       choices: Object.keys(levels),
-      default: 'serializable',
-      meaning: 'isolation level of every transaction (the default in PostgreSQL is read-committed)',
+      default: 'read-committed',
+      meaning: 'isolation level of every transaction',
     },
     {
       name: 'standby',

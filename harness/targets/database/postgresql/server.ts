@@ -18,7 +18,7 @@ export async function prepare(node: DatabaseNode): Promise<void> {
   const [initdb, postgres] = [node.program('initdb'), node.program('postgres')];
   await node.run([
     ...[...dropRoot(), initdb, '--pgdata=database', `--username=${user}`, '--auth=trust', '--encoding=UTF8'],
-    ...['--locale=C.UTF-8', '--no-sync', '--no-instructions'],
+    ...['--locale=C', '--no-sync', '--no-instructions'],
   ]);
   const single = `echo '${schema}' | '${postgres}' --single -F -D database ${user}`;
   await node.run([...dropRoot(), 'sh', '-c', single]);
@@ -37,15 +37,23 @@ export function isToldToFollow({ folder }: DatabaseNode): boolean {
 
 /**
  * The script that runs the server. It executes a `follow` request as soon as the new primary is reachable; a
- * server that starts before then is read-only. The data is small, so it is copied in full.
+ * server that starts before then is read-only. The data is small, so it is copied in full. macOS has no
+ * `timeout` command.
  */
 const agent = `
 basebackup=$1; ready=$2; shift 2
 leader() { echo "host=$(cat follow) user=${user} connect_timeout=2 keepalives_idle=1 keepalives_interval=1 keepalives_count=2"; }
 reach() { "$ready" --quiet --timeout=1 --dbname="$(leader)"; }
+limited() {
+  "$@" & job=$!
+  (sleep 10; kill "$job") 2>/dev/null & timer=$!
+  wait "$job"; status=$?
+  kill "$timer" 2>/dev/null
+  return "$status"
+}
 copy() {
   rm -rf copy &&
-    timeout 10 "$basebackup" --pgdata=copy --dbname="$(leader)" --write-recovery-conf --checkpoint=fast --no-sync &&
+    limited "$basebackup" --pgdata=copy --dbname="$(leader)" --write-recovery-conf --checkpoint=fast --no-sync &&
     rm -rf database && mv copy database && rm follow
 }
 trap 'kill -INT "$server"' TERM

@@ -37,7 +37,7 @@ describe('the client of etcd', () => {
       request.on('end', () => {
         const answer = answers[Math.min(asked.length, answers.length - 1)] ?? {};
         asked.push({ path: request.url ?? '', body: JSON.parse(text) as JsonObject });
-        response.writeHead('error' in answer ? 503 : 200).end(JSON.stringify(answer));
+        response.writeHead('code' in answer ? 503 : 200).end(JSON.stringify(answer));
       });
     });
     const port = await listenOnFreePort(server);
@@ -105,6 +105,17 @@ describe('the client of etcd', () => {
     await eventually('renewals', () => renewals() > 0);
     assert.equal(await endOf('release', lock, [granted]), 200);
     assert.deepEqual(asked.at(-1), { path: '/v3/lease/revoke', body: { ID: '5' } });
+  });
+
+  it('treats an expired lease as released, in the error formats of 3.4 and 3.6', async () => {
+    const lock = { key: 'm', owner: 'c1' };
+    for (const field of ['error', 'message']) {
+      assert.equal(await endOf('acquire', lock, [{ ID: '5', TTL: '300' }, done]), 200);
+      assert.equal(
+        await endOf('release', lock, [{ code: 5, [field]: 'etcdserver: requested lease not found' }]),
+        200,
+      );
+    }
   });
 
   it('starts servers that know each other', () => {
