@@ -30,7 +30,7 @@ const v8Flags = [
 const slowestShown = 5;
 /** A file is of the first kind that matches. Slow kinds start first, so that no lane is left alone with a slow file. */
 const kinds = {
-  runs: /^test\/(e2e|readme|recipes|harness\/targets\/submission\/run)/,
+  runs: /^test\/(e2e|platforms|readme|recipes|harness\/targets\/submission\/run)/,
   processes:
     /^test\/(harness\/(bench\/processes|build|cli|engine|targets|runtime\/(?!sim))|nodes\/host|reports\/.*browser)/,
   heavy: /\.fuzz\.|[bB]ugs\.|\/directed\/|\/bench\/(simulated|staleness)\//,

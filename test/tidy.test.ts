@@ -162,7 +162,7 @@ function circlesOf(imports: ReadonlyMap<string, readonly string[]>): readonly st
 
 /** Where files, sockets, processes and clocks are. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|bench|build|cli))\/|^harness\/(client\/userClient|history\/historyWriter|run\/(runFolder|makeFolder))\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|calibration\/simulateTrial)\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|bench|build|cli))\/|^harness\/(runtime\/platform|client\/userClient|history\/historyWriter|run\/(runFolder|makeFolder))\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|calibration\/simulateTrial)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {

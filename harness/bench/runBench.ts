@@ -13,6 +13,7 @@ import { planBench, type BenchPlan } from './plan/plan.ts';
 import { parseThresholds } from './plan/threshold.ts';
 import { resultsOf, writeResults } from './results.ts';
 import { BenchSteps, type StepProgress } from './steps.ts';
+import { requirePosix } from '../runtime/platform.ts';
 
 /** The flags of `bench` in camel case, and three options for the caller. */
 export interface BenchOptions extends Partial<BenchConfig> {
@@ -74,6 +75,7 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const config = resumed
     ? resumedConfig(resumed.config, given, resumed.path)
     : { ...given, set, sweep, seed };
+  if (config.sim !== true) requirePosix('a benchmark without --sim');
   const plan = planBench(config);
   const baseline = baselinePath === undefined ? null : baselineFor(plan, baselinePath);
   const folder = resumed ?? BenchFolder.create(folderLabel(plan), config, out);

@@ -80,7 +80,7 @@ async function passing(root, make) {
   const parent = mkdtempSync(join(tmpdir(), 'ordeal-compiled-'));
   process.once('exit', () => rmSync(parent, { recursive: true, force: true }));
   // Beside the output, not in it: a recursive listing of the output would follow the link.
-  symlinkSync(join(root, 'node_modules'), join(parent, 'node_modules'));
+  symlinkSync(join(root, 'node_modules'), join(parent, 'node_modules'), 'junction');
   const folder = join(parent, 'compiled');
   mkdirSync(folder);
   await make(folder);

@@ -1,11 +1,13 @@
 /** Plans the run that `runTest` would execute for the same settings, whatever system they select. */
 import type { RunSettings } from '../contract/runOptions.ts';
+import { requirePosix } from '../runtime/platform.ts';
 import { openTarget } from '../targets/index.ts';
 import { planDirected } from './directedPlan.ts';
 import { planRun, type Plan } from './plan.ts';
 
 /** Starts nothing. Throws UsageError. */
 export async function planTest(settings: RunSettings): Promise<Plan> {
+  requirePosix('a test on real processes');
   const target = await openTarget(settings);
   return settings.test === undefined ? planRun(target) : planDirected(target, settings.test);
 }

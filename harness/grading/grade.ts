@@ -4,6 +4,7 @@ import { release } from '../build/release.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook, SubmissionGrade } from '../contract/grading.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
+import { requirePosix } from '../runtime/platform.ts';
 import { loadRoster, makeGradeFolder, readGradebook, writeGrades } from './exports/gradeFolder.ts';
 import { gradeSubmission } from './gradeSubmission.ts';
 import { defaultJobs, runJobs, type JobOptions } from './jobs.ts';
@@ -48,6 +49,7 @@ export interface GradeOptions extends JobOptions {
 
 /** If `signal` aborts, the gradebook holds the submissions that were finished. Throws UsageError. */
 export async function grade(options: GradeOptions): Promise<Gradebook> {
+  requirePosix('grading');
   const { only, forGradescope = false, language = 'en', onProgress } = options;
   if (options.submissions.length === 0)
     throw new UsageError('no submissions given. Example: npm run grade -- submissions/*');

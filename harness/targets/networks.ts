@@ -6,12 +6,15 @@ import type { RunSettings } from '../contract/runOptions.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { LinkedNetwork } from '../runtime/netns/linkedNetwork.ts';
 import { whyNoNamespaces } from '../runtime/netns/machine.ts';
+import { isLinux } from '../runtime/platform.ts';
 import type { ClusterOptions } from '../runtime/process/processCluster.ts';
 
 /** For nodes that can be given the addresses of link proxies. */
 export function linkedNetwork({ network = 'links', sandbox }: RunSettings): NetworkKind {
   const kinds = networkKinds.map((name) => ({ name }));
   const { name } = choose('network', kinds, network);
+  if (!isLinux && (sandbox === true || name === 'netns'))
+    throw new UsageError('--sandbox and --network netns need Linux; run without them');
   if (sandbox === true && name !== 'netns')
     throw new UsageError(
       '--sandbox needs --network netns, or nodes could still reach every port of this machine',

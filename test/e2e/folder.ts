@@ -1,5 +1,5 @@
 /** A temporary folder for each test of a suite, removed afterwards. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -7,7 +7,8 @@ import { join } from 'node:path';
 export function temporaryFolder(): () => string {
   let folder = '';
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
+    // On macOS the temporary folder is behind a link.
+    folder = mkdtempSync(join(realpathSync(tmpdir()), 'ordeal-test-'));
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
   return () => folder;

@@ -1,5 +1,7 @@
-/** Looks at the processes of this machine (Linux: /proc), to prove that a command has left none. */
+/** Looks at the processes of this machine to prove that a command has left none. */
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { isLinux } from '../../harness/runtime/platform.ts';
 
 export interface FoundProcess {
   readonly pid: number;
@@ -10,9 +12,22 @@ export interface FoundProcess {
 
 /** Every living process whose command line, environment or folder contains `text`; some write over the first two. */
 export function processesWith(text: string): FoundProcess[] {
+  if (!isLinux)
+    return fromPs().filter(({ state, commandLine }) => state !== 'Z' && commandLine.includes(text));
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .flatMap((name) => inspect(Number(name), text));
+}
+
+/** Here the command line is followed by the environment. */
+function fromPs(): FoundProcess[] {
+  const args = ['-A', '-E', '-ww', '-o', 'pid=', '-o', 'state=', '-o', 'command='];
+  const { stdout } = spawnSync('/bin/ps', args, { encoding: 'utf8', maxBuffer: 2 ** 26 });
+  return [...stdout.matchAll(/^ *(\d+) +(\S)\S* +(.*)$/gm)].map(([, pid, state = '', commandLine = '']) => ({
+    pid: Number(pid),
+    state,
+    commandLine,
+  }));
 }
 
 function inspect(pid: number, text: string): FoundProcess[] {

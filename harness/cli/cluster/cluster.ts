@@ -19,6 +19,7 @@ import { spelled } from '../spelling.ts';
 import { untilSignal } from './untilSignal.ts';
 import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
 import type { ModelSettings } from '../../contract/runOptions.ts';
+import { requirePosix } from '../../runtime/platform.ts';
 
 interface Flags extends ModelSettings {
   readonly nodes?: number;
@@ -45,6 +46,7 @@ export function clusterCommand(): Command {
 }
 
 async function runCluster(flags: Flags): Promise<void> {
+  requirePosix('running a cluster');
   const { model, options, bug } = chosenModel(flags);
   const { nodes = model.nodesDefault, basePort, latency } = flags;
   const settings = { model, nodes, options: sizedFor(model, options, nodes), bug, basePort, latency };

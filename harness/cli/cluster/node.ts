@@ -12,6 +12,7 @@ import { addModelFlags } from '../modelFlags.ts';
 import { spelled } from '../spelling.ts';
 import { untilSignal } from './untilSignal.ts';
 import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
+import { requirePosix } from '../../runtime/platform.ts';
 
 interface NodeFlags extends PlacementOptions {
   readonly seed: string;
@@ -55,6 +56,7 @@ export function nodeCommand(): Command {
 }
 
 async function runForeground(flags: NodeFlags): Promise<void> {
+  requirePosix('running a node');
   const placement = placeNode(flags, process.env);
   const { id, port, peers, data, set } = placement;
   const { model, bug, ...chosen } = chosenModel({ ...flags, set }, [...models, ...frontModels]);

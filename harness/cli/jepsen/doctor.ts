@@ -1,5 +1,5 @@
 /** `npm run jepsen -- doctor`: what this machine has, and what follows from it for runs and tests. */
-import { closeSync, fdatasyncSync, openSync, writeSync, existsSync } from 'node:fs';
+import { closeSync, fdatasyncSync, openSync, writeSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
@@ -10,6 +10,7 @@ import { whyNoNamespaces, whyNoSandbox } from '../../runtime/netns/machine.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { databases } from '../../targets/database/index.ts';
+import { isLinux, requirePosix, stateOf } from '../../runtime/platform.ts';
 import { installLine, versionOf } from '../../targets/database/installed.ts';
 import type { Database } from '../../targets/database/database.ts';
 import { HarnessError } from '../../contract/exit.ts';
@@ -51,6 +52,7 @@ export function doctorCommand(): Command {
 async function examine(): Promise<readonly Finding[]> {
   return [
     nodeVersion(),
+    platform(),
     cores(),
     load(),
     await syncLatency(tmpdir()),
@@ -104,7 +106,9 @@ async function syncLatency(folder: string): Promise<Finding> {
     const ms = await withTemporaryFolder(resolve(folder, '.ordeal-doctor-'), medianSyncMs);
     const value = Math.round(ms * 100) / 100;
     const isSlow = value > slowSyncMs;
-    const so = isSlow ? 'a slow disk: writes will be slow' : 'the minimum latency of a durable write';
+    const so = isSlow
+      ? 'a slow disk: writes will be slow, and it will dominate benchmarks'
+      : 'the minimum latency of a durable write';
     return { name, value, state: isSlow ? 'note' : 'good', so };
   } catch (error) {
     return { name, value: null, state: 'bad', so: `cannot be written: ${(error as Error).message}` };
@@ -132,12 +136,28 @@ async function ports(): Promise<Finding> {
   }
 }
 
+function platform(): Finding {
+  const found = { name: 'platform', value: process.platform };
+  try {
+    requirePosix('running a cluster');
+  } catch (error) {
+    return { ...found, state: 'note', so: (error as Error).message };
+  }
+  if (isLinux) return { ...found, state: 'good', so: 'all features are supported' };
+  return {
+    ...found,
+    state: 'note',
+    so: 'namespaces, the sandbox and clock faults on other programs need Linux',
+  };
+}
+
 function processFiles(): Finding {
-  const isThere = existsSync('/proc/self/stat');
-  const so = isThere
-    ? 'pauses are confirmed, and runaway processes are found'
-    : 'pauses cannot be confirmed, and processes that leave their group cannot be found';
-  return { name: '/proc', value: isThere ? '/proc' : null, state: isThere ? 'good' : 'note', so };
+  const value = stateOf(process.pid) === null ? null : isLinux ? '/proc' : 'ps';
+  const so =
+    value === null
+      ? 'pauses cannot be confirmed, and processes that leave their group cannot be found'
+      : 'pauses are confirmed, and runaway processes are found';
+  return { name: '/proc', value, state: value === null ? 'note' : 'good', so };
 }
 
 function program({ name, so, package: install }: (typeof programs)[number]): Finding {
@@ -165,7 +185,7 @@ function database(described: Database): Finding {
 function faketime(): Finding {
   const value = faketimeLibrary();
   const so = 'needed only for clock faults on submissions and databases';
-  const install = value === null ? ' (package libfaketime)' : '';
+  const install = value !== null ? '' : isLinux ? ' (package libfaketime)' : ' (Linux only)';
   return { name: 'libfaketime', value, state: value === null ? 'note' : 'good', so: so + install };
 }
 

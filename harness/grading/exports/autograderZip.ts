@@ -6,6 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { projectFile } from '../../build/projectFile.ts';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
+import { requirePosix } from '../../runtime/platform.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { loadRubric } from '../rubrics/select.ts';
 import { supportFiles } from '../rubrics/teacherFiles.ts';
@@ -48,6 +49,7 @@ export async function exportAutograder(options: AutograderOptions): Promise<Expo
 
 /** An installed package is already built, so only a checkout runs the packaging scripts. */
 function packRelease(folder: string): string {
+  requirePosix('exporting an autograder');
   const isCheckout = existsSync(projectFile('harness/cli/main.ts'));
   const flags = [
     'pack',

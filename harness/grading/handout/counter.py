@@ -2,7 +2,8 @@
 import argparse
 import json
 import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
+from socketserver import ThreadingTCPServer
 from urllib.request import Request, urlopen
 
 parser = argparse.ArgumentParser()
@@ -61,4 +62,11 @@ class Node(BaseHTTPRequestHandler):
         pass
 
 
-ThreadingHTTPServer(("127.0.0.1", args.port), Node).serve_forever()
+class Server(ThreadingTCPServer):
+    """Unlike HTTPServer, it does not look up its host name, which can take half a minute on macOS."""
+
+    allow_reuse_address = daemon_threads = True
+    request_queue_size = 128
+
+
+Server(("127.0.0.1", args.port), Node).serve_forever()

@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { orElse } from '../../contract/orElse.ts';
+import { isLinux } from '../platform.ts';
 import { findProgram, systemPath } from './systemPath.ts';
 import { translation } from './translation.ts';
 import { isolatedCommand } from './isolation.ts';
@@ -57,9 +58,9 @@ export function whyNoSandbox(): string | null {
 
 /** A message with the install command for missing tools; null if none is missing. */
 function missingPrograms(programs: readonly string[]): string | null {
+  if (!isLinux) return 'namespaces need Linux';
   const missing = programs.filter((program) => findProgram(program) === null);
   if (missing.length === 0) return null;
-  if (process.platform !== 'linux') return 'namespaces need Linux';
   const needed = [...new Set(missing.map((program) => packages[program]))].join(' ');
   return `${missing.join(', ')} cannot be found: apt-get install ${needed}`;
 }

@@ -11,7 +11,8 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { orElse } from '../../contract/orElse.ts';
-import { membersOf, readProc } from './supervisor/processGroup.ts';
+import { isLinux, readProc } from '../platform.ts';
+import { membersOf } from './supervisor/processGroup.ts';
 
 /** Part of the library's path on every distribution. */
 const faketimeName = 'libfaketime';
@@ -33,11 +34,13 @@ const compileTimeoutMs = 60_000;
 
 /** The file of the library; null where it is not installed. */
 export function faketimeLibrary(): string | null {
+  if (!isLinux) return null;
   return libraries.find((file) => existsSync(file)) ?? null;
 }
 
 /** The missing prerequisites, each with its Debian install command. */
 export function lackingForFaketime(): readonly string[] {
+  if (!isLinux) return ['Linux'];
   const hasCompiler = (process.env['PATH'] ?? '')
     .split(delimiter)
     .some((folder) => existsSync(join(folder, compiler)));

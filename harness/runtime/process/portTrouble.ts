@@ -1,6 +1,6 @@
 /** Diagnoses why a node cannot bind its port, or listens on the wrong one. */
-import { existsSync, readFileSync } from 'node:fs';
-import { socketsOf } from './supervisor/processGroup.ts';
+import { isLinux, socketInodes, tcpSockets } from '../platform.ts';
+import { membersOf } from './supervisor/processGroup.ts';
 
 /** Whether a node's error output reports a port in use. */
 export function foundPortTaken(stderrTail: string): boolean {
@@ -11,24 +11,23 @@ export function foundPortTaken(stderrTail: string): boolean {
 export type PortTrouble = 'none' | 'taken' | 'old-connections' | 'another-port';
 
 /** Finds the cause of a reported bind error in the socket tables of the node's network. */
-export function portTrouble(stderrTail: string, port: number, network = '/proc/net'): PortTrouble {
+export function portTrouble(stderrTail: string, port: number, network?: string): PortTrouble {
   if (!foundPortTaken(stderrTail)) return 'none';
-  const sockets = socketsIn(network);
+  const sockets = tcpSockets(network);
   if (sockets === null) return 'taken';
-  const states = sockets.filter((socket) => socket.port === port).map(({ state }) => state);
-  if (states.includes(listening)) return 'taken';
-  return states.length > 0 ? 'old-connections' : 'another-port';
+  const onPort = sockets.filter((socket) => socket.port === port);
+  if (onPort.some(({ isListening }) => isListening)) return 'taken';
+  return onPort.length > 0 ? 'old-connections' : 'another-port';
 }
 
-const listening = '0A';
-
-/** The ports that a process group listens on; empty without /proc. */
-export function listeningPorts(group: number, network = '/proc/net'): readonly number[] {
-  const own = socketsOf(group);
-  const ports = (socketsIn(network) ?? []).flatMap(({ port, state, id }) =>
-    state === listening && own.has(id) ? [port] : [],
+/** The ports that a process group listens on. Only Linux reports them. */
+export function listeningPorts(group: number, network?: string): readonly number[] {
+  if (!isLinux) return [];
+  const own = new Set(membersOf(group).flatMap(socketInodes));
+  const listening = (tcpSockets(network) ?? []).filter(
+    ({ isListening, inode = '' }) => isListening && own.has(inode),
   );
-  return [...new Set(ports)];
+  return [...new Set(listening.map(({ port }) => port))];
 }
 
 /** The polling interval. Each poll takes a few milliseconds. */
@@ -57,27 +56,6 @@ export class WrongPort {
     }
     return nowMs - this.sinceMs >= this.patienceMs;
   }
-}
-
-interface KernelSocket {
-  readonly port: number;
-  readonly state: string;
-  readonly id: string;
-}
-
-/** Null where there are no tables. Lines are like `0: 0100007F:37F5 00000000:0000 0A 0:0 0:0 0 0 0 4711 …`. */
-function socketsIn(network: string): readonly KernelSocket[] | null {
-  const tables = [`${network}/tcp`, `${network}/tcp6`].filter(existsSync);
-  if (tables.length === 0) return null;
-  return tables.flatMap((table) =>
-    readFileSync(table, 'utf8')
-      .split('\n')
-      .slice(1, -1)
-      .map((line) => {
-        const [, address = '', , state = '', , , , , , id = ''] = line.trim().split(/ +/);
-        return { port: Number.parseInt(address.slice(address.lastIndexOf(':') + 1), 16), state, id };
-      }),
-  );
 }
 
 /** A hint for the user; null if the port is not the problem. */

@@ -18,6 +18,7 @@ import {
   type OrderLine,
   type OrderResult,
 } from './supervisor/control.ts';
+import { requirePosix } from '../platform.ts';
 import { Marked } from './supervisor/marked.ts';
 import { within } from './supervisor/processGroup.ts';
 import { tailOf } from './tailOf.ts';
@@ -85,6 +86,7 @@ export class SupervisorClient {
 
   /** Starts the process and waits until it takes orders. */
   static async start(options: SupervisorOptions): Promise<SupervisorClient> {
+    requirePosix('running a cluster');
     const client = new SupervisorClient(options);
     const late = setTimeout(() => client.child.kill('SIGKILL'), startMs);
     const ended = new Promise<never>((_, reject) => {

@@ -5,13 +5,15 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { pythonUserBase } from '../platform.ts';
 
 /** Each variable with its default under the home folder. The caches listed here are safe to share. */
 const places: Readonly<Record<string, string | null>> = {
-  PYTHONUSERBASE: '.local',
+  PYTHONUSERBASE: null,
   PYTHONPATH: null,
   VIRTUAL_ENV: null,
   CONDA_PREFIX: null,
+  ASDF_DATA_DIR: '.asdf',
   NODE_PATH: null,
   VOLTA_HOME: '.volta',
   GEM_HOME: null,
@@ -50,5 +52,6 @@ export function userPackages(
     .flatMap((folder) => readdirSync(folder).map((version) => join(folder, version)));
   // An empty entry stands for Ruby's default paths.
   const gemPath = gemFolders.length === 0 ? {} : { GEM_PATH: [...gemFolders, ''].join(delimiter) };
-  return { ...gemPath, ...Object.fromEntries(found) };
+  const python = pythonUserBase(home);
+  return { ...gemPath, ...(python !== null && { PYTHONUSERBASE: python }), ...Object.fromEntries(found) };
 }

@@ -1,42 +1,71 @@
-/** Locates a database's executables, and names the packages that provide missing ones. */
+/** Locates a database's executables, and says how to install missing ones. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
+import { orElse } from '../../contract/orElse.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
-import type { Database, ServerProgram } from './database.ts';
+import { installCommand } from '../../runtime/platform.ts';
+import type { ServerProgram } from './database.ts';
+
+interface Programs {
+  readonly programs: readonly ServerProgram[];
+}
 
 const versionMs = 10_000;
+/** By path. */
+const versions = new Map<string, string | null>();
 
-/** A message with the install command for missing executables; null if none is missing. */
-export function installLine({ programs }: Pick<Database, 'programs'>): string | null {
+/** Which executables are missing or too old, and how to fix that; null if all can be used. */
+export function installLine({ programs }: Programs): string | null {
   const missing = programs.filter((program) => whereIs(program) === null);
-  if (missing.length === 0) return null;
-  const packages = [...new Set(missing.map((program) => program.package))].join(' ');
-  return `${missing.map(({ name }) => name).join(' and ')} cannot be found: apt-get install ${packages}`;
+  if (missing.length === 0) return programs.map(whyTooOld).find((why) => why !== null) ?? null;
+  const packages = missing.flatMap((program) =>
+    program.install === undefined ? [program.package ?? program.name] : [],
+  );
+  const commands = new Set([
+    ...(packages.length > 0 ? [installCommand(packages)] : []),
+    ...missing.flatMap(({ install }) => install ?? []),
+  ]);
+  return `${missing.map(({ name }) => name).join(' and ')} cannot be found: ${[...commands].join(' && ')}`;
+}
+
+function whyTooOld(program: ServerProgram): string | null {
+  const { name, minVersion } = program;
+  if (minVersion === undefined) return null;
+  const version = versionOf({ programs: [program] });
+  if (version === null || compareVersions(version, minVersion) >= 0) return null;
+  return `${name} ${version} is too old: put version ${minVersion} or newer first on the PATH`;
 }
 
 /** The path of a program; null where it is not installed. */
-export function whereIs({ name, folder }: ServerProgram): string | null {
-  return findProgram(name, folder === undefined ? [] : expandGlob(folder));
+export function whereIs({ name, folder = [] }: ServerProgram): string | null {
+  return findProgram(name, [folder].flat().flatMap(expandGlob));
 }
 
 /** The version that the server reports, such as `7.0.15`. */
-export function versionOf({ programs: [server] }: Pick<Database, 'programs'>): string | null {
+export function versionOf({ programs: [server] }: Programs): string | null {
   const path = server === undefined ? null : whereIs(server);
   if (path === null) return null;
-  const { stdout, stderr } = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: versionMs });
-  return /\d+(\.\d+)+/.exec(`${stdout}\n${stderr}`)?.[0] ?? null;
+  if (!versions.has(path)) {
+    const { stdout, stderr } = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: versionMs });
+    // Some servers print their own path, which may contain another version.
+    versions.set(path, /\d+(\.\d+)+/.exec(`${stdout}\n${stderr}`.replaceAll(path, ''))?.[0] ?? null);
+  }
+  return versions.get(path) ?? null;
 }
 
+/** Negative if `one` is older. */
+export function compareVersions(one: string, other: string): number {
+  return one.localeCompare(other, 'en', { numeric: true });
+}
+
+/** Expands a `*` at the end of one path component, highest version first. */
 function expandGlob(folder: string): readonly string[] {
   const [before, after] = folder.split('*', 2);
   if (before === undefined || after === undefined) return [folder];
-  try {
-    const versions = readdirSync(dirname(join(before, 'any'))).sort(
-      (one, other) => Number(other) - Number(one),
-    );
-    return versions.map((version) => `${before}${version}${after}`);
-  } catch {
-    return [];
-  }
+  const [parent, prefix] = [dirname(`${before}*`), basename(`${before}*`).slice(0, -1)];
+  return orElse(() => readdirSync(parent), [])
+    .filter((name) => name.startsWith(prefix))
+    .sort((one, other) => compareVersions(other, one))
+    .map((name) => `${parent}/${name}${after}`);
 }

@@ -2,8 +2,10 @@
  * The fallback without network namespaces: each node gets its own loopback address, which needs no setup on
  * Linux. Partitions are not possible.
  */
+import { createServer } from 'node:net';
 import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
-import { HarnessError } from '../../contract/exit.ts';
+import { HarnessError, UsageError } from '../../contract/exit.ts';
+import { loopbackAddress, loopbackAliasCommand } from '../../runtime/platform.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 import type { Wiring } from '../../runtime/process/wiring.ts';
@@ -12,15 +14,20 @@ export class LoopbackNetwork implements Wiring {
   readonly network = undefined;
   private readonly ports = new Map<NodeId, number>();
 
-  /** Derived from the process id, so that concurrent runs use different addresses. */
   hostOf(node: NodeId): string {
-    const { pid } = process;
-    return `127.${1 + ((pid >> 8) % 254)}.${pid % 256}.${nodeNumber(node)}`;
+    return loopbackAddress(nodeNumber(node));
   }
 
-  add(ports: ReadonlyMap<NodeId, number>): Promise<void> {
+  /** Throws UsageError if the loopback interface lacks an address. */
+  async add(ports: ReadonlyMap<NodeId, number>): Promise<void> {
+    const hosts = [...ports.keys()].map((node) => this.hostOf(node));
+    const exists = await Promise.all(hosts.map(isLocalAddress));
+    const missing = hosts.filter((_, at) => exists[at] !== true);
+    if (missing.length > 0)
+      throw new UsageError(
+        `each node needs its own loopback address. Add them with: ${loopbackAliasCommand(missing)}`,
+      );
     for (const [node, port] of ports) this.ports.set(node, port);
-    return Promise.resolve();
   }
 
   peersOf(node: NodeId): NodePlace['peers'] {
@@ -43,4 +50,12 @@ export class LoopbackNetwork implements Wiring {
   close(): void {
     this.ports.clear();
   }
+}
+
+function isLocalAddress(host: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer();
+    server.once('error', ({ code }: NodeJS.ErrnoException) => resolve(code !== 'EADDRNOTAVAIL'));
+    server.listen({ host, port: 0 }, () => server.close(() => resolve(true)));
+  });
 }

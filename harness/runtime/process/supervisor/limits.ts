@@ -5,7 +5,8 @@
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { allProcesses, familyOf, readProc, type ProcessState } from './processGroup.ts';
+import { allProcesses, readProc, type ProcessState } from '../../platform.ts';
+import { familyOf } from './processGroup.ts';
 
 export interface Limits {
   readonly memoryMiB: number;

@@ -1,8 +1,9 @@
 /**
  * Finds the processes of a cluster or node by marker variables in their environment, including those that
- * have left their process group. Needs /proc.
+ * have left their process group.
  */
-import { isGroupGone, killGroup, processIds, readProc, stateOf } from './processGroup.ts';
+import { processesWithVariables, stateOf } from '../../platform.ts';
+import { isGroupGone, killGroup } from './processGroup.ts';
 
 /** The environment variable that every process of a cluster carries; its value is the cluster's mark. */
 export const markVariable = 'ORDEAL_CLUSTER';
@@ -24,18 +25,12 @@ export class Marked {
    * then, since they may spawn more. O(processes on the machine).
    */
   kill(): boolean {
-    const found = new Set(processIds().flatMap((processId) => this.groupOf(processId)));
+    const found = new Set(processesWithVariables(this.wanted).flatMap((id) => stateOf(id)?.group ?? []));
     for (const group of found) {
       killGroup(group);
       this.ending.add(group);
     }
     for (const group of this.ending) if (isGroupGone(group)) this.ending.delete(group);
     return found.size === 0 && this.ending.size === 0;
-  }
-
-  private groupOf(processId: number): number[] {
-    const variables = readProc(processId, 'environ')?.split('\0') ?? [];
-    const group = this.wanted.every((variable) => variables.includes(variable)) && stateOf(processId)?.group;
-    return typeof group === 'number' ? [group] : [];
   }
 }

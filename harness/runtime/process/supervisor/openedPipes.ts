@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { closeSync, constants, openSync, rmSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { join } from 'node:path';
+import { hasPollableFifos } from '../../platform.ts';
 
 export interface OpenedPipes {
   /** The child's ends: stdin, stdout and stderr. */
@@ -15,8 +16,9 @@ export interface OpenedPipes {
   readonly stderr: Socket;
 }
 
-/** Creates FIFOs in `folder` and unlinks them once open. Undefined if `mkfifo` fails. */
+/** Creates FIFOs in `folder` and unlinks them once open. Undefined if they cannot be used here. */
 export function openPipes(folder: string): OpenedPipes | undefined {
+  if (!hasPollableFifos) return undefined;
   const names = ['stdin', 'stdout', 'stderr'].map((name) => join(folder, `${name}.pipe`));
   const [input = '', output = '', errors = ''] = names;
   try {

@@ -2,9 +2,8 @@
  * Process groups: every node leads a group (and session) of its own, so that a signal reaches whatever it has started.
  * A group is known by the process id of its leader, and lives until its last member is gone.
  */
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { orElse } from '../../../contract/orElse.ts';
+import { allProcesses, isEmptyGroupError, stateOf, type ProcessState } from '../../platform.ts';
 
 const pollMs = 2;
 
@@ -14,7 +13,7 @@ export function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean 
     process.kill(-group, signal);
     return true;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false;
+    if (isEmptyGroupError(error as NodeJS.ErrnoException)) return false;
     throw error;
   }
 }
@@ -70,26 +69,12 @@ export function isGroupGone(group: number): boolean {
   );
 }
 
-/** Whether every member is stopped. Assumed true without /proc. */
+/** Whether every member is stopped. Assumed true if processes cannot be listed. */
 export function isGroupStopped(group: number): boolean {
   // Check the leader first: it is cheap and usually decides.
   const leader = stateOf(group);
   if (leader !== null && !isStoppedState(leader.state)) return false;
   return statesOfGroup(group)?.every(isStoppedState) ?? true;
-}
-
-/** The inodes of the group's open sockets; empty without /proc. */
-export function socketsOf(group: number): ReadonlySet<string> {
-  return new Set(membersOf(group).flatMap(openSockets));
-}
-
-function openSockets(processId: number): readonly string[] {
-  const folder = `/proc/${processId}/fd`;
-  // Files may be closed while we look.
-  const links = orElse(() => readdirSync(folder), []).map((name) =>
-    orElse(() => readlinkSync(`${folder}/${name}`), ''),
-  );
-  return links.flatMap((link) => /^socket:\[(\d+)\]$/.exec(link)?.[1] ?? []);
 }
 
 /** Polls until `condition` holds. Returns false on timeout. */
@@ -107,42 +92,10 @@ function isStoppedState(state: string): boolean {
 }
 
 export function membersOf(group: number): readonly number[] {
-  return processIds().filter((id) => stateOf(id)?.group === group);
+  return allProcesses().flatMap((one) => (one.group === group ? [one.id] : []));
 }
 
 function statesOfGroup(group: number): string[] | null {
   const all = allProcesses();
   return all.length === 0 ? null : all.filter((one) => one.group === group).map(({ state }) => state);
-}
-
-export interface ProcessState {
-  readonly id: number;
-  readonly state: string;
-  readonly parent: number;
-  readonly group: number;
-  /** User and system time, of itself and of the children that it has waited for. */
-  readonly cpuTicks: number;
-}
-
-/** From /proc/<id>/stat: `id (name) state parent group …`, where the name may hold anything. */
-export function stateOf(id: number): ProcessState | null {
-  const stat = readProc(id, 'stat');
-  if (stat === null) return null;
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const cpuTicks = fields.slice(11, 15).reduce((sum, time) => sum + Number(time), 0);
-  return { id, state: fields[0] ?? '', parent: Number(fields[1]), group: Number(fields[2]), cpuTicks };
-}
-
-export function allProcesses(): readonly ProcessState[] {
-  return processIds().flatMap((id) => stateOf(id) ?? []);
-}
-
-/** All process ids; empty without /proc. */
-export function processIds(): number[] {
-  const names = orElse(() => readdirSync('/proc'), []);
-  return names.filter((name) => /^\d+$/.test(name)).map(Number);
-}
-
-export function readProc(processId: number, file: string): string | null {
-  return orElse(() => readFileSync(`/proc/${processId}/${file}`, 'latin1'), null);
 }

@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isLinux } from '../../../../harness/runtime/platform.ts';
 import { findProgram } from '../../../../harness/runtime/netns/systemPath.ts';
 import {
   isGoProgram,
@@ -212,7 +213,7 @@ describe('under libfaketime', function () {
     process.env['PATH'] = folder;
     try {
       const lacking = lackingForFaketime();
-      assert.ok(lacking.includes('a C compiler (apt-get install gcc libc6-dev)'));
+      assert.ok(lacking.includes(isLinux ? 'a C compiler (apt-get install gcc libc6-dev)' : 'Linux'));
     } finally {
       process.env['PATH'] = path;
     }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { allProcesses, isLinux } from '../../../../harness/runtime/platform.ts';
 import { freePort, listenOnFreePort, listenOnPort } from '../../../../harness/runtime/process/freePort.ts';
 import {
   startCluster,
@@ -56,12 +57,15 @@ describe('a cluster of processes', () => {
     const cluster = await start();
     delete process.env['ORDEAL_TEST_SECRET'];
     const env = await get<Record<string, string>>(cluster, n1, '/env');
-    // Node hands this one on to every child while coverage is measured, whatever environment is asked for.
-    const names = Object.keys(env).filter((name) => name !== 'NODE_V8_COVERAGE');
+    // Node adds the first while coverage is measured, and macOS always adds the second.
+    const added = ['NODE_V8_COVERAGE', '__CF_USER_TEXT_ENCODING'];
+    const names = Object.keys(env).filter((name) => !added.includes(name));
     assert.deepEqual(names.sort(), ['HOME', 'ORDEAL_CLUSTER', 'ORDEAL_NODE', 'PATH', 'PYTHONUNBUFFERED']);
     assert.equal(env['HOME'], cluster.place(n1).dataDirectory);
-    const stat = readFileSync(`/proc/${await pid(cluster, n1)}/stat`, 'utf8').split(' ');
-    assert.equal(stat[4], stat[0], 'leads its group');
+    const id = await pid(cluster, n1);
+    assert.equal(allProcesses().find((one) => one.id === id)?.group, id, 'leads its group');
+    if (!isLinux) return;
+    const stat = readFileSync(`/proc/${id}/stat`, 'utf8').split(' ');
     assert.equal(stat[5], stat[0], 'leads its session');
   });
 
@@ -312,7 +316,8 @@ describe('a cluster of processes', () => {
 
 describe('free ports', () => {
   it('are outside of the range of outgoing connections', async () => {
-    const [low = 0] = readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8').split('\t').map(Number);
+    const range = isLinux ? readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8') : '49152\t65535';
+    const [low = 0] = range.split('\t').map(Number);
     assert.ok((await freePort()) < low);
   });
 });

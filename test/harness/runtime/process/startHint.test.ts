@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { isLinux } from '../../../../harness/runtime/platform.ts';
 import { listeningPorts } from '../../../../harness/runtime/process/portTrouble.ts';
 import { startHint, type Unready } from '../../../../harness/runtime/process/startHint.ts';
 import { spawnHint } from '../../../../harness/runtime/process/spawnHint.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { needs } from '../../../programs.ts';
 
 const place = { node: nodeId(1), number: 1, host: '127.0.0.1', port: 5001, dataDirectory: '/', peers: [] };
 const failed = (how: Partial<Unready>): string =>
@@ -58,7 +60,8 @@ describe('what to do about a program that does not start', () => {
     assert.match(crashed(`${node}  requireStack: ['/runs/n1/copy/x.js']\n}`), /run the command above/);
   });
 
-  it('names the port on which it listens instead', async () => {
+  it('names the port on which it listens instead', async function () {
+    needs(this, isLinux ? [] : ['Linux']);
     assert.match(failed({ listensOn: [3000] }), /must use the port that it is given .*, not 3000/);
     assert.match(
       failed({ listensOn: [5001] }),

@@ -1,8 +1,11 @@
 /** A toy node as a program of its own: a plain .mjs in a temporary folder, so that it starts as fast as Node can. */
-import { mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ProgramOf } from '../../../../harness/runtime/process/program.ts';
+import * as platform from '../../../../harness/runtime/platform.ts';
+import { processesWith } from '../../../e2e/processes.ts';
 
 /**
  * Answers POST /echo with its body, GET /pid with its process id, GET /env with its environment, GET /relay/<port> with
@@ -93,30 +96,20 @@ export function isAlive(processId: number): boolean {
 
 /** The state letter of a process: R, S, T (stopped), Z … */
 export function stateOf(processId: number): string {
-  return statOf(processId)[0] ?? '';
-}
-
-/** State, parent, group, session … of /proc/<id>/stat. */
-function statOf(processId: number): string[] {
-  try {
-    const stat = readFileSync(`/proc/${processId}/stat`, 'utf8');
-    return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  } catch {
-    return [];
-  }
-}
-
-function allProcesses(): number[] {
-  return readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
-    .map(Number);
+  return platform.stateOf(processId)?.state ?? '';
 }
 
 /** Nodes and supervisors of a run in this folder: a command line names it, or the errors of the process are written there. */
 export function processesOf(folder: string): number[] {
+  if (!platform.isLinux) {
+    const writers = spawnSync('lsof', ['-t', '-a', '-d', '2', '+D', folder], { encoding: 'utf8' }).stdout;
+    const named = processesWith(folder).filter(({ pid }) => commandLine(pid).includes(folder));
+    const ids = [...named.map(({ pid }) => pid), ...(writers.match(/\d+/g) ?? []).map(Number)];
+    return [...new Set(ids)].filter(isAlive);
+  }
   const isOfRun = (processId: number): boolean =>
     commandLine(processId).includes(folder) || errorFile(processId).startsWith(folder);
-  return allProcesses().filter((processId) => isOfRun(processId) && isAlive(processId));
+  return platform.allProcesses().flatMap(({ id }) => (isOfRun(id) && isAlive(id) ? [id] : []));
 }
 
 function errorFile(processId: number): string {
@@ -129,15 +122,12 @@ function errorFile(processId: number): string {
 
 /** The children of these processes that are not among them. */
 export function childrenOf(parents: readonly number[]): number[] {
-  return allProcesses().filter(
-    (processId) => !parents.includes(processId) && parents.includes(Number(statOf(processId)[1])),
-  );
+  return platform
+    .allProcesses()
+    .flatMap(({ id, parent }) => (!parents.includes(id) && parents.includes(parent) ? [id] : []));
 }
 
 export function commandLine(processId: number): string {
-  try {
-    return readFileSync(`/proc/${processId}/cmdline`, 'utf8');
-  } catch {
-    return '';
-  }
+  if (platform.isLinux) return platform.readProc(processId, 'cmdline') ?? '';
+  return spawnSync('/bin/ps', ['-ww', '-o', 'command=', '-p', `${processId}`], { encoding: 'utf8' }).stdout;
 }

@@ -1,0 +1,207 @@
+/**
+ * Everything that depends on the operating system. Linux has all features. macOS has no /proc, namespaces or LD_PRELOAD, so
+ * it uses `ps` and `netstat` and lacks sandboxes and clock faults. Windows cannot signal process groups, so it runs no clusters.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { UsageError } from '../contract/exit.ts';
+import { orElse } from '../contract/orElse.ts';
+
+export const isLinux: boolean = process.platform === 'linux';
+const isMac = process.platform === 'darwin';
+const isWindows = process.platform === 'win32';
+
+/** kqueue does not report the end of a named pipe. macOS can open /dev/stdout on a socket, so it needs none. */
+export const hasPollableFifos: boolean = !isMac;
+
+/** Throws UsageError on Windows. `what` is the subject of the message. */
+export function requirePosix(what: string): void {
+  if (!isWindows) return;
+  throw new UsageError(
+    `${what} needs Linux or macOS. On Windows, run Ordeal inside WSL2 (wsl --install); without it, use check, sim and bench --sim`,
+  );
+}
+
+/** Names that differ from Debian's, by package manager. */
+const packageNames = {
+  'apt-get': {},
+  dnf: {
+    'redis-server': 'redis',
+    'redis-sentinel': 'redis',
+    'etcd-server': 'etcd',
+    postgresql: 'postgresql-server',
+  },
+  brew: {
+    'redis-server': 'redis',
+    'redis-sentinel': 'redis',
+    'etcd-server': 'etcd',
+    'mariadb-server': 'mariadb',
+  },
+} as const satisfies Readonly<Record<string, Readonly<Record<string, string>>>>;
+
+export type PackageManager = keyof typeof packageNames;
+
+/** The command that installs the local equivalents of these Debian packages. */
+export function installCommand(
+  packages: readonly string[],
+  manager: PackageManager = localManager(),
+): string {
+  const names: Readonly<Record<string, string>> = packageNames[manager];
+  const local = packages.map((name) => names[name] ?? name);
+  return `${manager} install ${[...new Set(local)].join(' ')}`;
+}
+
+function localManager(): PackageManager {
+  if (isMac) return 'brew';
+  return existsSync('/usr/bin/dnf') && !existsSync('/usr/bin/apt-get') ? 'dnf' : 'apt-get';
+}
+
+/** Where `pip install --user` puts packages; null if there are none. Framework builds of Python use ~/Library. */
+export function pythonUserBase(home: string): string | null {
+  // Without that folder, `python3` may be the stub that offers to install Xcode.
+  const hasFramework = isMac && existsSync(join(home, 'Library/Python'));
+  const reported = hasFramework
+    ? outputOf('python3', ['-m', 'site', '--user-base'], { HOME: home }).trim()
+    : '';
+  return [reported, join(home, '.local')].find((folder) => existsSync(folder)) ?? null;
+}
+
+/**
+ * A loopback address for the node with this number. Linux has all of 127/8, so concurrent runs can differ by process id.
+ * Elsewhere each address needs an alias, so they are the same in every run.
+ */
+export function loopbackAddress(number: number): string {
+  const { pid } = process;
+  return isLinux ? `127.${1 + ((pid >> 8) % 254)}.${pid % 256}.${number}` : `127.0.0.${number}`;
+}
+
+/** The command that adds these addresses to the loopback interface until the next reboot. */
+export function loopbackAliasCommand(addresses: readonly string[]): string {
+  const add = (address: string): string =>
+    isLinux ? `sudo ip address add ${address} dev lo` : `sudo ifconfig lo0 alias ${address} up`;
+  return addresses.map(add).join(' && ');
+}
+
+/** Whether an error of `kill` means that a group has no live member. macOS reports a group of zombies as EPERM. */
+export function isEmptyGroupError({ code }: NodeJS.ErrnoException): boolean {
+  return code === 'ESRCH' || (isMac && code === 'EPERM');
+}
+
+export interface ProcessState {
+  readonly id: number;
+  /** One letter: R, S, T (stopped), Z (zombie) … */
+  readonly state: string;
+  readonly parent: number;
+  readonly group: number;
+  /** User and system time, its own and that of the children it has waited for. Only Linux reports it. */
+  readonly cpuTicks: number;
+}
+
+export function allProcesses(): readonly ProcessState[] {
+  return isLinux ? processIds().flatMap((id) => stateOf(id) ?? []) : statesFromPs(['-A']);
+}
+
+/** Null if the process does not exist. */
+export function stateOf(id: number): ProcessState | null {
+  if (!isLinux) return statesFromPs(['-p', `${id}`])[0] ?? null;
+  // The format is `id (name) state parent group …`, and the name may contain anything.
+  const stat = readProc(id, 'stat');
+  if (stat === null) return null;
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  const cpuTicks = fields.slice(11, 15).reduce((sum, time) => sum + Number(time), 0);
+  return { id, state: fields[0] ?? '', parent: Number(fields[1]), group: Number(fields[2]), cpuTicks };
+}
+
+/** The processes whose environment has all these `NAME=value` entries, which must not contain spaces. */
+export function processesWithVariables(entries: readonly string[]): readonly number[] {
+  const hasAll = (found: readonly string[]): boolean => entries.every((entry) => found.includes(entry));
+  if (isLinux) return processIds().filter((id) => hasAll(readProc(id, 'environ')?.split('\0') ?? []));
+  const rows = rowsOf('/bin/ps', ['-A', '-E', '-ww', '-o', 'pid=', '-o', 'command=']);
+  return rows.filter(hasAll).map(([id]) => Number(id));
+}
+
+/** A file of /proc/ID; null if it cannot be read, as everywhere but on Linux. */
+export function readProc(id: number, file: string): string | null {
+  return orElse(() => readFileSync(`/proc/${id}/${file}`, 'latin1'), null);
+}
+
+function processIds(): number[] {
+  const names = orElse(() => readdirSync('/proc'), []);
+  return names.filter((name) => /^\d+$/.test(name)).map(Number);
+}
+
+function statesFromPs(selection: readonly string[]): ProcessState[] {
+  const columns = ['pid=', 'ppid=', 'pgid=', 'state='].flatMap((column) => ['-o', column]);
+  return rowsOf('/bin/ps', [...selection, ...columns]).map(([id, parent, group, state = '']) => ({
+    id: Number(id),
+    state: state.charAt(0),
+    parent: Number(parent),
+    group: Number(group),
+    cpuTicks: 0,
+  }));
+}
+
+export interface TcpSocket {
+  /** The local port. */
+  readonly port: number;
+  readonly isListening: boolean;
+  /** Only Linux reports it. */
+  readonly inode?: string;
+}
+
+/** The TCP sockets of a network namespace, given as its equivalent of /proc/net. Null if they cannot be listed. */
+export function tcpSockets(network = '/proc/net'): readonly TcpSocket[] | null {
+  if (!isLinux) return socketsFromNetstat();
+  const tables = [`${network}/tcp`, `${network}/tcp6`].filter((table) => existsSync(table));
+  if (tables.length === 0) return null;
+  // Rows are like `0: 0100007F:37F5 00000000:0000 0A 0:0 0:0 0 0 0 4711 …`.
+  const rows = tables.flatMap((table) => fieldsByLine(readFileSync(table, 'utf8')).slice(1));
+  return rows.map(([, address = '', , state, , , , , , inode = '']) => ({
+    port: Number.parseInt(address.slice(address.lastIndexOf(':') + 1), 16),
+    isListening: state === '0A',
+    inode,
+  }));
+}
+
+/** Rows are like `tcp4 0 0 127.0.0.1.5000 *.* LISTEN`. */
+function socketsFromNetstat(): readonly TcpSocket[] | null {
+  const rows = rowsOf('netstat', ['-a', '-n', '-p', 'tcp']).filter(([protocol]) =>
+    protocol?.startsWith('tcp'),
+  );
+  if (rows.length === 0) return null;
+  return rows.map(([, , , address = '', , state]) => ({
+    port: Number(address.slice(address.lastIndexOf('.') + 1)),
+    isListening: state === 'LISTEN',
+  }));
+}
+
+/** The inodes of the open sockets of a process. Only Linux reports them. */
+export function socketInodes(id: number): readonly string[] {
+  const folder = `/proc/${id}/fd`;
+  // Files may be closed in the meantime.
+  const links = orElse(() => readdirSync(folder), []).map((name) =>
+    orElse(() => readlinkSync(`${folder}/${name}`), ''),
+  );
+  return links.flatMap((link) => /^socket:\[(\d+)\]$/.exec(link)?.[1] ?? []);
+}
+
+function rowsOf(program: string, args: readonly string[]): string[][] {
+  return fieldsByLine(outputOf(program, args));
+}
+
+function fieldsByLine(text: string): string[][] {
+  return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
+}
+
+/** Empty if the program cannot be run. */
+function outputOf(program: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}): string {
+  const env = { PATH: `${process.env['PATH'] ?? ''}:/usr/sbin`, ...variables };
+  const { stdout, error } = spawnSync(program, args, {
+    env,
+    encoding: 'utf8',
+    timeout: 5_000,
+    maxBuffer: 2 ** 26,
+  });
+  return error === undefined ? stdout : '';
+}
