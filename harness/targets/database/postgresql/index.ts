@@ -67,8 +67,11 @@ export const postgresql: Database<Connection> = {
   },
   judged: (workload, options) => {
     const level = reliedOn[workload];
-    if (level !== undefined || options['standby'] !== 'asynchronous') return level ?? null;
-    return workload === 'bank' ? 'snapshot-isolation' : levelOf(options)[0];
+    if (level !== undefined) return level;
+    const [[isolated], isLossy] = [levelOf(options), options['standby'] === 'asynchronous'];
+    // Balances reveal nothing below snapshot isolation.
+    if (workload === 'bank' && (isLossy || isolated === 'read-committed')) return 'snapshot-isolation';
+    return isLossy ? isolated : null;
   },
   readySeconds: 60,
   first: 1,
