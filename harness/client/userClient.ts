@@ -144,10 +144,12 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
         ...errorAnswer('temporarily-unavailable', 'the node has not joined the cluster yet'),
       };
     }
+    // Null makes faults wait for an election. A ready node that omits the field will never name a leader.
+    const known = isReady && leader === undefined ? {} : { leader: this.nameOf(leader) };
     return {
       kind: 'answer',
       status: 200,
-      body: { leader: this.nameOf(leader), ...(term !== undefined && { term }) },
+      body: { ...known, ...(term !== undefined && { term }) },
     };
   }
 

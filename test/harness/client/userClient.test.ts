@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Database, DatabaseNode } from '../../../harness/targets/database/database.ts';
 import { UserClient } from '../../../harness/client/userClient.ts';
+import type { Status } from '../../../harness/contract/clientDefinition.ts';
 import { NotApplied, Rejected } from '../../../harness/contract/definiteErrors.ts';
 import type { WireOutcome } from '../../../harness/contract/world.ts';
 
@@ -94,6 +95,21 @@ describe('the client of a database', () => {
     const plain = Object.assign(new Error('no leader'), { applied: false });
     assert.deepEqual(await outcomeOf(plain), { ...unavailable, body: { error: 'no leader', code: 11 } });
     assert.equal(lines.length, 1, 'the connection was good');
+  });
+
+  it('distinguishes a status without a leader field from one during an election', async () => {
+    const bodyOf = async (status: Status): Promise<unknown> => {
+      const one = new UserClient({ ...database, status: () => Promise.resolve(status) }, nodes);
+      const outcome = await one.send(
+        { host: '10.0.0.1', port: 1 },
+        { method: 'GET', path: '/status' },
+        10_000,
+      );
+      return outcome.kind === 'answer' && outcome.body;
+    };
+    assert.deepEqual(await bodyOf({ isReady: true }), {});
+    assert.deepEqual(await bodyOf({ isReady: true, leader: null }), { leader: null });
+    assert.deepEqual(await bodyOf({ isReady: false }), { leader: null });
   });
 
   it('times out, and discards the connection', async () => {
