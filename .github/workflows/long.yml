@@ -19,5 +19,10 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/setup
+      - name: Install MongoDB
+        # Only mongod goes on the PATH: the environment also has its own Python and OpenSSL.
+        run: |
+          "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/mongodb" --override-channels -c conda-forge mongodb
+          sudo ln -s "$RUNNER_TEMP/mongodb/bin/mongod" /usr/local/bin/mongod
       - run: npm ci
       - run: npm run -s test:long -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}

@@ -7,6 +7,7 @@ import { mariadbFindings } from './databases/mariadb.ts';
 import { postgresqlFindings } from './databases/postgresql.ts';
 import { redisFindings } from './databases/redis.ts';
 import { realRun, seededRuns } from './runs.ts';
+import { mochaUnit } from './tests.ts';
 import type { Unit } from './unit.ts';
 
 export interface Finding {
@@ -56,3 +57,13 @@ export const databaseUnits: readonly (readonly Unit[])[] = [
   postgresqlFindings.map((finding) => unitOf('postgresql', finding)),
   mariadbFindings.map((finding) => unitOf('mariadb', finding)),
 ];
+
+/** Debian has no MongoDB, so this unit is not in CI's fixed set. */
+export const mongodbUnit: Unit = {
+  ...mochaUnit('the MongoDB example', 'test/long/databases/mongodb.spec.ts'),
+  seconds: 120,
+  lacking: () => {
+    const programs = [{ name: 'mongod', install: 'conda install -c conda-forge mongodb' }];
+    return [installLine({ programs }), whyNoNamespaces()].filter((line) => line !== null);
+  },
+};

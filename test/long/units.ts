@@ -1,7 +1,7 @@
 /** The registry of the long tests, and of the few units that CI runs for every commit. */
 import { brokenPrograms, examplePrograms, mochaUnit } from './tests.ts';
 import { npmRun } from '../command.ts';
-import { databaseUnits } from './databases.ts';
+import { databaseUnits, mongodbUnit } from './databases.ts';
 import { foundUnits } from './found.ts';
 import { fuzzUnits } from './fuzz.ts';
 import { maelstromUnits } from './maelstrom.ts';
@@ -99,6 +99,7 @@ function inTurn(kinds: readonly (readonly Unit[])[]): readonly Unit[] {
 export const ciUnits: readonly Unit[] = [
   mochaUnit('one run of etcd', 'test/long/databases/etcd.spec.ts'),
   mochaUnit('one run each of PostgreSQL and MariaDB', 'test/long/databases/relational.spec.ts'),
+  mochaUnit('the NATS example', 'test/long/databases/nats.spec.ts'),
   slurmUnit,
 ];
 
@@ -107,6 +108,7 @@ export const longUnits: readonly Unit[] = [
   brokenPrograms,
   ...databaseUnits.flatMap((findings) => findings.slice(0, 1)),
   examplePrograms,
+  mongodbUnit,
   ...fuzzUnits,
   ...cleanUnits,
   ...inTurn([

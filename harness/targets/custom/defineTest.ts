@@ -25,7 +25,7 @@ export interface TestNode<Role extends string = string, Option extends string = 
   urlOf(role: Role): string;
   nodesOf(role: Role): readonly TestNode<Role, Option>[];
   /** The path of one of its role's `programs`. */
-  program(name: string): string;
+  readonly program: (name: string) => string;
   /** Runs a command in the node's network and data folder. Rejects with its output if it fails. */
   run(command: readonly string[]): Promise<void>;
 }

@@ -1,0 +1,70 @@
+// A MongoDB replica set. With `--set w=1`, a partitioned primary acknowledges writes that it later rolls back.
+import { MongoClient, type Collection } from 'mongodb';
+import { defineTest, NotApplied } from 'ordeal';
+
+interface Hello {
+  readonly setName?: string;
+  readonly primary?: string;
+  readonly isWritablePrimary: boolean;
+  readonly secondary: boolean;
+  readonly lastWrite?: { readonly opTime: { readonly t: number } };
+}
+
+const hello = (client: MongoClient): Promise<Hello> =>
+  client.db('admin').command({ hello: 1 }) as Promise<Hello>;
+
+/** A direct connection would also read from a secondary, so this redirects the client to the primary. */
+async function setsOnPrimary(client: MongoClient): Promise<Collection<{ _id: string; elements: number[] }>> {
+  const { isWritablePrimary, primary } = await hello(client);
+  if (!isWritablePrimary) throw new NotApplied('not the primary', primary);
+  return client.db('test').collection('sets');
+}
+
+export default defineTest({
+  options: { w: ['majority', '1'] },
+  nodes: {
+    mongod: {
+      count: 3,
+      port: 27_017,
+      programs: [{ name: 'mongod', install: 'conda install -c conda-forge mongodb' }],
+      command: ({ program, address, folder }) => [
+        ...[program('mongod'), '--replSet=test', `--bind_ip=${address}`, `--dbpath=${folder}`],
+        ...['--nounixsocket', '--oplogSize=64', '--wiredTigerCacheSizeGB=0.25', '--quiet'],
+      ],
+    },
+  },
+  readySeconds: 60,
+  connect: ({ address, options }) =>
+    MongoClient.connect(
+      `mongodb://${address}/?w=${options.w}&directConnection=true&retryWrites=false&retryReads=false`,
+    ),
+  close: (client) => client.close(),
+  async setup(client, { addresses }) {
+    if ((await hello(client)).setName !== undefined) return;
+    const members = addresses.map((host, _id) => ({ _id, host }));
+    // Short timeouts, so that a short run has several elections.
+    const settings = { electionTimeoutMillis: 1500, heartbeatIntervalMillis: 300, catchUpTimeoutMillis: 500 };
+    await client.db('admin').command({ replSetInitiate: { _id: 'test', members, settings } });
+  },
+  async status(client) {
+    const { primary = null, isWritablePrimary, secondary, lastWrite } = await hello(client);
+    return {
+      isReady: primary !== null && (isWritablePrimary || secondary),
+      leader: primary,
+      term: lastWrite?.opTime.t,
+    };
+  },
+  workload: 'set',
+  guarantee: 'no-lost-writes',
+  operations: {
+    add: async (client, { key, element }) =>
+      (await setsOnPrimary(client)).updateOne(
+        { _id: key },
+        { $addToSet: { elements: Number(element) } },
+        { upsert: true },
+      ),
+    elements: async (client, { key }) =>
+      (await (await setsOnPrimary(client)).findOne({ _id: key }))?.elements,
+  },
+  faults: ['partition'],
+});
