@@ -60,6 +60,25 @@ export const fewerFaults: Reduction = (current) =>
     (schedule) => ({ ...current.scenario, schedule }),
   );
 
+/** The values of a fault's parameter that hit a single node. Some of the others need five nodes, and all are harder to follow. */
+const simplest: Readonly<Record<string, readonly string[]>> = {
+  shape: ['isolate-leader', 'one'],
+  target: ['leader', 'one'],
+};
+
+export function* simplerFaults(current: Current): Iterable<Scenario> {
+  for (const at of current.scenario.schedule.keys())
+    for (const [name, values] of Object.entries(simplest))
+      for (const value of values) {
+        const { schedule } = current.scenario;
+        const entry = schedule[at];
+        const given = entry?.params[name];
+        if (entry === undefined || typeof given !== 'string' || [...values, 'new'].includes(given)) break;
+        const params = { ...entry.params, [name]: value };
+        yield { ...current.scenario, schedule: schedule.with(at, { ...entry, params }) };
+      }
+}
+
 export const fewerOperations: Reduction = (current) =>
   without(
     () => current.scenario.operations ?? [],
@@ -87,8 +106,10 @@ export function* lessLoad(current: Current): Iterable<Scenario> {
 export function* fewerNodes({ scenario }: Current, { sizes, entrances }: Constraints): Iterable<Scenario> {
   const [nodes = Infinity] = sizes.filter((size) => size < scenario.nodes).slice(-1);
   if (nodes === Infinity) return;
-  const [before, after] = [entrances(scenario.nodes), entrances(nodes)];
-  const moved = (node: NodeId): NodeId => after[before.indexOf(node) % after.length] ?? node;
+  // Operations that went to different nodes still do, as far as there are enough.
+  const used = [...new Set(scenario.operations?.flatMap(({ node, entry }) => node ?? entry ?? []))].sort();
+  const left = entrances(nodes);
+  const moved = (node: NodeId): NodeId => left[used.indexOf(node) % left.length] ?? node;
   const operations = scenario.operations?.map(({ node, entry, ...op }) => ({
     ...op,
     ...(node !== undefined && { node: moved(node) }),
