@@ -4,6 +4,8 @@ import type { ClientDefinition, NodeAddress } from './clientDefinition.ts';
 
 /** A node or proxy of a submission, as its adapter sees it. */
 export interface AdapterNode extends NodeAddress {
+  /** Such as `n2`. */
+  readonly name: string;
   /** `http://address:port`. */
   readonly url: string;
   /** The folder in which it runs. */

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
-import type { ClientDefinition } from '../../contract/clientDefinition.ts';
+import type { ClientDefinition, NodeAddress } from '../../contract/clientDefinition.ts';
 import { Interrupted } from '../../contract/exit.ts';
 import type { WireOutcome } from '../../contract/world.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
@@ -35,8 +35,7 @@ export class ClusterClient implements NodeClient {
   async add(definition: RoleClient, nodes: readonly RoleNode[], signal: AbortSignal): Promise<void> {
     const served = { definition, nodes, client: new UserClient(definition, nodes) };
     this.served.unshift(served);
-    await setUp(served, signal);
-    await awaitFormed(served, signal);
+    await awaitReady(served, signal);
     served.client.onClose = definition.operate?.(nodes);
   }
 
@@ -68,7 +67,27 @@ function isOk(outcome: WireOutcome): boolean {
   return outcome.kind === 'answer' && outcome.status === 200;
 }
 
-async function setUp({ definition, nodes: [node], client }: Served, signal: AbortSignal): Promise<void> {
+type NamedNode = NodeAddress & { readonly name: string };
+
+interface Starting<Node extends NamedNode> {
+  readonly definition: Pick<Database, 'name' | 'readySeconds' | 'timeoutMs'>;
+  readonly nodes: readonly Node[];
+  readonly client: UserClient<unknown, Node>;
+}
+
+/** Retries the client's `setup` on the first node, then polls its `status` on all. Throws NotStarted or Interrupted. */
+export async function awaitReady<Node extends NamedNode>(
+  starting: Starting<Node>,
+  signal: AbortSignal,
+): Promise<void> {
+  await setUp(starting, signal);
+  await awaitFormed(starting, signal);
+}
+
+async function setUp<Node extends NamedNode>(
+  { definition, nodes: [node], client }: Starting<Node>,
+  signal: AbortSignal,
+): Promise<void> {
   if (node === undefined) return;
   const readyMs = readyMsOf(definition);
   // A retry often fails only because the first attempt got halfway, so the first error matters too.
@@ -84,10 +103,13 @@ async function setUp({ definition, nodes: [node], client }: Served, signal: Abor
   );
 }
 
-async function awaitFormed({ definition, nodes, client }: Served, signal: AbortSignal): Promise<void> {
+async function awaitFormed<Node extends NamedNode>(
+  { definition, nodes, client }: Starting<Node>,
+  signal: AbortSignal,
+): Promise<void> {
   const { name, timeoutMs = 0 } = definition;
   const readyMs = readyMsOf(definition);
-  const query = ({ address: host, port }: RoleNode): Promise<WireOutcome> =>
+  const query = ({ address: host, port }: Node): Promise<WireOutcome> =>
     client.send({ host, port }, { method: 'GET', path: '/ready' }, Math.max(statusMs, timeoutMs));
   let left = nodes;
   const isFormed = await poll(readyMs, signal, async () => {

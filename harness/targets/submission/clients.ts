@@ -4,13 +4,13 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
-import { Interrupted } from '../../contract/exit.ts';
 import type { Submission } from '../../contract/submission.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { readProto } from '../../runtime/process/protoFile.ts';
-import { adapterClient, adapterNode, setUpCluster, type AdapterClient } from './adapterClient.ts';
+import { awaitReady } from '../database/clusterClient.ts';
+import { adapterClient, adapterNode, type AdapterClient } from './adapterClient.ts';
 import { awaitFirstLeader } from './firstLeader.ts';
 import { readyMsOf, workingCopyOf } from './start.ts';
 import { protoFolder } from './trust.ts';
@@ -36,25 +36,21 @@ export async function connectTo(settings: ClientSettings): Promise<NodeClient> {
     : (await adapted(adapter, settings)).client;
 }
 
-/** Throws ProgramError if the adapter's `setup` or `status` does not succeed in time. */
+/** Throws NotStarted if the adapter's `setup` or `status` does not succeed in time. */
 export async function awaitCluster(settings: ClientSettings, signal: AbortSignal): Promise<void> {
   const { submission, adapter, cluster, entrances, profile, hasLeader } = settings;
-  const timeout = AbortSignal.timeout(readyMsOf(submission.manifest));
-  const patience = AbortSignal.any([signal, timeout]);
-  try {
-    if (adapter !== undefined) {
-      const { client, nodes } = await adapted(adapter, settings);
-      await setUpCluster(client, nodes, patience).finally(() => client.close());
-    }
-    if (!hasLeader) return;
-    const client = await connectTo(settings);
-    const endpoints = entrances.map((node) => cluster.endpoint(node));
-    await awaitFirstLeader(client, endpoints, profile, patience).finally(() => client.close());
-  } catch (error) {
-    throw signal.aborted && !timeout.aborted
-      ? new Interrupted('interrupted while nodes were starting')
-      : error;
+  const readyMs = readyMsOf(submission.manifest);
+  if (adapter !== undefined) {
+    const { client, nodes } = await adapted(adapter, settings);
+    const definition = { name: submission.manifest.name, readySeconds: readyMs / 1000, timeoutMs: readyMs };
+    await awaitReady({ definition, nodes, client }, signal).finally(() => client.close());
   }
+  if (!hasLeader) return;
+  const client = await connectTo(settings);
+  const endpoints = entrances.map((node) => cluster.endpoint(node));
+  const endMs = performance.now() + readyMs;
+  const isOver = (): boolean => signal.aborted || performance.now() > endMs;
+  await awaitFirstLeader(client, endpoints, profile, isOver).finally(() => client.close());
 }
 
 function declaredClient({ submission, options }: ClientSettings): Promise<NodeClient> {

@@ -11,18 +11,18 @@ const timeoutMs = 500;
 const pauseMs = 100;
 
 /**
- * Reads a key that is never written, until not every node reports that it needs a leader, or `signal` aborts. Any other
+ * Reads a key that is never written, until not every node reports that it needs a leader, or `isOver` holds. Any other
  * trouble ends the wait too: the run will show it. The reads are not part of the history.
  */
 export async function awaitFirstLeader(
   client: NodeClient,
   entrances: readonly Endpoint[],
   profile: ApiProfile,
-  signal: AbortSignal,
+  isOver: () => boolean,
 ): Promise<void> {
   if (profile.operations.read === undefined) return;
   const request = toWire(profile, probe);
-  while (!signal.aborted) {
+  while (!isOver()) {
     const outcomes = await Promise.all(entrances.map((node) => client.send(node, request, timeoutMs)));
     if (!outcomes.every((outcome) => lacksLeader(profile, outcome))) return;
     await sleep(pauseMs);

@@ -11,7 +11,9 @@ import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { timingsDefault } from '../../run/runnerOptions.ts';
+import { takeUserErrors } from '../../runtime/userCode.ts';
 import { movesClocks, requireFaketime, survivedHere } from '../clocks.ts';
+import { asProgramError } from '../database/start.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { adapterProfile, loadAdapter } from './adapter.ts';
 import { isCuttable, modelOf, offeredBy, possibleFaults, profileOf, submissionWarnings } from './asModel.ts';
@@ -115,12 +117,14 @@ async function start(
   };
   await awaitCluster(clients, signal).catch(async (error: unknown) => {
     await cluster.close();
-    throw error;
+    throw asProgramError(error);
   });
-  const warnings = async (): Promise<readonly string[]> =>
-    nodes > 1 && config.test === undefined && isCuttable(manifest, config.network)
-      ? unusedLinkWarnings(manifest, await cluster.traffic())
-      : [];
+  // A directed test may end before nodes have a reason to talk to each other.
+  const expectsTraffic = nodes > 1 && config.test === undefined && isCuttable(manifest, config.network);
+  const warnings = async (): Promise<readonly string[]> => [
+    ...(expectsTraffic ? unusedLinkWarnings(manifest, await cluster.traffic()) : []),
+    ...takeUserErrors(),
+  ];
   return { cluster, connect: () => connectTo(clients), warnings, close: () => cluster.close() };
 }
 

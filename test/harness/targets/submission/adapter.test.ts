@@ -5,13 +5,10 @@ import { toWire } from '../../../../harness/client/profile.ts';
 import { crdtProfile } from '../../../../harness/client/profiles/crdt.ts';
 import type { AdapterNode } from '../../../../harness/contract/adapter.ts';
 import type { WireOutcome } from '../../../../harness/contract/world.ts';
+import { awaitReady } from '../../../../harness/targets/database/clusterClient.ts';
 import { openTarget } from '../../../../harness/targets/index.ts';
 import { adapterProblems, adapterProfile } from '../../../../harness/targets/submission/adapter.ts';
-import {
-  adapterClient,
-  adapterNode,
-  setUpCluster,
-} from '../../../../harness/targets/submission/adapterClient.ts';
+import { adapterClient, adapterNode } from '../../../../harness/targets/submission/adapterClient.ts';
 import { readSubmission, underRules } from '../../../../harness/targets/submission/manifest.ts';
 import { adapterFile, requireGradable } from '../../../../harness/targets/submission/trust.ts';
 import { models } from '../../../../nodes/index.ts';
@@ -86,16 +83,23 @@ describe('a client adapter', () => {
       await assert.rejects(nodeWith(outcome).call('/Store/Get'), { name: 'Error' });
   });
 
-  it('has its setup retried, and the last error reported if time runs out', async () => {
+  it('has its setup retried, and its errors reported if time runs out', async () => {
     const nodes = [nodeWith({ kind: 'timeout' })];
+    const start = (setup: () => void, readySeconds: number): Promise<void> =>
+      awaitReady(
+        {
+          definition: { name: 'x', readySeconds },
+          nodes,
+          client: adapterClient({ connect: () => null, setup }, nodes),
+        },
+        new AbortController().signal,
+      );
     let attempts = 0;
-    const setup = (): void => assert.ok(++attempts % 3 === 0, 'no leader yet');
-    const client = adapterClient({ connect: () => null, setup }, nodes);
-    await setUpCluster(client, nodes, new AbortController().signal);
+    await start(() => assert.ok(++attempts === 3), 60);
     assert.equal(attempts, 3);
     await assert.rejects(
-      setUpCluster(client, nodes, AbortSignal.abort()),
-      /n1 did not become ready: the adapter's setup threw: no leader yet/,
+      start(() => assert.fail('no leader yet'), 0),
+      /n1: setup threw: no leader yet/,
     );
   });
 });

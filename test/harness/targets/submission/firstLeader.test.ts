@@ -13,12 +13,7 @@ async function probes(...outcomes: readonly WireOutcome[]): Promise<number> {
     send: () => Promise.resolve(outcomes[sent++] ?? assert.fail('it kept waiting')),
     close: () => undefined,
   };
-  await awaitFirstLeader(
-    client,
-    [{ host: '127.0.0.1', port: 1 }],
-    keyValueProfile,
-    new AbortController().signal,
-  );
+  await awaitFirstLeader(client, [{ host: '127.0.0.1', port: 1 }], keyValueProfile, () => false);
   return sent;
 }
 
