@@ -23,6 +23,8 @@ export interface Sandbox {
 
 export interface SandboxedProgram {
   readonly command: readonly string[];
+  /** Variables that are set only inside the sandbox. */
+  readonly env?: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
   /** Folders that it may write to, and those that it may read besides. */
   readonly writable: readonly string[];

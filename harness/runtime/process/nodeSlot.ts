@@ -311,9 +311,10 @@ export class NodeSlot {
   private launchOf(program: NodeProgram, entering: readonly string[]): Launch {
     const { node, port, dataDirectory } = this.place;
     const { sandbox, folder } = this.options;
-    const { command, workingDirectory = dataDirectory, reads = [] } = program;
+    const { command, workingDirectory = dataDirectory, reads = [], env = {} } = program;
     const writable = [dataDirectory, workingDirectory];
-    const shut = sandbox?.enter({ command, workingDirectory, writable, readable: [folder, ...reads] }) ?? [];
+    const shut =
+      sandbox?.enter({ command, env, workingDirectory, writable, readable: [folder, ...reads] }) ?? [];
     return {
       node,
       port,
@@ -326,7 +327,8 @@ export class NodeSlot {
         // Reference nodes have no children, so skip the slow search for escaped processes.
         ...(program.hasJournal === true ? {} : { [nodeVariable]: node }),
         ...this.clock.environment(program),
-        ...program.env,
+        // The commands that enter a sandbox run outside it, so the program must not choose their PATH or LD_PRELOAD.
+        ...(sandbox === undefined && env),
       },
       workingDirectory,
       stdout: join(folder, 'stdout.log'),

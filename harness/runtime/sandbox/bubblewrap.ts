@@ -58,7 +58,7 @@ export class Bubblewrap implements Sandbox {
   }
 
   enter(program: SandboxedProgram): readonly string[] {
-    const { command, workingDirectory, writable, readable } = program;
+    const { command, workingDirectory, writable, readable, env = {} } = program;
     const { memoryMiB, fileMiB } = this.limits;
     const tools = [...toolFolders(this.machine), ...programFolders(command[0] ?? '', this.machine)];
     const packages = [workingDirectory, ...readable].flatMap(packagesAbove);
@@ -78,6 +78,7 @@ export class Bubblewrap implements Sandbox {
       ...[...reads].flatMap(readOnly),
       ...tools.flatMap(secretsIn).flatMap((file) => ['--ro-bind', '/dev/null', file]),
       ...writable.flatMap((folder) => ['--bind', folder, folder]),
+      ...Object.entries(env).flatMap(([name, value]) => ['--setenv', name, value]),
       ...['--remount-ro', '/dev', '--remount-ro', '/', '--chdir', workingDirectory, '--'],
     ];
   }

@@ -40,6 +40,24 @@ describe('a node in a sandbox', () => {
     needsSandbox(this);
   });
 
+  it('gets its variables, which do not apply to the commands that enter the sandbox', async () => {
+    const server = `require('http').createServer((_, response) => response.end(process.env.PATH)).listen(process.env.PORT, '127.0.0.1')`;
+    const machine = { env: process.env, home: folder(), hidden: [folder()] };
+    const cluster = await startCluster({
+      ...{ nodes: 1, folder: folder(), seed: 1 },
+      sandbox: new Bubblewrap(join(folder(), 'nodes'), machine, limits),
+      program: ({ port }) => ({
+        command: [process.execPath, '-e', server],
+        env: { PATH: '/nowhere', PORT: String(port) },
+      }),
+    });
+    try {
+      assert.equal(await (await fetch(cluster.url(nodeId(1)))).text(), '/nowhere');
+    } finally {
+      await cluster.close();
+    }
+  });
+
   it('is killed with a reason when it exceeds a limit; pause and stop still work', async () => {
     const file = join(folder(), 'greedy.mjs');
     writeFileSync(file, source);
