@@ -69,16 +69,18 @@ function nextOperation(
   return asking('poll', jsonOf(next));
 }
 
-/** A consumer goes on behind what it was shown, or behind what is committed when it asks for that. */
+/**
+ * A consumer continues after the last message that it polled, or at the committed offset. Some programs list the next
+ * offset, or 0 if nothing was committed, and crash on a poll past the end.
+ */
 function learned(
   state: Progress,
   { f, type, value, process }: Parameters<Generator['update']>[1],
   context: Context,
 ): Progress {
   if (type !== 'ok' || process === 'nemesis' || (f !== 'poll' && f !== 'committed')) return state;
-  // Some answer 0 where nothing was committed, and end when they are asked for what comes behind the end.
-  const committed = offsetOf(value) ?? 0;
-  const last = f === 'poll' ? pageOf(value)?.at(-1)?.[0] : committed === 0 ? -1 : committed;
-  if (last === undefined) return state;
-  return { ...state, next: new Map(state.next).set(context.threadOf(process), moved(last, 1)) };
+  const last = pageOf(value)?.at(-1)?.[0];
+  const next = f === 'committed' ? (offsetOf(value) ?? 0) : last === undefined ? undefined : moved(last, 1);
+  if (next === undefined) return state;
+  return { ...state, next: new Map(state.next).set(context.threadOf(process), next) };
 }

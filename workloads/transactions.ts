@@ -4,15 +4,23 @@ import type { Op } from '../harness/contract/event.ts';
 import type { UsedKey, Workload, WorkloadOptions } from '../harness/generator/workload.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
 import { checkerOf } from '../harness/verdict/levels.ts';
+import type { OptionSpec } from '../nodes/kernel/model.ts';
 import type { Prng } from '../nodes/kernel/prng.ts';
 import type { Json } from '../nodes/kernel/wire.ts';
 import { finalKeys } from './singleKey.ts';
 
-/** How many keys there are at a time, and after how many writes the next one takes the place of one. */
-const keysAtATime = 5;
-const writesMax = 40;
-/** In so many steps a transaction is drawn, each of which concerns one key. */
-const stepsMax = 4;
+const defaults = { keyCount: 5, maxTxnLength: 4, maxWritesPerKey: 40 };
+type Shape = typeof defaults;
+
+/** A system that lists these among its options lets users shape the transactions. */
+export const transactionOptions: readonly OptionSpec[] = (
+  [
+    ['keyCount', 1000, 'keys in use at a time'],
+    ['maxTxnLength', 100, 'steps of a transaction, each on one key'],
+    ['maxWritesPerKey', 100_000, 'writes before a fresh key replaces a key'],
+  ] as const
+).map(([name, max, meaning]) => ({ name, meaning, type: 'number', min: 1, max, default: defaults[name] }));
+
 const keysInFinalRead = 8;
 const finalAttempts = 20;
 
@@ -28,7 +36,7 @@ export function ofTransactions(name: string, meaning: string, spec: SequentialSp
     meaning,
     needs: [['txn']],
     spec: spec.name,
-    generator: () => transactions(step),
+    generator: ({ options }) => transactions(step, { ...defaults, ...options }),
     finalGenerator: readsOfAll,
     keysOf: ({ value }) => [...new Set((value as readonly Micro[]).map(([, key]) => key))],
     action: ({ value }) => ({ kind: 'txn', txn: value as readonly Json[] }),
@@ -49,29 +57,29 @@ interface State {
   readonly keys: number;
 }
 
-const beginning: State = {
-  slots: Array.from({ length: keysAtATime }, (_, key) => ({ key, written: 0 })),
-  keys: keysAtATime,
-};
-
-function transactions(step: Step): Generator {
+function transactions(step: Step, { keyCount, maxTxnLength, maxWritesPerKey }: Shape): Generator {
+  const beginning: State = {
+    slots: Array.from({ length: keyCount }, (_, key) => ({ key, written: 0 })),
+    keys: keyCount,
+  };
   return fromState(beginning, {
     next: (state, { prng }) => {
       const txn: Micro[] = [];
       let after = state;
-      for (let left = prng.int(1, stepsMax + 1); left > 0; left--) {
-        const at = prng.int(0, keysAtATime);
+      for (let left = prng.int(1, maxTxnLength + 1); left > 0; left--) {
+        const at = prng.int(0, keyCount);
         const { key, written } = after.slots[at] ?? { key: 0, written: 0 };
         const micros = step(`t${key}`, written + 1, prng);
         txn.push(...micros);
-        if (micros.some(([f]) => f !== 'r')) after = afterWrite(after, at, { key, written: written + 1 });
+        if (micros.some(([f]) => f !== 'r'))
+          after = afterWrite(after, at, { key, written: written + 1 }, maxWritesPerKey);
       }
       return { op: { f: 'txn', value: txn }, state: after };
     },
   });
 }
 
-function afterWrite({ slots, keys }: State, at: number, slot: Slot): State {
+function afterWrite({ slots, keys }: State, at: number, slot: Slot, writesMax: number): State {
   if (slot.written < writesMax) return { slots: slots.with(at, slot), keys };
   return { slots: slots.with(at, { key: keys, written: 0 }), keys: keys + 1 };
 }

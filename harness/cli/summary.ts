@@ -4,6 +4,7 @@ import { guarantees } from '../../nodes/kernel/model.ts';
 import { stalenessInWords } from '../checkers/staleness/staleness.ts';
 import type { Explanation } from '../contract/explanation.ts';
 import type { Results } from '../contract/results.ts';
+import { challengeOutcome } from '../../reports/data/challenge.ts';
 import { count, plural } from '../../reports/data/format.ts';
 import { legible, visible } from '../../reports/data/text.ts';
 import { en } from '../../reports/story/en.ts';
@@ -144,9 +145,7 @@ function trafficLines({ traffic }: Results): string[] {
     ...missed.map((miss) => `  missed: ${miss}`),
     ...(challenge === undefined
       ? []
-      : [
-          `  challenge ${challenge.name}, ${challenge.title}: ${challenge.isSolved ? 'solved' : 'not solved'}`,
-        ]),
+      : [`  challenge ${challenge.name}, ${challenge.title}: ${challengeOutcome(challenge)}`]),
   ];
 }
 

@@ -171,9 +171,9 @@ export class ClientPool {
 
   private get workloadOptions(): WorkloadOptions {
     const { config, sessions, converges } = this.options;
-    const { nodes, concurrency } = config;
+    const { nodes, concurrency, options } = config;
     const { nodes: members, service } = this;
-    return { nodes, members, concurrency, sessions, service, ...(converges && { converges }) };
+    return { nodes, members, concurrency, sessions, service, options, ...(converges && { converges }) };
   }
 
   private createClient(thread: number): Client {

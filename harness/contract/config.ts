@@ -26,6 +26,8 @@ export interface MaelstromProgram {
   /** A program; or the folder of a submission.json, which says how to run it. */
   readonly program: string;
   readonly isSubmission?: true;
+  /** It was selected with `--bin`. */
+  readonly isBin?: true;
   readonly args: readonly string[];
   /** Maelstrom's name of the workload. */
   readonly workload: string;

@@ -38,7 +38,13 @@ export interface Traffic {
   /** Thresholds that were missed, in words. */
   readonly missed?: readonly string[];
   /** Which of Fly.io's challenges was set, and whether it is solved. */
-  readonly challenge?: { readonly name: string; readonly title: string; readonly isSolved: boolean };
+  readonly challenge?: {
+    readonly name: string;
+    readonly title: string;
+    readonly isSolved: boolean;
+    /** Its settings that the run did not meet, such as `--time-limit 20`. Then it is not solved. */
+    readonly unmet?: readonly string[];
+  };
 }
 
 export type FigureName = 'convergedMs' | 'lost' | 'staleReads';

@@ -30,6 +30,8 @@ export interface RunSettings extends ModelSettings {
   readonly system?: string;
   /** A program that speaks Maelstrom's protocol. */
   readonly maelstrom?: string;
+  /** The same with the faults of Maelstrom itself: none by default, and partitions that always drop messages. */
+  readonly bin?: string;
   /** Command-line arguments of the Maelstrom program. */
   readonly args?: readonly string[];
   readonly topology?: string;
@@ -104,6 +106,9 @@ export interface Checked {
   readonly explanation: Explanation | undefined;
   readonly interrupted: boolean;
 }
+
+/** `1n` to `40n`, which stays within `runLimits` for the largest cluster. */
+export const perNodeConcurrency = /^([1-9]|[1-3]\d|40)n$/;
 
 /** Inclusive bounds of the numeric settings. Durations must be greater than 0. */
 export const runLimits = {

@@ -17,6 +17,8 @@ export interface TargetDescription {
   /** Arguments of the program, which follow `--`. */
   readonly args: readonly string[];
   readonly defaultNetwork: NetworkKind;
+  /** Its default size, load and faults differ from those of other targets, so a reproduce command spells them out. */
+  readonly hasOwnDefaults?: true;
   /** The program can see the path of the run folder, and must not learn the fault schedule from it. */
   readonly hidesSeed: boolean;
 }
@@ -57,17 +59,18 @@ export function describeTarget({ model, submission, system, maelstrom }: TargetC
     };
   }
   if (maelstrom === undefined) return reference;
-  const { program, isSubmission, workload, topology, challenge, failIf = [], args } = maelstrom;
+  const { program, isSubmission, isBin, workload, topology, challenge, failIf = [], args } = maelstrom;
   return {
     ...reference,
     flags: [
-      [isSubmission ? 'submission' : 'maelstrom', program],
+      [isSubmission ? 'submission' : isBin ? 'bin' : 'maelstrom', program],
       ['workload', workload],
       ...optional('topology', topology === 'grid' ? undefined : topology),
       ...optional('challenge', challenge),
       ...failIf.map((threshold) => ['fail-if', threshold] as const),
     ],
     args,
+    hasOwnDefaults: true,
   };
 }
 

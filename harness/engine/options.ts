@@ -1,7 +1,12 @@
 /** Validates the options of `runTest`, which may come from untyped JavaScript. Names of models and such are checked in planning. */
 import { unknownName } from '../contract/choice.ts';
 import { UsageError } from '../contract/exit.ts';
-import { runLimits, type RunSettings, type RunTestOptions } from '../contract/runOptions.ts';
+import {
+  perNodeConcurrency,
+  runLimits,
+  type RunSettings,
+  type RunTestOptions,
+} from '../contract/runOptions.ts';
 
 interface Rule {
   readonly expected: string;
@@ -41,7 +46,7 @@ const clients = wholeNumber(runLimits.concurrency);
 
 const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   ...{ model: text, bug: text, submission: text, manifest: text, system: text, maelstrom: text, args: texts },
-  ...{ topology: text, challenge: text, failIf: texts, latency: text, latencyDist: text },
+  ...{ bin: text, topology: text, challenge: text, failIf: texts, latency: text, latencyDist: text },
   ...{ workload: text, test: text, schedule: text, network: text, guarantee: text, out: text },
   set: {
     expected: `an object such as { reads: 'leader' }, or an array such as ['reads=leader']`,
@@ -58,7 +63,7 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   },
   concurrency: {
     expected: `${clients.expected}, or a multiple of the nodes such as '2n'`,
-    parse: (value) => (isText(value) && /^[1-9]n$/.test(value) ? value : clients.parse(value)),
+    parse: (value) => (isText(value) && perNodeConcurrency.test(value) ? value : clients.parse(value)),
   },
   nodes: wholeNumber(runLimits.nodes),
   rate: wholeNumber(runLimits.rate),

@@ -46,7 +46,7 @@ function check({ target, config, model, workload, profile }: Plan, run: Executio
       ...linkWarnings(linkProbes, (fault) => faults[fault]?.injected ?? 0),
     ],
   });
-  return target.extendResults?.(results) ?? results;
+  return target.extendResults?.(results, { config, interrupted }) ?? results;
 }
 
 /** If the program did not understand its requests, the responses say nothing about its consistency. */

@@ -3,7 +3,7 @@
  * checkers judge the history. One file a workload, in workloads/.
  */
 import { nodeId, type NodeId } from '../../nodes/kernel/ids.ts';
-import type { Guarantee, Sessions, Settling } from '../../nodes/kernel/model.ts';
+import type { Guarantee, OptionValues, Sessions, Settling } from '../../nodes/kernel/model.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { specNamed } from '../specs/index.ts';
@@ -23,6 +23,8 @@ export interface WorkloadOptions {
   readonly converges?: Settling;
   /** What the service can do (default: everything). */
   readonly service?: Service;
+  /** The options of the system, some of which may shape the workload. */
+  readonly options?: OptionValues;
 }
 
 /** The nodes that may be asked. */

@@ -36,20 +36,22 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
     config.test === undefined ? flags : [];
   const target = describeTarget(config);
   const namesWorkload = target.flags.some(([name]) => name === 'workload');
+  const flagOrDefault: typeof flag = (name, value, usual) =>
+    flag(name, value, target.hasOwnDefaults ? null : usual);
   const flags = [
     ...target.flags.map(([name, value]) => flag(name, value)),
     flag('test', config.test ?? null),
     ...unlessDirected(namesWorkload ? '' : flag('workload', config.workload, defaults?.workloads[0])),
-    flag('nodes', config.nodes, defaults?.nodesDefault),
+    flagOrDefault('nodes', config.nodes, defaults?.nodesDefault),
     ...unlessDirected(
-      flag('concurrency', config.concurrency, runDefaults.concurrency),
-      flag('rate', config.rate ?? 0, runDefaults.rate),
-      flag('time-limit', config.timeLimitSeconds, runDefaults.timeLimitSeconds),
+      flagOrDefault('concurrency', config.concurrency, runDefaults.concurrency),
+      flagOrDefault('rate', config.rate ?? 0, runDefaults.rate),
+      flagOrDefault('time-limit', config.timeLimitSeconds, runDefaults.timeLimitSeconds),
     ),
     flag('network', config.network, target.defaultNetwork),
     config.sandbox === true ? '--sandbox' : '',
     flag('latency', config.latency ?? null),
-    ...unlessDirected(...faultFlags(config, defaults)),
+    ...unlessDirected(...faultFlags(config, defaults, flagOrDefault)),
     ...optionFlags(config, defaults),
     flag('guarantee', config.guarantee),
     flag('bug', config.bug),
@@ -63,12 +65,13 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
 function faultFlags(
   { scheduleFile, faults, faultIntervalSeconds, options }: RunConfig,
   model: ModelDefaults | undefined,
+  flagOrDefault: typeof flag,
 ): string[] {
   if (scheduleFile !== undefined) return [flag('schedule', scheduleFile)];
   const survived = model === undefined ? faultsDefault : survivedBy(model, options);
   const usual = model?.faultsDefault ?? faultsDefault.filter((fault) => survived.includes(fault));
   return [
-    flag('faults', faults.join(',') || 'none', usual.join(',')),
+    flagOrDefault('faults', faults.join(',') || 'none', usual.join(',')),
     flag('fault-interval', faultIntervalSeconds, runDefaults.faultIntervalSeconds),
   ];
 }

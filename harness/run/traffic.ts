@@ -6,11 +6,12 @@ import { closest } from '../../nodes/kernel/options.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Results, Traffic } from '../contract/results.ts';
 
-export function trafficOf({ probes, operations, checkers }: Results): Traffic {
+export function trafficOf({ valid, probes, operations, checkers }: Results): Traffic {
   const { ok, fail, info } = operations;
   const all = ok + fail + info;
   const { stableLatencyMsP50: median, stableLatencyMsP100: most } = checkers['set-full']?.stats ?? {};
-  const measured = typeof median === 'number' && typeof most === 'number';
+  // After a violation, some values may never have reached every node.
+  const measured = valid !== false && typeof median === 'number' && typeof most === 'number';
   return {
     messagesPerOperation: all === 0 ? null : (probes['messages-passed'] ?? 0) / all,
     spreadMs: measured ? { median, max: most } : null,

@@ -4,6 +4,7 @@ import { models } from '../../nodes/index.ts';
 import { choose, namesOf } from '../contract/choice.ts';
 import type { NetworkKind } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
+import { flagWords } from '../contract/flags.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';
@@ -13,19 +14,15 @@ import type { SystemUnderTest } from './systemUnderTest.ts';
 
 interface TargetKind {
   /** The setting that selects it. */
-  readonly flag: 'maelstrom' | 'submission' | 'system' | 'model';
+  readonly flag: 'maelstrom' | 'bin' | 'submission' | 'system' | 'model';
   readonly network: (settings: RunSettings) => NetworkKind;
   readonly open: (value: string, settings: RunSettings) => Promise<SystemUnderTest>;
 }
 
 /** If several are selected, the first one is opened and rejects the others. */
 const kinds: readonly TargetKind[] = [
-  {
-    flag: 'maelstrom',
-    network: linkedNetwork,
-    open: async (program, settings) =>
-      (await import('./maelstrom/target.ts')).maelstromTarget(program, settings),
-  },
+  { flag: 'maelstrom', network: linkedNetwork, open: openMaelstrom },
+  { flag: 'bin', network: linkedNetwork, open: openMaelstrom },
   {
     flag: 'system',
     network: databaseNetwork,
@@ -47,7 +44,12 @@ const kinds: readonly TargetKind[] = [
 export async function openTarget(settings: RunSettings): Promise<SystemUnderTest> {
   const { kind, value } = select(settings);
   const target = await kind.open(value, settings);
-  // A target that takes arguments removes them from its settings.
+  // A Maelstrom target removes these from its settings, and its arguments too.
+  const [ignored] = flagWords(target.settings, ['challenge', 'topology', 'failIf', 'latencyDist']);
+  if (ignored !== undefined)
+    throw new UsageError(
+      `${ignored} applies only to Maelstrom programs: omit it, or add --maelstrom PROGRAM`,
+    );
   const [extra] = target.settings.args ?? [];
   if (extra !== undefined)
     throw new UsageError(
@@ -85,6 +87,10 @@ function select(settings: RunSettings): { readonly kind: TargetKind; readonly va
   throw new UsageError(
     `--model is missing. Choose one of ${namesOf(models)}, or test your own program with --submission DIR, or a database with --system NAME`,
   );
+}
+
+async function openMaelstrom(program: string, settings: RunSettings): Promise<SystemUnderTest> {
+  return (await import('./maelstrom/target.ts')).maelstromTarget(program, settings);
 }
 
 async function openSystem(given: string, settings: RunSettings): Promise<SystemUnderTest> {

@@ -68,7 +68,10 @@ export interface SystemUnderTest<Model extends System = System> {
   /** Caveats that apply to any run with this configuration. */
   warnings?(config: RunConfig): readonly string[];
   /** Adds its own metrics to the results. */
-  extendResults?(results: Results): Results;
+  extendResults?(
+    results: Results,
+    run: { readonly config: RunConfig; readonly interrupted: boolean },
+  ): Results;
 }
 
 export type TargetFields = Partial<Pick<RunConfig, 'bug' | 'submission' | 'system' | 'maelstrom'>>;

@@ -1,6 +1,7 @@
 /** The metrics of Maelstrom runs, and whether a challenge is solved. */
 import type { JSX } from 'preact';
 import type { Results } from '../../harness/contract/results.ts';
+import { challengeOutcome } from '../data/challenge.ts';
 import { count } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { FactProps } from './fact.tsx';
@@ -16,7 +17,7 @@ export function Challenge({
   return (
     <p class="lead">
       {challenge !== undefined && (
-        <b>{`Challenge ${challenge.name}, ${challenge.title}: ${challenge.isSolved ? 'solved' : 'not solved'}. `}</b>
+        <b>{`Challenge ${challenge.name}, ${challenge.title}: ${challengeOutcome(challenge)}. `}</b>
       )}
       {missed.map((miss) => `${visible(miss)}. `)}
     </p>

@@ -30,27 +30,35 @@ describe('a program written for Maelstrom', () => {
     return runCommand(['jepsen', '--maelstrom', file, ...plan, ...args]);
   };
 
-  it('solves a challenge, though it knows its first node by its name', async () => {
+  it('passes a shortened challenge, though it knows its first node by its name', async () => {
     const echo = program(`{ type: 'echo_ok', echo: me === 'n0' ? body.echo : 'where is n0?' }`);
     const { code, stdout, stderr } = await run(echo, ['--challenge', '1']);
     assert.equal(code, 0, stderr);
     const { traffic, repro, folder: made } = JSON.parse(stdout) as Results & { readonly folder: string };
-    assert.deepEqual(traffic?.challenge, { name: '1', title: 'Echo', isSolved: true });
+    assert.deepEqual(traffic?.challenge, {
+      name: '1',
+      title: 'Echo',
+      isSolved: false,
+      unmet: ['--time-limit 10'],
+    });
     assert.match(repro, /--maelstrom \S+ --workload echo --challenge 1/);
-    assert.match(readFileSync(join(made, 'report.html'), 'utf8'), /Challenge 1, Echo: solved/);
+    assert.match(
+      readFileSync(join(made, 'report.html'), 'utf8'),
+      /Challenge 1, Echo: this run does not count/,
+    );
   });
 
   for (const [isKept, exitCode] of [
     ['true', 0],
     ['body.message % 2 === 0', 1],
   ] as const)
-    it(`${exitCode === 0 ? 'solves' : 'loses values and fails'} the single-node broadcast challenge`, async () => {
+    it(`${exitCode === 0 ? 'passes' : 'loses values and fails'} the single-node broadcast challenge`, async () => {
       const broadcast = program(
         `(body.type === 'broadcast' && ${isKept} && kept.push(body.message), { type: body.type + '_ok', messages: kept })`,
       );
       const { code, stdout, stderr } = await run(`${broadcast}const kept = [];`, ['--challenge', '3a']);
       assert.equal(code, exitCode, stdout + stderr);
-      assert.equal((JSON.parse(stdout) as Results).traffic?.challenge?.isSolved, exitCode === 0);
+      assert.deepEqual((JSON.parse(stdout) as Results).traffic?.challenge?.unmet, ['--time-limit 20']);
     });
 
   it('gossips through partitions, and holds', async () => {

@@ -76,11 +76,13 @@ describe('workload session', () => {
 });
 
 describe('workload kafka', () => {
-  it('polls no log beyond its end, though some answer 0 where nothing was committed', () => {
+  it('polls no log beyond its end, though a program lists the next offset as committed', () => {
     const beyond: Json[] = [];
     const store: Mistake = (action, data) => {
-      if (action.kind !== 'send' && action.kind !== 'poll') return { result: 0 };
+      if (action.kind !== 'send' && action.kind !== 'poll' && action.kind !== 'committed')
+        return { result: 0 };
       const log = (data.get(action.key) ?? []) as readonly Json[];
+      if (action.kind === 'committed') return { result: log.length };
       if (action.kind === 'send') {
         data.set(action.key, [...log, action.message]);
         return { result: log.length };

@@ -1,7 +1,12 @@
 /** The flags of `jepsen` that become the settings of a run. Defaults belong to the engine; help only mentions them. */
 import type { EventEmitter } from 'node:events';
 import { Option, type Command } from 'commander';
-import { runLimits, type Concurrency, type RunSettings } from '../../contract/runOptions.ts';
+import {
+  perNodeConcurrency,
+  runLimits,
+  type Concurrency,
+  type RunSettings,
+} from '../../contract/runOptions.ts';
 import { faultsDefault } from '../../faults/index.ts';
 import { runDefaults } from '../../run/repro.ts';
 import { repeated, seconds, wholeNumber } from '../flagValues.ts';
@@ -9,15 +14,19 @@ import { addModelFlags } from '../modelFlags.ts';
 
 /** Maelstrom's flags, and the settings that they stand for. */
 const maelstromAliases: Readonly<Record<string, string>> = {
-  '--bin': 'maelstrom',
   '-w': 'workload',
   '--node-count': 'nodes',
   '--nemesis': 'faults',
   '--nemesis-interval': 'fault-interval',
   '--consistency-models': 'guarantee',
+  '--test-count': 'repeat',
 };
+/** These stand for `--set`, with the name of the flag in camel case. */
+const maelstromOptions = ['--key-count', '--max-txn-length', '--max-writes-per-key'];
+/** Node output and messages are always logged. */
+const maelstromLogFlags = ['--log-stderr', '--log-net-send', '--log-net-recv'];
 /** Flags that are not settings themselves. */
-const otherFlags = new Set(['json', 'reporter', 'logStderr', 'availability']);
+const otherFlags = new Set(['json', 'reporter', 'availability']);
 
 export function addRunFlags(command: Command): Command {
   const { concurrency, rate, timeLimitSeconds, faultIntervalSeconds } = runDefaults;
@@ -27,7 +36,7 @@ export function addRunFlags(command: Command): Command {
     .option('--rules <json>', 'override fields of submission.json')
     .option('--system <name>', 'a database, or a file with your own test')
     .option('--maelstrom <program>', 'a Maelstrom program; its arguments follow --')
-    .option('--nodes <n>', 'cluster size', wholeNumber(...runLimits.nodes))
+    .option('--nodes <n>', 'cluster size', nodeCount)
     .optionsGroup('Workload:')
     .option('--workload <name>', 'what clients do')
     .option('--test <name>', 'run a directed test, or all that apply')
@@ -67,7 +76,9 @@ export function addRunFlags(command: Command): Command {
 
 /** Only what the user typed, so that a challenge or a submission can supply the rest. */
 export function settingsIn(command: Command): RunSettings {
-  const aliases = Object.keys(maelstromAliases).map((flag) => new Option(flag).attributeName());
+  const aliases = [...Object.keys(maelstromAliases), ...maelstromOptions, ...maelstromLogFlags].map((flag) =>
+    new Option(flag).attributeName(),
+  );
   const typed = Object.entries(command.opts()).filter(
     ([name]) =>
       command.getOptionValueSource(name) === 'cli' && !otherFlags.has(name) && !aliases.includes(name),
@@ -81,8 +92,7 @@ function addMaelstromAliases(command: Command): Command {
     (command as Command & Pick<EventEmitter, 'emit'>).emit(`option:${flag}`, value);
   command
     .addOption(new Option('--latency-dist <kind>').choices(['constant', 'uniform', 'exponential']).hideHelp())
-    // Output of nodes is always kept.
-    .addOption(new Option('--log-stderr').hideHelp())
+    .addOption(new Option('--bin <program>').hideHelp())
     .addOption(new Option('--availability <share>').hideHelp())
     .on('option:availability', (share: string) =>
       set('fail-if', `availability<${share === 'total' ? 1 : share}`),
@@ -91,9 +101,21 @@ function addMaelstromAliases(command: Command): Command {
     const option = new Option(`${alias} <value>`).hideHelp();
     command.addOption(option).on(`option:${option.name()}`, (value: string) => set(flag, value));
   }
+  for (const flag of maelstromOptions) {
+    const option = new Option(`${flag} <n>`).hideHelp();
+    command
+      .addOption(option)
+      .on(`option:${option.name()}`, (value: string) => set('set', `${option.attributeName()}=${value}`));
+  }
+  for (const flag of maelstromLogFlags) command.addOption(new Option(flag).hideHelp());
   return command;
 }
 
+/** Maelstrom's `--nodes` lists names. Only their number matters here. */
+function nodeCount(text: string): number {
+  return wholeNumber(...runLimits.nodes)(/^n\d+(,n\d+)*$/.test(text) ? `${text.split(',').length}` : text);
+}
+
 function clients(text: string): Concurrency {
-  return /^[1-9]n$/.test(text) ? (text as Concurrency) : wholeNumber(...runLimits.concurrency)(text);
+  return perNodeConcurrency.test(text) ? (text as Concurrency) : wholeNumber(...runLimits.concurrency)(text);
 }

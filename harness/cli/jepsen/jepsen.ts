@@ -38,7 +38,7 @@ export function jepsenCommand(): Command {
 
 async function jepsen(flags: OutputFlags, command: Command): Promise<void> {
   const settings = settingsIn(command);
-  if (settings.maelstrom === undefined && settings.submission === undefined) rejectArguments(command);
+  if ((settings.maelstrom ?? settings.bin ?? settings.submission) === undefined) rejectArguments(command);
   if (settings.test === 'all') return (await import('./allTests.ts')).runAllTests(settings, flags);
   const { repeat = 1 } = settings;
   let startedMs = performance.now();

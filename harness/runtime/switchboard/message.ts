@@ -2,6 +2,7 @@
  * Parses and formats Maelstrom messages: JSON lines of the form `{src, dest, body}`. Lines between nodes are
  * forwarded unchanged.
  */
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import { exactText, mayBeRounded, parseExactly } from '../../contract/exactJson.ts';
 
@@ -9,6 +10,16 @@ export interface Message {
   readonly dest: string;
   readonly body: JsonObject;
 }
+
+export interface ClientRequest {
+  /** `c` and a number. */
+  readonly src: string;
+  readonly dest: NodeId;
+  readonly body: JsonObject & { readonly msg_id: number };
+}
+
+/** The response body; null on timeout, or `refused` if the request could not be delivered. */
+export type Answer = JsonObject | 'refused' | null;
 
 /** Parses a line, or returns an error message. Large numbers may be rounded; see `exactBody`. */
 export function messageIn(line: string): Message | string {

@@ -17,15 +17,12 @@ import { drawUs as drawSimulatedUs } from '../sim/latency.ts';
 import { SimNetwork, type NetworkPersonality } from '../sim/network.ts';
 import { calm } from '../sim/personality.ts';
 import type { Journal, Letter } from './journal.ts';
-import { exactBody, lineFor, messageIn } from './message.ts';
+import { exactBody, lineFor, messageIn, type Answer, type ClientRequest } from './message.ts';
 import { services } from './services/index.ts';
 import type { Service } from './services/service.ts';
 
 /** Writes a line to a process. Returns false if its input buffer is full, null if it has exited. */
 export type Tell = (line: string) => boolean | null;
-
-/** The response body; null on timeout, or `refused` if the request could not be delivered. */
-export type Answer = JsonObject | 'refused' | null;
 
 export interface SwitchboardParts {
   readonly prng: Prng;
@@ -65,8 +62,8 @@ export class Switchboard {
   private readonly parts: SwitchboardParts;
   private readonly seats = new Map<string, Seat>();
   private readonly services: ReadonlyMap<string, Service>;
-  /** Pending requests by msg_id. Ids are never reused, because some programs deduplicate by them. */
-  private readonly waiting = new Map<number, (answer: Answer) => void>();
+  /** The latest request of each client. `end` is set while it is open. */
+  private readonly requests = new Map<string, { readonly id: number; end?: (answer: Answer) => void }>();
   private lastId = 0;
   private asked = 0;
   private between = 0;
@@ -104,20 +101,19 @@ export class Switchboard {
     this.seats.set(node, { tell, held: held ?? [] });
   }
 
-  /** Sends a client request. */
-  ask(node: NodeId, body: JsonObject, timeoutMs: number): Promise<Answer> {
-    const id = ++this.lastId;
+  /** Sends a client request. The client must have no other one open. */
+  ask({ src: client, dest: node, body }: ClientRequest, timeoutMs: number): Promise<Answer> {
+    const id = body.msg_id;
     this.asked += 1;
     return new Promise((resolve) => {
       const end = (answer: Answer): void => {
         cancel();
-        this.waiting.delete(id);
+        this.requests.set(client, { id });
         resolve(answer);
       };
       const cancel = this.timeout(timeoutMs, () => end(null));
-      this.waiting.set(id, end);
-      const client = `c${id}`;
-      const line = lineFor(id, client, node, { ...body, msg_id: id });
+      this.requests.set(client, { id, end });
+      const line = lineFor(++this.lastId, client, node, body);
       const seat = this.seats.get(node);
       if (seat !== undefined && body['type'] === 'init') {
         this.expect((body['node_ids'] ?? []) as readonly NodeId[]);
@@ -213,7 +209,10 @@ export class Switchboard {
     const example = `${letter.from} printed ${letter.line}`;
     if (id === null) return this.complain('a response to a client has no "in_reply_to"', example);
     // Some programs send the id as a string.
-    this.waiting.get(Number(id))?.(body);
+    const request = this.requests.get(letter.to);
+    if (Number(id) === request?.id) return request.end?.(body);
+    const isLate = request !== undefined && Number(id) < request.id;
+    if (!isLate) this.complain('a response went to a client that sent no request with this msg_id', example);
   }
 
   /** Returns whether the message was written or queued. */

@@ -1,6 +1,7 @@
 /** Adapts a Maelstrom workload to the `System` and API profile that plans and verdicts use. Pure. */
 import type { System } from '../../../nodes/kernel/model.ts';
 import type { JsonObject } from '../../../nodes/kernel/wire.ts';
+import { transactionOptions } from '../../../workloads/transactions.ts';
 import { operationsProfile } from '../../client/profiles/operations.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
@@ -15,7 +16,7 @@ export function systemOf({ name, workload, claim, phrases }: Dialect, isDurable 
     name,
     summary: `a Maelstrom program for the workload ${name}`,
     nodesDefault: 5,
-    options: [],
+    options: phrases.txn === undefined ? [] : transactionOptions,
     workloads: [workload],
     api: 'operations',
     routes: Object.values(phrases).map(({ type }) => ({ method: 'POST', path: `/${type}` })),

@@ -3,6 +3,8 @@
  * thresholds.
  */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { RunConfig } from '../../contract/config.ts';
+import { implies } from '../../verdict/levels.ts';
 
 export interface Challenge {
   readonly name: string;
@@ -98,3 +100,48 @@ export const challenges: readonly Challenge[] = [
     guarantee: 'read-committed',
   },
 ];
+
+/** Maelstrom's default, in seconds. */
+const faultIntervalMax = 10;
+
+/**
+ * The challenge's settings that a run did not meet. A longer run, more clients, more faults and a stronger guarantee are
+ * allowed. A higher rate is not, because batching then saves more messages.
+ */
+export function unmetSettings(
+  challenge: Challenge,
+  config: RunConfig,
+  isInterrupted: boolean,
+): readonly string[] {
+  const {
+    workload,
+    nodes,
+    rate,
+    timeLimit,
+    concurrency = config.nodes,
+    faults,
+    latency,
+    guarantee,
+  } = challenge;
+  const isGuaranteeKept =
+    guarantee === undefined
+      ? config.guarantee === null
+      : config.guarantee !== null && implies(config.guarantee, guarantee);
+  const hasFaults = faults !== 'none';
+  const requirements: readonly (readonly [isMet: boolean, text: string])[] = [
+    [config.maelstrom?.workload === workload, `--workload ${workload}`],
+    [config.nodes === nodes, `--nodes ${nodes}`],
+    [config.rate === rate, `--rate ${rate}`],
+    [config.timeLimitSeconds >= timeLimit, `--time-limit ${timeLimit}`],
+    [config.concurrency >= concurrency, `--concurrency ${concurrency}`],
+    [
+      !hasFaults || (config.faults.includes(faults) && config.scheduleFile === undefined),
+      `--faults ${faults}`,
+    ],
+    [!hasFaults || config.faultIntervalSeconds <= faultIntervalMax, `--fault-interval ${faultIntervalMax}`],
+    [config.latency?.replace('constant:', '') === latency, `--latency ${latency ?? 0}`],
+    [isGuaranteeKept, guarantee === undefined ? 'no --guarantee' : `--guarantee ${guarantee}`],
+    [!isInterrupted, 'an uninterrupted run'],
+  ];
+  return requirements.filter(([isMet]) => !isMet).map(([, text]) => text);
+}

@@ -17,6 +17,8 @@ export interface Phrase {
   readonly result?: string;
   /** Converts the result to our form; returns undefined if it is malformed. */
   readonly parse?: (result: Json | undefined, action: JsonObject) => Json | undefined;
+  /** It comes from a client that has sent nothing before. */
+  readonly isFromNewClient?: true;
 }
 
 export interface Dialect {
@@ -183,6 +185,8 @@ export const dialects: readonly Dialect[] = [
       commit: { type: 'commit_offsets', request: atOffset },
       committed: {
         type: 'list_committed_offsets',
+        // A consumer asks this when it starts. Programs that keep offsets by client would otherwise seem to go back.
+        isFromNewClient: true,
         request: ({ key }) => ({ keys: [logOf(key)] }),
         result: 'offsets',
         parse: entryFor,

@@ -1,8 +1,6 @@
 /** The wiring and the client for Maelstrom nodes. Both go through the supervisor's switchboard. */
-import { errorKinds } from '../../../nodes/kernel/errors.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { fieldsOf, type JsonObject, type WireRequest } from '../../../nodes/kernel/wire.ts';
-import { exactText } from '../../contract/exactJson.ts';
+import type { JsonObject, WireRequest } from '../../../nodes/kernel/wire.ts';
 import type { WireOutcome } from '../../contract/world.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { LinkSetting } from '../../runtime/process/links/mesh.ts';
@@ -10,20 +8,29 @@ import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { SupervisorClient } from '../../runtime/process/supervisorClient.ts';
 import { within } from '../../runtime/process/supervisor/processGroup.ts';
 import type { Wiring } from '../../runtime/process/wiring.ts';
-import type { Dialect, Phrase } from './dialects.ts';
-import type { Answer, SwitchboardReport } from '../../runtime/switchboard/switchboard.ts';
+import type { Answer, ClientRequest } from '../../runtime/switchboard/message.ts';
+import type { SwitchboardReport } from '../../runtime/switchboard/switchboard.ts';
+import { MaelstromClients } from './clients.ts';
+import type { Dialect } from './dialects.ts';
 
 export class MaelstromNodes implements Wiring, NodeClient {
   readonly network = undefined;
   private readonly supervisor: Pick<SupervisorClient, 'order'>;
   private readonly dialect: Dialect;
   private readonly journal: string;
+  private readonly clients: MaelstromClients;
 
   /** `journal` is the path of messages.jsonl. */
-  constructor(supervisor: Pick<SupervisorClient, 'order'>, dialect: Dialect, journal: string) {
+  constructor(
+    supervisor: Pick<SupervisorClient, 'order'>,
+    dialect: Dialect,
+    journal: string,
+    clientsPerNode = 1,
+  ) {
     this.supervisor = supervisor;
     this.dialect = dialect;
     this.journal = journal;
+    this.clients = new MaelstromClients(dialect, clientsPerNode);
   }
 
   begin(startedNs: bigint): void {
@@ -77,23 +84,17 @@ export class MaelstromNodes implements Wiring, NodeClient {
     return (await this.askUntil(node, topology, readyMs, isOver)) !== null && isOver?.() !== true;
   }
 
-  async send({ host }: Endpoint, { path, body }: WireRequest, timeoutMs: number): Promise<WireOutcome> {
-    const type = path.slice(1);
-    const phrase = Object.values(this.dialect.phrases).find((one) => one.type === type);
-    if (phrase === undefined) throw new Error(`${this.dialect.name} has no ${type}`);
-    const action = fieldsOf(body);
-    const answer = await this.ask(host as NodeId, { type, ...phrase.request?.(action) }, timeoutMs);
-    if (answer === null) return { kind: 'timeout' };
-    if (answer === 'refused') return { kind: 'refused' };
-    return answer['type'] === 'error' ? errorOutcome(answer) : resultIn(answer, phrase, action);
+  async send({ host }: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
+    const call = this.clients.call(host as NodeId, request);
+    return call.finish(await this.ask(call.request, timeoutMs));
   }
 
   close(): void {
     // The supervisor owns the pipes and closes them.
   }
 
-  private ask(node: NodeId, body: JsonObject, timeoutMs: number): Promise<Answer> {
-    return this.supervisor.order({ kind: 'ask', node, body, timeoutMs });
+  private ask(request: ClientRequest, timeoutMs: number): Promise<Answer> {
+    return this.supervisor.order({ kind: 'ask', request, timeoutMs });
   }
 
   /** Stops waiting early if the process exits. */
@@ -105,7 +106,7 @@ export class MaelstromNodes implements Wiring, NodeClient {
   ): Promise<JsonObject | null> {
     // Stop polling after the response, or the timer would keep this process alive.
     let isAnswered = false;
-    const answer = this.ask(node, body, readyMs).finally(() => (isAnswered = true));
+    const answer = this.ask(this.clients.setUp(node, body), readyMs).finally(() => (isAnswered = true));
     const over =
       isOver && within(readyMs, () => isAnswered || isOver()).then(() => (isAnswered ? answer : null));
     const response = await Promise.race([answer, over ?? answer]);
@@ -119,33 +120,4 @@ export function problemsIn({ problems }: SwitchboardReport): readonly string[] {
     ([what, { count, first }]) =>
       `${what} (${count} ${count === 1 ? 'message' : 'messages'}). First example: ${first}`,
   );
-}
-
-function resultIn(answer: JsonObject, { type, result, parse }: Phrase, action: JsonObject): WireOutcome {
-  const wanted = `${type}_ok`;
-  if (answer['type'] !== wanted)
-    return unclear(`expected a response of type "${wanted}", got ${exactText(answer['type'] ?? null)}`);
-  if (result === undefined) return { kind: 'answer', status: 200, body: { result: null } };
-  const found = answer[result];
-  const meant = parse === undefined ? found : parse(found, action);
-  if (meant !== undefined) return { kind: 'answer', status: 200, body: { result: meant } };
-  return unclear(
-    found === undefined
-      ? `${wanted} has no "${result}" field`
-      : `${wanted} has an invalid "${result}": ${exactText(found)}`,
-  );
-}
-
-/** Maelstrom's error codes are also ours. After an unlisted code the outcome is unknown. */
-function errorOutcome({ code = null, text = null }: JsonObject): WireOutcome {
-  const known = errorKinds.find((kind) => kind.code === code);
-  const said = text === null ? '' : `: ${typeof text === 'string' ? text : exactText(text)}`;
-  if (known === undefined) return unclear(`error with code ${exactText(code)}${said}`);
-  // node-not-found refers to a peer, so it must not look like a missing key.
-  const status = known.name === 'node-not-found' ? 503 : known.status;
-  return { kind: 'answer', status, body: { error: known.name + said, code } };
-}
-
-function unclear(error: string): WireOutcome {
-  return { kind: 'answer', status: 500, body: { error } };
 }

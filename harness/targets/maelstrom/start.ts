@@ -22,7 +22,7 @@ export interface MaelstromOptions {
   /** A submission is built and copied for every node. A bare program runs in the node's data folder. */
   readonly submission?: MaelstromSubmission;
   readonly topology: Topology;
-  readonly config: Pick<RunConfig, 'nodes' | 'seed' | 'latency'>;
+  readonly config: Pick<RunConfig, 'nodes' | 'seed' | 'latency'> & Partial<Pick<RunConfig, 'concurrency'>>;
   /** The run folder. */
   readonly folder: string;
   readonly signal: AbortSignal;
@@ -42,6 +42,7 @@ export async function startMaelstrom(options: MaelstromOptions): Promise<Started
   const folder = resolve(options.folder);
   const names = Array.from({ length: config.nodes }, (_, at) => nodeId(firstNumber + at));
   const neighbours = neighboursIn(topology, names);
+  const clientsPerNode = Math.ceil((config.concurrency ?? 1) / config.nodes);
   let client: MaelstromNodes | undefined;
   /** Once one node has failed, stop waiting for the others. */
   let hasFailed = false;
@@ -51,7 +52,8 @@ export async function startMaelstrom(options: MaelstromOptions): Promise<Started
     folder,
     seed: config.seed,
     ...(config.latency !== undefined && { latency: networkNamed(config.latency) }),
-    wiring: (supervisor) => (client = new MaelstromNodes(supervisor, dialect, runPaths(folder).messages)),
+    wiring: (supervisor) =>
+      (client = new MaelstromNodes(supervisor, dialect, runPaths(folder).messages, clientsPerNode)),
     ports: names.map(() => 0),
     readyMs,
     signal,

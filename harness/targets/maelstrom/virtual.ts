@@ -61,14 +61,20 @@ class StdioTransport implements Transport {
         note: (fate, { from, to, sentNs, line }) =>
           trace.message(fate, from, to, sentNs / 1000, JSON.parse(line)),
       });
-    const order = ({ node, body, timeoutMs }: Extract<Order, { kind: 'ask' }>): unknown =>
-      switchboard.ask(node, body, timeoutMs);
+    const order = ({ request, timeoutMs }: Extract<Order, { kind: 'ask' }>): unknown =>
+      switchboard.ask(request, timeoutMs);
     const names = Array.from({ length: config.nodes }, (_, at) => nodeId(firstNumber + at));
     const neighbours = neighboursIn(topology, names);
+    const clientsPerNode = Math.ceil(config.concurrency / config.nodes);
     this.parts = parts;
     this.switchboard = switchboard;
     this.network = switchboard.network;
-    this.client = new MaelstromNodes({ order: order as SupervisorClient['order'] }, dialect, '');
+    this.client = new MaelstromNodes(
+      { order: order as SupervisorClient['order'] },
+      dialect,
+      '',
+      clientsPerNode,
+    );
     this.handshake = (node) => this.client.handshake(node, names, neighbours, readyMs);
     this.clientPrng = prng.fork('clients');
   }

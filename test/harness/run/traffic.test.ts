@@ -39,6 +39,10 @@ describe('what a challenge measures', () => {
     ]);
   });
 
+  it('has no time to reach every node after a violation', () => {
+    assert.equal(trafficOf({ ...results, valid: false }).spreadMs, null);
+  });
+
   it('is missed where it was not measured', () => {
     const nothing = trafficOf({ ...results, operations: { ok: 0, fail: 0, info: 0 }, checkers: {} });
     assert.deepEqual(missedOf(nothing, [thresholdIn('msgs-per-op>30')]), [

@@ -4,10 +4,10 @@
  */
 import type { Writable } from 'node:stream';
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
 import type { Breakpoint, ObservedMessage } from '../../../contract/breakpoint.ts';
 import type { Limits } from './limits.ts';
-import type { Answer, SwitchboardReport } from '../../switchboard/switchboard.ts';
+import type { Answer, ClientRequest } from '../../switchboard/message.ts';
+import type { SwitchboardReport } from '../../switchboard/switchboard.ts';
 import type { LinkTraffic } from '../links/link.ts';
 import type { LinkAddress, LinkSetting } from '../links/mesh.ts';
 
@@ -47,12 +47,7 @@ export type Order =
   | { readonly kind: 'pause'; readonly node: NodeId }
   | { readonly kind: 'resume'; readonly node: NodeId }
   /** Sends a client request to a Maelstrom node. */
-  | {
-      readonly kind: 'ask';
-      readonly node: NodeId;
-      readonly body: JsonObject;
-      readonly timeoutMs: number;
-    }
+  | { readonly kind: 'ask'; readonly request: ClientRequest; readonly timeoutMs: number }
   /** Starts logging Maelstrom messages, with times relative to `startedNs`. */
   | { readonly kind: 'keep-messages'; readonly file: string; readonly startedNs: string }
   /** Returns statistics and protocol errors for Maelstrom messages. */

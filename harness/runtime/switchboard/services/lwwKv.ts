@@ -24,7 +24,11 @@ export const lwwKv: MakeService = (prng) => {
       const key = nameOf(request['key'] ?? null);
       const by = prng.int(0, replicaCount);
       const replica = replicas[by] as Replica;
-      const { answer, written } = step(request, replica.held.get(key)?.value);
+      // Maelstrom's lww-kv ignores this field, unlike its other stores.
+      const { answer, written } = step(
+        { ...request, create_if_not_exists: false },
+        replica.held.get(key)?.value,
+      );
       if (written !== undefined) replica.held.set(key, { value: written, at: ++replica.clock, by });
       // One gossip round per request, so reads converge soon after writes stop.
       tell(replica, prng.pick(replicas));

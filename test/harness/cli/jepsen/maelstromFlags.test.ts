@@ -13,11 +13,20 @@ describe("Maelstrom's flags", () => {
       ],
       { from: 'user' },
     );
-    const own = { maelstrom: './txn', workload: 'txn-rw-register', nodes: 2, concurrency: '2n', rate: 1000 };
+    const own = { bin: './txn', workload: 'txn-rw-register', nodes: 2, concurrency: '2n', rate: 1000 };
     const rest = {
       ...{ guarantee: 'read-committed', failIf: ['availability<1'] },
       ...{ faults: 'partition', faultInterval: 5 },
     };
     assert.deepEqual(settingsIn(command), { ...own, ...rest, args: ['--fast'] });
+  });
+
+  it('include those of its tutorial and its transaction tests', () => {
+    const line =
+      '--nodes n1,n2 --concurrency 10n --test-count 5 --key-count 2 --max-txn-length 3 --log-net-send --log-net-recv';
+    assert.deepEqual(settingsIn(addRunFlags(new Command()).parse(line.split(' '), { from: 'user' })), {
+      ...{ nodes: 2, concurrency: '10n', repeat: 5 },
+      set: ['keyCount=2', 'maxTxnLength=3'],
+    });
   });
 });

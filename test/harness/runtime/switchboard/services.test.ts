@@ -66,8 +66,8 @@ describe('the services of Maelstrom', () => {
       const missing = store.answer('n1', { type: 'cas', key: 1, from: 0, to: 1 });
       assert.equal(missing['code'], 20);
       const made = { type: 'cas', key: 1, from: [], to: { a: 1, b: [2] }, create_if_not_exists: true };
+      if (name === 'lww-kv') return assert.equal(store.answer('n1', made)['code'], 20, 'cas creates no key');
       assert.equal(store.answer('n1', made)['type'], 'cas_ok');
-      if (name === 'lww-kv') return;
       assert.equal(store.answer('n1', { type: 'cas', key: 1, from: { b: [3], a: 1 }, to: 0 })['code'], 22);
       const same = { type: 'cas', key: 1, from: { b: [2], a: 1 }, to: 0 };
       assert.equal(store.answer('n1', same)['type'], 'cas_ok');

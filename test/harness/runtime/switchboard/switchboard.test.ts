@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { openLink } from '../../../../harness/contract/world.ts';
 import { RealTime } from '../../../../harness/runtime/process/links/realTime.ts';
+import type { Answer } from '../../../../harness/runtime/switchboard/message.ts';
 import { Switchboard } from '../../../../harness/runtime/switchboard/switchboard.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
@@ -22,9 +23,12 @@ describe('the switchboard', () => {
     board.seat(node, (line) => (told[node]?.push(line) ?? 0) > 0);
   };
   const last = (node: string): Told => JSON.parse(told[node]?.at(-1) ?? '{}') as Told;
+  let lastId = 0;
+  const ask = (dest: typeof n1, body: JsonObject, timeoutMs: number): Promise<Answer> =>
+    board.ask({ src: `c${dest.slice(1)}`, dest, body: { ...body, msg_id: ++lastId } }, timeoutMs);
   /** Answers `init` as a node does. */
   const begin = async (node: typeof n1): Promise<void> => {
-    const asked = board.ask(node, { type: 'init' }, 10_000);
+    const asked = ask(node, { type: 'init' }, 10_000);
     const { src, body } = JSON.parse(told[node]?.find((line) => line.includes('"init"')) ?? '{}') as Told;
     board.hear(node, JSON.stringify({ src: node, dest: src, body: { in_reply_to: body['msg_id'] ?? null } }));
     await asked;
@@ -91,19 +95,40 @@ describe('the switchboard', () => {
   });
 
   it('times out on missing responses, and fails at once for a node that has exited', async () => {
-    assert.equal(await board.ask(n1, { type: 'read' }, 5), null);
+    assert.equal(await ask(n1, { type: 'read' }, 5), null);
     board.seat(n1, () => null);
-    void board.ask(n1, { type: 'init' }, 5);
-    assert.equal(await board.ask(n1, { type: 'read' }, 60_000), 'refused');
+    void ask(n1, { type: 'init' }, 5);
+    assert.equal(await ask(n1, { type: 'read' }, 60_000), 'refused');
   });
 
   it('matches a response by in_reply_to, even as a string, and reports one without it', async () => {
-    const asked = board.ask(n1, { type: 'read' }, 60_000);
+    const asked = ask(n1, { type: 'read' }, 60_000);
     const id = JSON.stringify(last(n1).body['msg_id']);
     board.hear(n1, '{"dest":"c1","body":{"type":"read_ok"}}');
     board.hear(n1, `{"dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
     assert.deepEqual(await asked, { type: 'read_ok', in_reply_to: id });
     assert.deepEqual(Object.keys(board.report().problems), ['a response to a client has no "in_reply_to"']);
+  });
+
+  it('delivers a response only to its addressee, and reports one that no client expects', async () => {
+    const request = (src: string, id: number): Promise<Answer> =>
+      board.ask({ src, dest: n1, body: { type: 'read', msg_id: id } }, 60_000);
+    const respond = (dest: string, id: number, value: string): void =>
+      board.hear(n1, JSON.stringify({ dest, body: { in_reply_to: id, value } }));
+    const responses = Promise.all([request('c7', 2), request('c8', 2)]);
+    respond('c7', 1, 'late');
+    assert.deepEqual(board.report().problems, {});
+    respond('c9', 2, 'misaddressed');
+    respond('c8', 2, 'for c8');
+    respond('c7', 2, 'for c7');
+    assert.deepEqual(await responses, [
+      { in_reply_to: 2, value: 'for c7' },
+      { in_reply_to: 2, value: 'for c8' },
+    ]);
+    assert.match(
+      Object.keys(board.report().problems).join(),
+      /^a response went to a client that sent no request/,
+    );
   });
 
   it('knows a storm', async () => {
@@ -118,11 +143,11 @@ describe('the switchboard', () => {
 
   it('holds messages for nodes that start later', () => {
     const n3 = nodeId(3);
-    void board.ask(n2, { type: 'init', node_ids: [n1, n2, n3] }, 5);
+    void ask(n2, { type: 'init', node_ids: [n1, n2, n3] }, 5);
     board.hear(n2, '{"dest":"n3","body":{"type":"early"}}');
     const read: string[] = [];
     board.seat(n3, (line) => read.push(line) > 0);
-    void board.ask(n3, { type: 'init' }, 5);
+    void ask(n3, { type: 'init' }, 5);
     assert.deepEqual(
       read.map((line) => (JSON.parse(line) as { body: { type: string } }).body.type),
       ['init', 'early'],

@@ -61,14 +61,14 @@ describe('the response of a Maelstrom node', () => {
     const dialect = dialects.find(({ name }) => name === 'lin-kv');
     assert.ok(dialect);
     const asked: unknown[] = [];
-    const order = ({ body }: { readonly body: Json }): Promise<null> => {
-      asked.push(body);
+    const order = ({ request }: { readonly request: { readonly body: Json } }): Promise<null> => {
+      asked.push(request.body);
       return Promise.resolve(null);
     };
     const nodes = new MaelstromNodes({ order } as unknown as SupervisorClient, dialect, '');
     const action = { kind: 'cas', key: 'k3', from: null, to: 1 } as const;
     await nodes.send({ host: 'n0', port: 0 }, toWire(profileOf(dialect), action), 1);
-    assert.deepEqual(asked, [{ type: 'cas', key: 3, from: 0, to: 1 }]);
+    assert.deepEqual(asked, [{ type: 'cas', key: 3, from: 0, to: 1, msg_id: 1 }]);
   });
 
   it('is a key without a value', async () => {

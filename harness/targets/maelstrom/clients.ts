@@ -1,0 +1,118 @@
+/**
+ * Maelstrom's clients, without I/O: they turn requests into messages, and responses into outcomes. As in Maelstrom, a client
+ * stays with one node, has one request open at a time, and counts its `msg_id` from 1.
+ */
+import { errorKinds } from '../../../nodes/kernel/errors.ts';
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import { fieldsOf, type JsonObject, type WireRequest } from '../../../nodes/kernel/wire.ts';
+import { exactText } from '../../contract/exactJson.ts';
+import type { WireOutcome } from '../../contract/world.ts';
+import type { Answer, ClientRequest } from '../../runtime/switchboard/message.ts';
+import type { Dialect, Phrase } from './dialects.ts';
+import { LogConsumers } from './logConsumers.ts';
+
+export interface Call {
+  readonly request: ClientRequest;
+  /** Call it once, also after a timeout. It frees the client. */
+  finish(answer: Answer): WireOutcome;
+}
+
+interface Client {
+  readonly name: string;
+  lastId: number;
+}
+
+interface Pool {
+  /** The one that has waited longest comes first. */
+  readonly idle: Client[];
+  size: number;
+}
+
+export class MaelstromClients {
+  private readonly dialect: Dialect;
+  private readonly clientsPerNode: number;
+  private readonly pools = new Map<NodeId, Pool>();
+  private readonly consumers = new LogConsumers();
+  private count = 0;
+
+  /** A node gets more than `clientsPerNode` if all of them are busy. */
+  constructor(dialect: Dialect, clientsPerNode: number) {
+    this.dialect = dialect;
+    this.clientsPerNode = clientsPerNode;
+  }
+
+  /** A request such as `init`, from a client that sends nothing else. */
+  setUp(node: NodeId, body: JsonObject): ClientRequest {
+    return requestOf(this.newClient(), node, body);
+  }
+
+  call(node: NodeId, { path, body }: WireRequest): Call {
+    const type = path.slice(1);
+    const phrase = Object.values(this.dialect.phrases).find((one) => one.type === type);
+    if (phrase === undefined) throw new Error(`${this.dialect.name} has no ${type}`);
+    const action = fieldsOf(body);
+    const message = { type, ...phrase.request?.(action) };
+    const pool = phrase.isFromNewClient === true ? undefined : this.poolOf(node);
+    const client = pool === undefined ? this.newClient() : this.acquire(pool);
+    return {
+      request: requestOf(client, node, this.consumers.withOtherLogs(node, message)),
+      finish: (answer) => {
+        pool?.idle.push(client);
+        if (answer === null) return { kind: 'timeout' };
+        if (answer === 'refused') return { kind: 'refused' };
+        this.consumers.learn(node, message, answer);
+        return answer['type'] === 'error' ? errorOutcome(answer) : resultIn(answer, phrase, action);
+      },
+    };
+  }
+
+  private poolOf(node: NodeId): Pool {
+    const pool = this.pools.get(node) ?? { idle: [], size: 0 };
+    this.pools.set(node, pool);
+    return pool;
+  }
+
+  private acquire(pool: Pool): Client {
+    const idle = pool.size < this.clientsPerNode ? undefined : pool.idle.shift();
+    if (idle !== undefined) return idle;
+    pool.size += 1;
+    return this.newClient();
+  }
+
+  private newClient(): Client {
+    return { name: `c${this.count++}`, lastId: 0 };
+  }
+}
+
+function requestOf(client: Client, dest: NodeId, body: JsonObject): ClientRequest {
+  return { src: client.name, dest, body: { ...body, msg_id: ++client.lastId } };
+}
+
+function resultIn(answer: JsonObject, { type, result, parse }: Phrase, action: JsonObject): WireOutcome {
+  const wanted = `${type}_ok`;
+  if (answer['type'] !== wanted)
+    return unclear(`expected a response of type "${wanted}", got ${exactText(answer['type'] ?? null)}`);
+  if (result === undefined) return { kind: 'answer', status: 200, body: { result: null } };
+  const found = answer[result];
+  const meant = parse === undefined ? found : parse(found, action);
+  if (meant !== undefined) return { kind: 'answer', status: 200, body: { result: meant } };
+  return unclear(
+    found === undefined
+      ? `${wanted} has no "${result}" field`
+      : `${wanted} has an invalid "${result}": ${exactText(found)}`,
+  );
+}
+
+/** Maelstrom's error codes are also ours. After an unlisted code the outcome is unknown. */
+function errorOutcome({ code = null, text = null }: JsonObject): WireOutcome {
+  const known = errorKinds.find((kind) => kind.code === code);
+  const said = text === null ? '' : `: ${typeof text === 'string' ? text : exactText(text)}`;
+  if (known === undefined) return unclear(`error with code ${exactText(code)}${said}`);
+  // node-not-found refers to a peer, so it must not look like a missing key.
+  const status = known.name === 'node-not-found' ? 503 : known.status;
+  return { kind: 'answer', status, body: { error: known.name + said, code } };
+}
+
+function unclear(error: string): WireOutcome {
+  return { kind: 'answer', status: 500, body: { error } };
+}

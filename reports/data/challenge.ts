@@ -1,0 +1,9 @@
+/** The outcome of a Gossip Glomers challenge in words, for the terminal and the report. */
+import type { Traffic } from '../../harness/contract/results.ts';
+
+export function challengeOutcome({ isSolved, unmet }: NonNullable<Traffic['challenge']>): string {
+  if (isSolved) return 'solved';
+  return unmet === undefined
+    ? 'not solved'
+    : `this run does not count, because it requires ${unmet.join(', ')}`;
+}

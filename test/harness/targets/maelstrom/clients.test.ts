@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import type { Json, JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { MaelstromClients, type Call } from '../../../../harness/targets/maelstrom/clients.ts';
+import { dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
+
+const [n0, n1] = [nodeId(0), nodeId(1)];
+const clientsOf = (workload: string, perNode: number): MaelstromClients =>
+  new MaelstromClients(dialects.find(({ name }) => name === workload) ?? assert.fail(), perNode);
+const sender = ({ request }: Call): string => `${request.src}/${request.body.msg_id}`;
+
+describe("Maelstrom's clients", () => {
+  const generate = { method: 'POST', path: '/generate' } as const;
+
+  it('stay with one node, take turns, and each count msg_id from 1', () => {
+    const clients = clientsOf('unique-ids', 2);
+    const senders = [n0, n0, n1, n0, n0, n1].map((node) => {
+      const call = clients.call(node, generate);
+      call.finish(null);
+      return sender(call);
+    });
+    assert.deepEqual(senders, ['c0/1', 'c1/1', 'c2/1', 'c0/2', 'c1/2', 'c3/1']);
+  });
+
+  it('have one request open at a time, and do not reuse the client of init', () => {
+    const clients = clientsOf('unique-ids', 1);
+    assert.equal(clients.setUp(n0, { type: 'init' }).src, 'c0');
+    assert.deepEqual([clients.call(n0, generate), clients.call(n0, generate)].map(sender), ['c1/1', 'c2/1']);
+  });
+});
+
+describe("Maelstrom's log consumers", () => {
+  let clients: MaelstromClients;
+  beforeEach(() => (clients = clientsOf('kafka', 1)));
+
+  /** The offsets that were requested. */
+  function poll(key: string, offset: number, msgs: JsonObject, node = n0): Json | undefined {
+    const call = clients.call(node, { method: 'POST', path: '/poll', body: { key, offset } });
+    call.finish({ type: 'poll_ok', msgs });
+    return call.request.body['offsets'];
+  }
+
+  it('poll several logs at once, at offsets that the node has reached', () => {
+    assert.deepEqual(poll('k1', 0, { 1: [[4, 'a']] }), { 1: 0 });
+    assert.deepEqual(poll('k2', 0, { 2: [[0, 'b']] }), { 2: 0 });
+    assert.deepEqual(poll('k2', 1, {}, n1), { 2: 1 });
+    assert.deepEqual(poll('k2', 1, {}), { 1: 5, 2: 1 });
+  });
+
+  it('poll a log alone after an empty page, which other logs may have caused', () => {
+    poll('k1', 0, {});
+    poll('k2', 0, { 2: [[0, 'b']] });
+    assert.deepEqual(poll('k2', 1, { 1: [[0, 'a']] }), { 1: 0, 2: 1 });
+    assert.deepEqual(poll('k2', 1, {}), { 2: 1 });
+  });
+
+  it('list the committed offsets of the last four logs and their own, as a new client', () => {
+    for (const key of ['k1', 'k2', 'k3', 'k4', 'k5']) poll(key, 0, {});
+    const call = clients.call(n0, { method: 'POST', path: '/list_committed_offsets', body: { key: 'k9' } });
+    assert.deepEqual([sender(call), call.request.body['keys']], ['c1/1', ['2', '3', '4', '5', '9']]);
+  });
+});
