@@ -2,6 +2,7 @@
 export const explorerStyle = `
 .toolbar{display:flex;flex-wrap:wrap;gap:6px 14px;align-items:center;font-size:.85rem;color:var(--muted)}
 .toolbar select,.toolbar [type=search]{font:inherit;color:var(--ink);background:var(--panel);border:1px solid var(--muted);border-radius:6px;padding:3px 6px;max-width:11rem}
+#filter-find{width:8rem}
 .toolbar [type=checkbox]{vertical-align:-2px}
 #matching{margin-right:auto;font-size:inherit}
 #minimap{display:block;width:100%;height:44px;margin:10px 0 4px;cursor:pointer;touch-action:pan-y}
