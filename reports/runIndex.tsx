@@ -46,7 +46,7 @@ export function timeLabel({ time }: RunSummary): string {
 }
 
 const headings = ['Time (UTC)', 'Verdict', 'Target', 'Workload or test', 'Faults', 'Seed', 'Reason'];
-const reasonStyle = '.matrix{width:100%}.matrix td:last-child{white-space:normal;min-width:18rem}';
+const reasonStyle = '.matrix{width:100%}.matrix td:last-child{white-space:normal;min-width:10rem}';
 
 /** `runs` must be sorted newest first. */
 export function renderRunIndex(runs: readonly RunSummary[]): string {
@@ -83,6 +83,7 @@ export function renderRunIndex(runs: readonly RunSummary[]): string {
 
 function Row({ run }: { readonly run: RunSummary }): JSX.Element {
   const verdict = verdicts[`${run.valid}`];
+  const reason = run.reason ?? '';
   return (
     <tr>
       <td data-value={Date.parse(run.time)}>
@@ -95,7 +96,7 @@ function Row({ run }: { readonly run: RunSummary }): JSX.Element {
       <td>{visible(run.test ?? run.workload, 40)}</td>
       <td>{visible(run.faults.join(', ') || 'none', 60)}</td>
       <td data-value={run.seed}>{run.seed}</td>
-      <td>{visible(run.reason ?? '', 160)}</td>
+      <td title={visible(reason, 400)}>{visible(reason.split(/: | \(/)[0] ?? '', 100)}</td>
     </tr>
   );
 }

@@ -1,4 +1,4 @@
-// A NATS JetStream key-value bucket with three replicas. Any replica serves reads, so `--guarantee linearizable` finds stale ones.
+// A NATS JetStream key-value bucket with three replicas. Any replica serves reads, so they can be stale.
 import { jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';

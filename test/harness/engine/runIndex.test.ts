@@ -56,6 +56,7 @@ describe('the index of runs', () => {
     const page = readFileSync(join(folder(), 'index.html'), 'utf8');
     assert.match(page, /href="1970-01-01T00-02-00-raft-register-2\/report\.html"/);
     assert.match(page, /&lt;img/);
+    assert.doesNotMatch(page, /<img/);
   });
 
   it('replaces its own page, but no other', () => {

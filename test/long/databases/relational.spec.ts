@@ -1,11 +1,11 @@
 /** `jepsen --system postgresql` and `mariadb`: one short run of each, which finds what is known of it. */
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Results } from '../../../harness/contract/results.ts';
 import { installLine } from '../../../harness/targets/database/installed.ts';
 import { databases } from '../../../harness/targets/database/index.ts';
-import { runCommand } from '../../command.ts';
+import { runCommand, startCommand } from '../../command.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
@@ -66,4 +66,29 @@ describe('relational databases under test', () => {
     const { checkers } = await violated(this, 'mariadb');
     assert.equal(checkers['read-committed']?.valid, true);
   });
+
+  for (const system of ['postgresql', 'mariadb'] as const)
+    it(`${system} starts without user namespaces, in a folder with a space, and with PG… variables set`, async function () {
+      needsDatabase(this, system);
+      writeFileSync(join(folder(), 'unshare'), '#!/bin/sh\nexit 1', { mode: 0o755 });
+      const env = {
+        ...process.env,
+        PATH: `${folder()}:${process.env['PATH']}`,
+        PGSSLMODE: 'require',
+        PGOPTIONS: '-c no=1',
+      };
+      const flags = [
+        '--set',
+        'isolation=serializable',
+        '--time-limit',
+        '2',
+        '--faults',
+        'none',
+        '--seed',
+        '1',
+      ];
+      const args = ['jepsen', '--system', system, ...flags, '--out', join(folder(), 'My Runs')];
+      const { code, stdout, stderr } = await startCommand(args, env).ended;
+      assert.equal(code, 0, stdout + stderr);
+    });
 });
