@@ -93,7 +93,8 @@ export async function stageTeacherFiles(
   out: string,
 ): Promise<TeacherFiles> {
   const source = resolve(rubricFolder);
-  const folder = join(out, 'manifests');
+  // Hidden, so that a later grading of the enclosing folder does not take `out` for a submission.
+  const folder = join(out, '.manifests');
   const support = supportFiles(rubric, source);
   const adapters = new Map<string, Adapter<unknown>>();
   for (const { client } of programsOf(rubric).values())
