@@ -22,6 +22,13 @@ const tooBusy: Text = {
   es: 'la máquina de evaluación estaba sobrecargada y el resultado no es fiable',
 };
 
+/** Bubblewrap's own errors in a node's output, except that it cannot execute the student's command. */
+const sandboxError = /(?<=^ *)bwrap: (?!execvp).*/m;
+const sandboxFailed = (error: string): Text => ({
+  en: `the sandbox failed (${error})`,
+  es: `el aislamiento falló (${error})`,
+});
+
 /** What the grader observes about a run besides its results. */
 export interface Observations {
   /** Whether a read returned a written value; null if the workload has no reads. */
@@ -37,6 +44,8 @@ export function outcomeOf(trial: PlannedTrial, results: Results, observed: Obser
   const disturbed = { outcome: 'disturbed', why: tooBusy } as const;
   const isLate = problem?.kind === 'start' || problem?.kind === 'no-answer' || isOnlyLate(results);
   if (observed.isDisturbed && isLate) return disturbed;
+  const [sandboxFailure] = sandboxError.exec(problem?.explanation ?? '') ?? [];
+  if (sandboxFailure !== undefined) return { outcome: 'disturbed', why: sandboxFailed(sandboxFailure) };
   if (problem !== undefined) return { outcome: 'broken', ...why };
   if (valid === false) return { outcome: 'violated', ...why, ...(isLate && { isLate }) };
   const empty = vacuityOf(trial, results, observed);

@@ -1,6 +1,6 @@
 /** Starts a submission: builds it, gives every node a working copy, and fills in the placeholders. */
 import { mkdirSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { prepareFaketime } from '../../runtime/process/faketime.ts';
@@ -60,7 +60,9 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
   keepPackageScope(submission.folder, nodesFolder);
   const preload = options.movesClocks === true ? await prepareFaketime(nodesFolder) : null;
   const clock = preload === null ? {} : { clock: { preload } };
-  const reads = [join(nodesFolder, 'package.json'), ...(preload?.split(delimiter) ?? [])];
+  // The loader finds a library without a path among the system's, which every sandbox has.
+  const libraries = preload?.split(delimiter).filter((library) => isAbsolute(library)) ?? [];
+  const reads = [join(nodesFolder, 'package.json'), ...libraries];
   const isSandboxed = options.isSandboxed === true;
   const packages = packagesFor(isSandboxed ? 'sandboxed node' : 'node');
   const addresses: FixedAddresses = options.hasNamespaces === true ? fixedAddressesOf(manifest) : new Map();

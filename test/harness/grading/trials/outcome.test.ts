@@ -38,6 +38,13 @@ describe('the outcome of a trial', () => {
     assert.equal(outcome({ valid: 'unknown', checkers: { stats: { valid: 'unknown' } } }), 'vacuous');
   });
 
+  it('does not blame the program for a sandbox that could not be set up', () => {
+    const after = (line: string): string =>
+      outcome({ valid: 'unknown', problem: { kind: 'start', explanation: `node n1 exited\n    ${line}` } });
+    assert.equal(after("bwrap: Can't mount proc on /newroot/proc"), 'disturbed');
+    assert.equal(after('bwrap: execvp ./server: No such file or directory'), 'broken');
+  });
+
   it('blames a busy machine for what came late, never for a proof', () => {
     assert.equal(outcome(anomaly('diverged'), { isDisturbed: true }), 'disturbed');
     assert.equal(outcome(anomaly('lost-write'), { isDisturbed: true }), 'violated');
