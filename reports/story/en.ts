@@ -39,6 +39,8 @@ function wrongSum({ read, side, bound, earlier, isLocal, isFinal }: WrongSum): s
 }
 
 function divergence({ read, other, missing }: Divergence): string {
+  if (read.node === other.node)
+    return `In the final reads, ${nodeOf(read)} kept alternating between ${valueInWords(read.value)} and ${valueInWords(other.value)}`;
   if (missing.length === 0) return `In the final reads, ${returned(read)} and ${returned(other)}`;
   const shown = missing.slice(0, missing.length > 4 ? 3 : 4).map(valueInWords);
   const values = listed(shown.length < missing.length ? [...shown, `${missing.length - 3} more`] : shown);

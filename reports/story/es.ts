@@ -55,6 +55,8 @@ function wrongSum({ read, side, bound, earlier, isLocal, isFinal }: WrongSum): s
 }
 
 function divergence({ read, other, missing }: Divergence): string {
+  if (read.node === other.node)
+    return `En las lecturas finales, ${nodeOf(read)} siguió alternando entre ${valueInWords(read.value)} y ${valueInWords(other.value)}`;
   if (missing.length === 0) return `En las lecturas finales, ${returned(read)} y ${returned(other)}`;
   const shown = missing.slice(0, missing.length > 4 ? 3 : 4).map(valueInWords);
   const values = shown.length < missing.length ? [...shown, `${missing.length - 3} más`] : shown;
