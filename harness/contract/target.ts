@@ -38,7 +38,12 @@ export function describeTarget({ model, submission, system, maelstrom }: TargetC
   if (system !== undefined)
     return {
       ...reference,
-      facts: [['system', `${model} ${system.version ?? ''}`.trim()]],
+      facts: [
+        ...Object.entries(system.roles ?? {}).map(
+          ([role, nodes]) => [`role ${role}`, nodes.join(', ')] as const,
+        ),
+        ['system', `${model} ${system.version ?? ''}`.trim()],
+      ],
       resultFields: { system: { version: system.version, promise: system.claim.because } },
       flags: [['system', system.given]],
       defaultNetwork: 'netns',

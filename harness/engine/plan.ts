@@ -43,7 +43,7 @@ export function planRun<Model extends System>(
   const unsized = optionsForWorkload(model, set, workload.name);
   const nodes = clusterSize(target, settings.nodes, unsized);
   const options = sizedFor(model, unsized, nodes);
-  const identity = target.describe(options, workload.name);
+  const identity = target.describe(options, workload.name, nodes);
   const profile = target.profile(options);
   requireSupported(target, workload, options);
   const guarantee = settings.guarantee ?? target.defaultGuarantee?.(options, workload.name) ?? null;

@@ -55,7 +55,7 @@ export interface SystemUnderTest<Model extends System = System> {
   /** The schedule as its network will carry it out. */
   adaptSchedule?(schedule: readonly ScheduleEntry[], nodes: number): readonly ScheduleEntry[];
   /** The fields of config.json that identify it. `describeTarget` reads them back. */
-  describe(options: OptionValues, workload: string): TargetFields;
+  describe(options: OptionValues, workload: string, nodes: number): TargetFields;
 
   /** Resolves once all nodes are ready. Throws ProgramError if they do not start, and then leaves nothing running. */
   start(config: RunConfig, context: StartContext): Promise<RunningSystem>;

@@ -70,12 +70,18 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
         const fault = custom.find((one) => one.name === entry.fault);
         return fault ? { ...entry, params: { ...entry.params, among: membersOf(fault.role, nodes) } } : entry;
       }),
-    describe: (options, workloadName) => {
-      const { system } = base.describe(options, workloadName);
+    describe: (options, workloadName, nodes) => {
+      const { system } = base.describe(options, workloadName, nodes);
       const hasOwnChecks = workload !== undefined || checkers.length > 0;
       // The version would be that of a program that the test merely uses.
       const version = roles.length === 1 ? (system?.version ?? null) : null;
-      return system ? { system: { ...system, version, ...(hasOwnChecks && { hasOwnChecks }) } } : {};
+      const members = Object.fromEntries(roles.map((role) => [role.name, membersOf(role.name, nodes)]));
+      const own = {
+        version,
+        ...(hasOwnChecks && { hasOwnChecks }),
+        ...(roles.length > 1 && { roles: members }),
+      };
+      return system ? { system: { ...system, ...own } } : {};
     },
     start: async (config, context) => {
       const running = await (urls === undefined
@@ -141,7 +147,11 @@ function summaryOf(
 
 function optionsOf({ options = {} }: TestDefinition): readonly OptionSpec[] {
   return Object.entries(options).map(([name, choices]) => ({
-    ...{ name, type: 'choice', choices, default: choices[0] ?? '', meaning: 'defined by the test' },
+    name,
+    type: 'choice',
+    choices,
+    default: choices[0] ?? '',
+    meaning: 'defined by the test',
   }));
 }
 

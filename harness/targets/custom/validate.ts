@@ -2,6 +2,8 @@
 import { closest } from '../../../nodes/kernel/options.ts';
 import { membersOf } from '../../contract/action.ts';
 import { faultNamed } from '../../faults/index.ts';
+import type { Database } from '../database/database.ts';
+import type { CustomFault, CustomTest, DatabaseRole, ServerRole, WorkloadTest } from './defineTest.ts';
 
 /** Problems stop the run. Warnings are about fields that would be ignored. */
 export interface Findings {
@@ -11,7 +13,7 @@ export interface Findings {
 
 type Fields = Readonly<Record<string, unknown>>;
 /** The kind of each field. `!` marks those that are required. */
-type Shape = Readonly<Record<string, Kind | `${Kind}!`>>;
+type Shape<T = Fields> = Readonly<Record<keyof T, Kind | `${Kind}!`>>;
 type Kind = keyof typeof kinds;
 
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
@@ -27,47 +29,63 @@ const kinds = {
   any: ['', () => true],
 } as const satisfies Readonly<Record<string, readonly [string, (value: unknown) => boolean]>>;
 
-const client: Shape = {
-  ...{ connect: 'function!', close: 'function', isOpen: 'function', setup: 'function', status: 'function' },
-  ...{ operations: 'object!', timeoutMs: 'number', readySeconds: 'number' },
+const client = {
+  connect: 'function!',
+  close: 'function',
+  isOpen: 'function',
+  setup: 'function',
+  status: 'function',
+  operations: 'object!',
+  timeoutMs: 'number',
+  readySeconds: 'number',
+} as const;
+const server = {
+  port: 'integer!',
+  command: 'function!',
+  env: 'function',
+  programs: 'array',
+  prepare: 'function',
+  started: 'function',
+} as const;
+const system: Shape<Database> = {
+  name: 'string!',
+  workloads: 'array!',
+  claim: 'function!',
+  ...server,
+  ...client,
+  close: 'function!',
+  summary: 'any',
+  nodesDefault: 'integer',
+  nodesWith: 'function',
+  options: 'array',
+  refuses: 'function',
+  judged: 'function',
+  immune: 'object',
+  first: 'any',
+  operate: 'function',
+  workingDirectory: 'string',
+  url: 'function',
 };
-const server: Shape = {
-  ...{ port: 'integer!', command: 'function!', env: 'function', programs: 'array' },
-  ...{ prepare: 'function', started: 'function' },
-};
-const system: Shape = {
-  ...{
-    name: 'string!',
-    port: 'integer!',
-    workloads: 'array!',
-    claim: 'function!',
-    ...server,
-    ...client,
-    close: 'function!',
-  },
-  ...{
-    summary: 'any',
-    nodesDefault: 'integer',
-    nodesWith: 'function',
-    options: 'array',
-    refuses: 'function',
-  },
-  ...{ judged: 'function', immune: 'object', first: 'any', operate: 'function', workingDirectory: 'string' },
-};
-const test: Shape = {
-  ...{ name: 'string', nodes: 'object!', ...client, options: 'object', faults: 'array', checkers: 'object' },
-};
-const withOperations: Shape = {
+const test = {
+  name: 'string',
+  nodes: 'object!',
+  ...client,
+  options: 'object',
+  faults: 'array',
+  checkers: 'object',
+} as const;
+const withOperations: Shape<CustomTest> = {
   ...test,
+  workload: 'string',
   generate: 'function!',
   final: 'object',
   spec: 'spec',
   guarantee: 'string',
 };
-const withWorkload: Shape = { ...test, workload: 'string!', guarantee: 'string!' };
-const serverRole: Shape = { ...server, count: 'integer' };
-const databaseRole: Shape = { system: 'string!', count: 'integer', set: 'object' };
-const fault: Shape = { name: 'string!', role: 'string', start: 'function!', stop: 'function' };
+const withWorkload: Shape<WorkloadTest> = { ...test, workload: 'string!', guarantee: 'string!' };
+const serverRole: Shape<ServerRole> = { ...server, count: 'integer' };
+const databaseRole: Shape<DatabaseRole> = { system: 'string!', count: 'integer', set: 'object' };
+const fault: Shape<CustomFault> = { name: 'string!', role: 'string', start: 'function!', stop: 'function' };
 
 export function validateSystem(definition: Fields): Findings {
   const findings: Findings = { problems: [], warnings: [] };

@@ -27,7 +27,7 @@ export default defineTest({
     stock: (url, _: null, product) => post<number>(`${url}/stock`, product),
   },
   generate: (random, index) =>
-    index % 20 === 0 ? { f: 'restock', value: 20 } : { f: 'sell', value: random.int(1, 3) },
+    index % 8 === 0 ? { f: 'restock', value: 6 } : { f: 'sell', value: random.int(1, 3) },
   final: { f: 'stock' },
   spec: {
     init: 0,

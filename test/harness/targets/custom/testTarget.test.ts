@@ -203,6 +203,7 @@ describe('a user’s test', () => {
     const faults = [{ name: 'flush', role: 'cache', start: () => undefined }];
     const { target, config } = plan({ ...tickets(), nodes, faults }, { nodes: 4, timeLimit: 10 });
     assert.deepEqual(target.runnerOptions?.(config).entrances, ['n3', 'n4']);
+    assert.deepEqual(config.system?.roles, { cache: ['n1', 'n2'], app: ['n3', 'n4'] });
     assert.deepEqual([config.faults, config.schedule[0]?.params], [['flush'], { among: ['n1', 'n2'] }]);
     assert.throws(() => plan({ ...tickets(), nodes }, { nodes: 2 }), /needs from 3 to 25 nodes/);
   });
