@@ -15,6 +15,8 @@ import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { appendEvent } from './jsonEvent.ts';
 import { jsonObjects, listNames, type JsonPiece } from './jsonObjects.ts';
+import { isPorcupineCall, porcupineOperations } from './porcupineEvents.ts';
+import { isTransaction } from './transactions.ts';
 import { settledFromEitherEnd } from './settledEvents.ts';
 import { describesTable, type Mapping } from '../tables/mapping.ts';
 import { flattened } from '../tables/nested.ts';
@@ -39,22 +41,36 @@ export function readJson(file: string, source: ByteSource, mapping?: Mapping): H
     yield* pieces;
   }
   const fields = fieldsOf(parsedPiece(file, first.value, parseEvent));
-  if (describesTable(mapping) || isTableRow(fields) || !('process' in fields || invocationField(fields))) {
+  if (
+    describesTable(mapping) ||
+    isPorcupineCall(fields) ||
+    isTableRow(fields) ||
+    !('process' in fields || invocationField(fields))
+  ) {
     const read = readTable(Table.of(file, rowsOfPieces(file, all(first.value))), mapping);
     return { ...read, warnings: [...warnings, ...read.warnings] };
   }
   const builder = new HistoryBuilder();
   const lines = new Growing(Int32Array);
+  let lastIndex = -1;
+  let isRenumbered = false;
   for (const piece of all(first.value)) {
+    // Jepsen's indices have gaps once a history has been filtered.
+    let event = parsedPiece(file, piece, parseEvent);
+    const { index } = fieldsOf(event);
+    if (typeof index === 'number' && index > lastIndex) {
+      lastIndex = index;
+      isRenumbered ||= index !== builder.length;
+      event = { ...fieldsOf(event), index: builder.length };
+    }
     const shown = piece.text.length > 120 ? `'${piece.text.slice(0, 120)}…'` : `'${piece.text}'`;
-    appendEvent(
-      builder,
-      parsedPiece(file, piece, parseEvent),
-      (problem) => refuse(piece.line, problem),
-      shown,
-    );
+    appendEvent(builder, event, (problem) => refuse(piece.line, problem), shown);
     lines.push(piece.line);
   }
+  if (isRenumbered)
+    warnings.push(
+      `${file}: the index values do not match the positions of the events, so events were renumbered from 0`,
+    );
   return settledFromEitherEnd(file, builder.build(), (index) => lines.at(index) ?? 1, warnings);
 }
 
@@ -67,9 +83,20 @@ function parsedPiece(file: string, piece: JsonPiece, parse: (text: string) => Js
   }
 }
 
-function* rowsOfPieces(file: string, pieces: Iterable<JsonPiece>): Generator<Row, undefined> {
-  for (const piece of pieces)
-    yield { line: piece.line, fields: flattened(fieldsOf(parsedPiece(file, piece, parseExactly))) };
+function* rowsOfPieces(file: string, pieces: Iterator<JsonPiece>): Generator<Row, undefined> {
+  const rowOf = (piece: JsonPiece): Row => ({
+    line: piece.line,
+    fields: fieldsOf(parsedPiece(file, piece, parseExactly)),
+  });
+  const first = pieces.next();
+  if (first.done) return;
+  const head = rowOf(first.value);
+  function* all(): Generator<Row> {
+    yield head;
+    for (let next = pieces.next(); !next.done; next = pieces.next()) yield rowOf(next.value);
+  }
+  for (const { line, fields } of isPorcupineCall(head.fields) ? porcupineOperations(file, all()) : all())
+    yield { line, fields: flattened(fields) };
 }
 
 /** What stands in the objects of a stream. */
@@ -82,9 +109,9 @@ export function rowsOfJson(file: string, source: ByteSource): Iterable<Row> {
 }
 
 /** Whether an event has the fields of history.jsonl, and a numeric process. */
-function hasOwnNames({ process: client, type, f }: JsonObject): boolean {
+function hasOwnNames({ process: client, type, f, value = null }: JsonObject): boolean {
   const isNumber = typeof client === 'number' || client === 'nemesis' || client === undefined;
-  return isNumber && typeOf(type) !== undefined && f !== undefined;
+  return isNumber && typeOf(type) !== undefined && (f !== undefined || isTransaction(value));
 }
 
 /** Whether an object needs a mapping: it is a whole operation, or an invocation with other field names. */
@@ -98,7 +125,8 @@ function isTableRow(fields: JsonObject): boolean {
 function startsWithTableRow(head: string): boolean {
   const [line = ''] = head.trimStart().split('\n');
   try {
-    return isTableRow(fieldsOf(JSON.parse(line) as Json));
+    const fields = fieldsOf(JSON.parse(line) as Json);
+    return isPorcupineCall(fields) || isTableRow(fields);
   } catch {
     return false;
   }

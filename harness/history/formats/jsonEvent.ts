@@ -9,7 +9,7 @@ import { keyText } from '../../specs/describe.ts';
 import { UnfitValue } from '../columns/canonical.ts';
 import type { HistoryBuilder } from '../columns/history.ts';
 import { namesOf, rolesIn, type Role } from '../tables/roles.ts';
-import { typeOf } from '../tables/statuses.ts';
+import { flagIn, typeOf } from '../tables/statuses.ts';
 import { isObserver } from '../tables/cells.ts';
 import { isTransaction, transactionF } from './transactions.ts';
 import { wholeValue } from '../parts.ts';
@@ -59,15 +59,18 @@ export function usualForm(found: unknown, place: number): unknown {
     return (name === undefined ? undefined : found[name]) ?? null;
   };
   const { key = called('key'), value = called('value', 'output') } = found;
+  const isOk = typeOf(type) === 'ok';
+  const isUnknown = isOk && flagIn(called('unknown')) === true;
+  const swapped = isOk && f === 'cas' ? flagIn(called('swapped')) : undefined;
   return {
     ...(found['value'] === undefined || found['key'] === undefined ? misspelt(found) : {}),
     index: index ?? place,
     timeNs: timeNs ?? (typeof time === 'number' && time >= 0 ? time : place),
     ...(process === undefined ? {} : { process }),
-    ...(type === undefined ? {} : { type: typeOf(type) ?? type }),
+    ...(type === undefined ? {} : { type: isUnknown ? 'info' : (typeOf(type) ?? type) }),
     ...(f === undefined ? (isTransaction(value) ? { f: transactionF } : {}) : { f }),
     ...(key === null ? {} : { key: keyText(key) }),
-    value: typeof f === 'string' ? wholeValue(f, value, found) : value,
+    value: swapped ?? (typeof f === 'string' ? wholeValue(f, value, found) : value),
     ...(error === undefined || error === null ? {} : { error: textOf(error) }),
     ...(node === undefined || node === null ? {} : { node: textOf(node) }),
   };

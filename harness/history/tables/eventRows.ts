@@ -54,6 +54,8 @@ export function readEventRows({ table, mapping }: MappedTable): HistoryRead {
       value: wholeValue(f, status === 'absent' ? null : value, fields),
       node: cell('node'),
       error: cell('error'),
+      unknown: cell('unknown'),
+      swapped: cell('swapped'),
     };
     appendEvent(builder, event, reject, JSON.stringify(fields));
     const time = times.read(cell('time'), unit);

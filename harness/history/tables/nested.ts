@@ -6,7 +6,9 @@
  *     {"session":1,"ops":[{"op":"write","key":"x","value":1},{"op":"read","key":"y","value":null}]}
  */
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { keyText } from '../../specs/describe.ts';
 import { isTransaction, transactionF, withMicros } from '../formats/transactions.ts';
+import { wholeValue } from '../parts.ts';
 import { rolesIn } from './roles.ts';
 
 const requestNames = ['request', 'op', 'operation'];
@@ -32,18 +34,25 @@ export function flattened(row: JsonObject): JsonObject {
   const call = {
     operation: field(input, inner.f),
     key: field(input, inner.key),
-    input: field(input, inner.value),
+    input: wholeValue(keyText(field(input, inner.f)), field(input, inner.value), input),
   };
   if (!isObject(response)) return { ...others, ...call, output: response };
   const outer = rolesIn(response);
+  // In Porcupine's etcd model, `unknown` is the status and `ok` only the result of a cas.
+  const hasStatus = outer.unknown === undefined || outer.status?.toLowerCase() !== 'ok';
   const ending = Object.entries({
-    status: field(response, outer.status),
+    status: hasStatus ? field(response, outer.status) : null,
     error: field(response, outer.error),
+    unknown: field(response, outer.unknown),
+    swapped: field(response, outer.swapped ?? (hasStatus ? undefined : outer.status)),
   });
+  const isAbsent = Object.entries(response).some(
+    ([name, cell]) => cell === false && /^(?:exists|found)$/i.test(name),
+  );
   return {
     ...Object.fromEntries(ending.filter(([, cell]) => cell !== null)),
     ...others,
     ...call,
-    output: field(response, outer.value ?? outer.output),
+    output: isAbsent ? null : field(response, outer.value ?? outer.output),
   };
 }

@@ -14,7 +14,7 @@ import { holdsResponses } from './infer.ts';
 import type { MappedTable } from './mapping.ts';
 import { ProcessNames } from './processNames.ts';
 import { unitOfColumn, type Columns, type Role } from './roles.ts';
-import { isOutcome, statusOf, unknownStatus, type Outcome } from './statuses.ts';
+import { flagIn, isOutcome, statusOf, unknownStatus, type Outcome } from './statuses.ts';
 import { nanosecondsIn, Times } from './times.ts';
 
 interface Call {
@@ -95,7 +95,7 @@ function callIn(mapped: MappedTable, row: number, columns: Columns): Call {
   const [name, value, response, status] = [cell('f'), cell('value'), cell('output'), cell('status')];
   // Two keys or clients must not become one either.
   for (const role of ['key', 'process'] as const) cell(role);
-  const f = typeof name === 'string' ? mapping.operations[name] : undefined;
+  const f = name === null ? undefined : mapping.operations[keyText(name)];
   if (!f)
     return table.reject(
       row,
@@ -105,7 +105,8 @@ function callIn(mapped: MappedTable, row: number, columns: Columns): Call {
   const input = isObserver(f) ? null : ((f === 'cas' ? pairIn(value) : undefined) ?? whole(value));
   const result = columns.output === undefined ? value : response;
   const isEcho = response === null || f === 'write' || f === 'put' || f === 'set';
-  const output = isObserver(f) ? whole(result) : isEcho ? input : response;
+  const swapped = f === 'cas' ? flagIn(cell('swapped')) : undefined;
+  const output = swapped ?? (isObserver(f) ? whole(result) : isEcho ? input : response);
   const ending = {
     status,
     error: cell('error'),
@@ -115,6 +116,7 @@ function callIn(mapped: MappedTable, row: number, columns: Columns): Call {
     statusOf(f, ending, mapping.statuses) ?? table.reject(row, unknownStatus(status, columns.status));
   const isTimed = (columns.start ?? columns.end) !== undefined;
   const isPending = isTimed && !hasEnded(table.cell(columns.end ?? columns.duration, row));
+  if (flagIn(cell('unknown'))) return { f, input, output: input, outcome: 'info' };
   const call: Call =
     ended === 'absent'
       ? { f, input, output: null, outcome: 'ok' }

@@ -26,6 +26,8 @@ const names = {
   node: 'node server host replica nodeid serverid',
   error:
     'error err errormessage errorcode errno exitcode exitstatus returncode rc exception failed failure aborted timedout cancelled',
+  unknown: 'unknown indeterminate',
+  swapped: 'swapped exchanged casresult cassucceeded',
   txn: 'txn txnid tx txid transaction transactionid transactionnumber trx trxid xid',
   // These two depend on the layout of the table (infer.ts).
   event: '',

@@ -31,6 +31,10 @@ export const isOutcome = (response: Json): boolean =>
 export const isNoError = (error: Json): boolean =>
   error === null || /^(?:|[-–—]+|0|2\d\d|false|no|ok|success|no[ _]?error)$/i.test(keyText(error));
 
+/** The boolean in an `unknown` or `swapped` cell; undefined if it is empty. */
+export const flagIn = (cell: Json): boolean | undefined =>
+  cell === null || cell === '' ? undefined : statusNamed(cell) === 'ok';
+
 /** Typical error messages. */
 export const failureWords =
   /^(?:false|err\b|[345]\d\d$)|fail|error|exception|refused|reset|time(?:d ?)?out|deadline|unavailable|reject|denied|abort|cancel|conflict|redirect|duplicate|exists|violat|invalid|mismatch|exceeded|busy|overload|no (?:leader|quorum|response)|\bnot[ _-]/i;

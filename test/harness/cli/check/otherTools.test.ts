@@ -1,4 +1,4 @@
-/** `check` on the files of DBCop and of etcd's robustness tests. */
+/** `check` on the files of DBCop, elle-cli, Porcupine and etcd's robustness tests. */
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -55,6 +55,88 @@ describe('check on the files of other tools', () => {
     it('rejects malformed text with its line', () => {
       assert.throws(() => verdict('[x:=1]\n[x=2]'), /:2: expected transactions like/);
     });
+  });
+
+  it("reads elle-cli's JSON, which needs no f and may number events from anywhere", () => {
+    const history = (seen: number[], indices = [1, 2, 5, 6]): string =>
+      JSON.stringify(
+        [
+          ['append', 1, 5],
+          ['append', 1, 5],
+          ['r', 1, null],
+          ['r', 1, seen],
+        ].map((micro, at) => ({
+          index: indices[at],
+          process: 0,
+          type: at % 2 === 0 ? 'invoke' : 'ok',
+          value: [micro],
+        })),
+      );
+    assert.equal(verdict(history([5])), true);
+    assert.equal(verdict(history([])), false);
+    assert.throws(() => verdict(history([5], [1, 2, 1, 6])), /out of order/);
+  });
+
+  describe('Porcupine', () => {
+    type Call = readonly [input: object, output?: object];
+    const layouts: Readonly<Record<string, (...calls: Call[]) => string>> = {
+      operations: (...calls) =>
+        JSON.stringify(
+          calls.map(([Input, Output], at) => ({
+            ClientId: at,
+            Input,
+            Call: 10 * at,
+            Output,
+            Return: Output ? 10 * at + 5 : 'never',
+          })),
+        ).replaceAll('"never"', '9223372036854775807'),
+      events: (...calls) =>
+        JSON.stringify(
+          calls.flatMap((values, Id) =>
+            values.map((Value, at) => ({ ClientId: Id, Kind: at === 1, Value, Id })),
+          ),
+        ),
+    };
+    const put = (Value: number): object => ({ Op: 'put', Key: 'x', Value });
+    const get = (Value: number): Call => [
+      { Op: 'get', Key: 'x' },
+      { Value, Exists: Value !== 0, Ok: false, Unknown: false },
+    ];
+    const cas = { Op: 'cas', Key: 'x', From: 1, To: 2 };
+    for (const [name, history] of Object.entries(layouts))
+      it(`takes outcomes from the fields of ${name}`, () => {
+        const first: Call = [put(1), {}];
+        assert.equal(verdict(history(get(0), first, [put(2), {}], get(2))), true);
+        assert.equal(verdict(history(first, [put(2), { Unknown: false }], get(1))), false);
+        assert.equal(verdict(history(first, [put(2), { Unknown: true }], get(1))), true);
+        assert.equal(verdict(history(first, [put(2)], get(1), get(2))), true);
+        assert.equal(verdict(history(first, [cas, { Ok: true, Unknown: false }], get(2))), true);
+        assert.equal(verdict(history(first, [cas, { Ok: false, Unknown: false }], get(2))), false);
+        assert.equal(verdict(history(first, [cas, { Swapped: false }], get(2))), false);
+      });
+
+    it('rejects a return without a call', () => {
+      const events = [
+        { Kind: false, Value: put(1), Id: 0 },
+        { Kind: true, Value: {}, Id: 1 },
+      ];
+      assert.throws(() => verdict(JSON.stringify(events)), /no call in flight has the id 1/);
+    });
+  });
+
+  it('takes the result of a cas from a swapped column or field', () => {
+    const table = (swapped: boolean): string =>
+      `client,op,expected,value,swapped,start,end\n0,write,,1,,1,2\n0,cas,1,2,${swapped},3,4\n0,read,,2,,5,6\n`;
+    const events = (swapped: boolean): string =>
+      [
+        { f: 'write', value: 1 },
+        { f: 'cas', value: [1, 2], swapped },
+        { f: 'read', value: 2 },
+      ]
+        .flatMap((op) => ['invoke', 'ok'].map((type) => `${JSON.stringify({ process: 0, type, ...op })}\n`))
+        .join('');
+    for (const history of [table, events])
+      for (const swapped of [true, false]) assert.equal(verdict(history(swapped)), swapped);
   });
 
   describe('etcd', () => {
