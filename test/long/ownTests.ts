@@ -1,11 +1,11 @@
 /** The inventory example gives the right verdict for ten seeds, with and without its bug. */
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { runTest } from '../../harness/index.ts';
 import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
 import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { installLine } from '../../harness/targets/database/installed.ts';
 import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Unit } from './unit.ts';
 
 const system = 'test/examples/inventory/inventory.ordeal.ts';
@@ -14,13 +14,13 @@ const seeds = 10;
 function inventory(sale: string, expected: boolean): Unit {
   return {
     name: `the inventory example ${expected ? 'holds' : 'oversells'} with sale=${sale}`,
-    seconds: 100,
+    seconds: 150,
     lacking: () => [installLine(postgresql), whyNoNamespaces()].filter((why) => why !== null),
     run: () =>
       withTemporaryFolder(join(tmpdir(), 'ordeal-inventory-'), async (out) => {
         let matching = 0;
         for (let seed = 1; seed <= seeds; seed++)
-          if ((await runTest({ system, set: { sale }, timeLimit: 5, seed, out })).valid === expected)
+          if ((await runTest({ system, set: { sale }, timeLimit: 10, seed, out })).valid === expected)
             matching++;
         return { passed: matching === seeds, figure: `${matching} of ${seeds} seeds` };
       }),

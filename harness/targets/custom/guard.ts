@@ -1,4 +1,6 @@
 /** Wraps the functions of a user's definition, so that their errors are reported as the user's, with the node and the line. */
+import { resultOfOperation } from '../../client/userResults.ts';
+import type { ActionKind } from '../../contract/action.ts';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import { describeUserError, noteUserError, runAsUser } from '../../runtime/userCode.ts';
@@ -28,22 +30,26 @@ export function guarded<T extends object, Name extends keyof T & string>(
   owner: T,
   names: readonly Name[],
   onError: OnError,
-  prefix = '',
 ): Pick<T, Name> {
   const present = names.filter((name) => typeof owner[name] === 'function');
   const entries = present.map((name) => [
     name,
-    guard(prefix + name, (owner[name] as AnyFunction).bind(owner), onError),
+    guard(name, (owner[name] as AnyFunction).bind(owner), onError),
   ]);
   return Object.fromEntries(entries) as Pick<T, Name>;
 }
 
-/** Guarded copies of the functions of a client. */
-export function guardedClient<T extends { readonly operations: object }>(client: T): T {
+/** Guarded copies of the functions of a client. A result that is not JSON counts as a bug in its operation. */
+export function guardedClient<T extends { readonly operations: object }>(client: T, isCustom = false): T {
   const hooks = ['connect', 'close', 'isOpen', 'setup', 'status'] as (keyof T & string)[];
-  const names = Object.keys(client.operations) as never[];
-  const operations = guarded(client.operations, names, asOutcome, 'operation ');
-  return { ...client, ...guarded(client, hooks, asOutcome), operations };
+  const operations = Object.entries(client.operations as Record<string, AnyFunction>).map(
+    ([name, operation]) => {
+      const kind = isCustom ? 'call' : (name as ActionKind);
+      const checked: AnyFunction = async (...args) => resultOfOperation(kind, await operation(...args));
+      return [name, guard(`operation ${name}`, checked, asOutcome)] as const;
+    },
+  );
+  return { ...client, ...guarded(client, hooks, asOutcome), operations: Object.fromEntries(operations) };
 }
 
 function guard(name: string, code: AnyFunction, onError: OnError): AnyFunction {

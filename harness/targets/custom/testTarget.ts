@@ -102,7 +102,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
 
 /** A test's own operations travel as the one action `call`. */
 function clientOf({ test, name }: LoadedTest): RoleClient {
-  const client = guardedClient(test);
+  const client = guardedClient(test, test.workload === undefined);
   const own = client.operations as CustomOperations<unknown>;
   const call = (
     connection: unknown,

@@ -117,6 +117,19 @@ describe('a user’s test', () => {
     assert.match(warnings.join(), /your operation take on n\d threw: x is not defined/);
   });
 
+  it('warns of a result that is not JSON, instead of checking what JSON would make of it', async () => {
+    const { valid, warnings } = await run({
+      ...tickets(),
+      operations: { take: () => new Set([1]) },
+      final: undefined,
+    });
+    assert.equal(valid, 'unknown');
+    assert.match(
+      warnings.join(),
+      /your operation take on n\d threw: the result must be JSON, but contains a Set/,
+    );
+  });
+
   it('is decided by its checkers, with or without a spec', async () => {
     const atMostTwo: HistoryCheck = (history) =>
       history.flatMap((op) =>
