@@ -35,9 +35,18 @@ function Reasons({ omitted, words, language }: Props): JSX.Element {
         <li key={id}>
           {visible(textIn(title, language))} {points !== undefined && <small>{words.leftOut(points)}</small>}
           <ul class="note">
-            {tests.map(({ name, why }) => (
-              <li key={name}>
-                <code>{visible(name)}</code> {visible(textIn(why, language), 300)}
+            {[...new Set(tests.map(({ why }) => textIn(why, language)))].map((reason) => (
+              <li key={reason}>
+                <code>
+                  {visible(
+                    tests
+                      .filter(({ why }) => textIn(why, language) === reason)
+                      .map(({ name }) => name)
+                      .join(', '),
+                    300,
+                  )}
+                </code>
+                : {visible(reason, 300)}
               </li>
             ))}
           </ul>

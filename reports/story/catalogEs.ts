@@ -91,6 +91,14 @@ const verdicts: Catalog = [
 const grading: Catalog = [
   ['the run timed out', 'la prueba superó el tiempo límite'],
   ['no operation succeeded', 'ninguna operación tuvo éxito'],
+  [
+    'grading does not load an adapter that a submission names ({a}), because it would run inside the grader. Only the rubric can supply "client"',
+    'la evaluación no carga un adaptador indicado por la entrega ({a}), porque se ejecutaría dentro del evaluador. Solo la rúbrica puede definir "client"',
+  ],
+  [
+    'only the rubric can set "sharedFolder", because nodes that share their files cannot be partitioned',
+    'solo la rúbrica puede definir "sharedFolder", porque los nodos que comparten archivos no se pueden particionar',
+  ],
   ['cannot unpack the archive: {a}', 'no se puede descomprimir el archivo: {a}'],
   [
     'unsupported archive format. Submit a .zip, .tar or .tar.gz file',

@@ -50,6 +50,25 @@ describe('the page of a submission', () => {
       assert(es.includes(text), text);
   });
 
+  it('names the student, lists what was left out, and keeps withheld points apart from lost ones', () => {
+    const tests = ['one', 'two'].map((name) => ({ name, why: 'needs 5 nodes' }));
+    const own = {
+      ...submissionGrade('garcia_501', [
+        itemGrade('clocks', 0, { status: 'withheld' }),
+        itemGrade('secret', 10, { visibility: 'hidden' }),
+      ]),
+      student: 'Ana García',
+      omitted: [
+        { id: 'durable', title: 'Durability', points: 5, tests },
+        { id: 'secret', title: 'A secret', tests },
+      ],
+    };
+    const html = renderSubmission({ grade: own, book, language: 'en', evidence: new Map() });
+    for (const text of ['Ana García', '? of 10', 'with its 5 points', '<code>one, two</code>: needs 5 nodes'])
+      assert(html.includes(text), text);
+    assert.doesNotMatch(html, /What to fix|A secret/);
+  });
+
   it('shows the proof and the advice of the trial that it tells of', () => {
     const others = [
       { ...trial, outcome: 'held' as const, repeat: 'the first' },

@@ -42,8 +42,8 @@ function explain(mismatch: Mismatch): Text {
       };
     case 'guarantee':
       return {
-        en: `checks ${mismatch.name}, which the program does not claim`,
-        es: `comprueba ${mismatch.name}, que el programa no garantiza`,
+        en: `checks the ${mismatch.name} guarantee, which the program does not claim`,
+        es: `comprueba la garantía ${mismatch.name}, que el programa no declara`,
       };
     case 'fault':
       return mismatch.name === 'kill'

@@ -28,19 +28,25 @@ export function requiredFields(declared: Manifest, rules: ProgramRules, item: Ru
     ...stated,
   };
   const manifest = { ...declared, ...fields, ...(nodes !== undefined && { nodes }) };
-  return { ...fields, ...(declared.options && { options: allowedOptions(manifest, options) }) };
+  return { ...fields, ...(declared.options && { options: allowedOptions(manifest, options, item) }) };
 }
 
-/** The manifest's options, without those that weaken the claim. */
-function allowedOptions(manifest: Manifest, fixed: OptionValues): OptionValues {
+/** The manifest's options, without those that make the item easier. Directed tests have their own guarantee and faults. */
+function allowedOptions(
+  manifest: Manifest,
+  fixed: OptionValues,
+  { random, guarantee }: RubricItem,
+): OptionValues {
   const { options: declared = {} } = manifest;
+  if (random === undefined) return declared;
   // Undefined for options that contradict each other.
   const claimWith = (options: OptionValues): Promised | undefined =>
     orElse(
       () => promisedBy(declaredProgram({ ...manifest, options: { ...options, ...fixed } }, 'netns')),
       undefined,
     );
-  const required = claimWith({});
+  const standard = claimWith({});
+  const required = standard && { ...standard, ...(guarantee !== undefined && { guarantees: [] }) };
   const isEnough = (options: OptionValues): boolean => covers(claimWith(options), required);
   if (required === undefined || isEnough(declared)) return declared;
   let allowed: OptionValues = {};

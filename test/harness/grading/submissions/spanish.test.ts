@@ -13,13 +13,17 @@ describe('Spanish feedback', () => {
     for (const file of ['a.rar', 'b.zip', 'roster.csv']) writeFileSync(at(file), 'text');
     for (const name of ['c', 'd']) mkdirSync(at(name));
     symlinkSync('../roster.csv', at('c', 'link'));
-    const submissions = ['a.rar', 'b.zip', 'c', 'd'].map((name) => at(name));
+    mkdirSync(at('e'));
+    const manifest = { name: 'e', model: 'quorum', run: ['node'], client: 'own.mjs' };
+    writeFileSync(at('e', 'submission.json'), JSON.stringify(manifest));
+    const submissions = ['a.rar', 'b.zip', 'c', 'd', 'e'].map((name) => at(name));
     const book = await grade({ submissions, rubric: 'course', unsafeNoSandbox: true, out: at('out') });
     const expected = [
       /^formato no admitido/,
       /^no se puede descomprimir/,
       /^link es un enlace a /,
       /falta el programa quorum/,
+      /no carga un adaptador indicado por la entrega \(own\.mjs\)/,
     ];
     assert.equal(book.submissions.length, expected.length);
     for (const [index, pattern] of expected.entries()) {

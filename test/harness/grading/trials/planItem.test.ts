@@ -84,6 +84,19 @@ describe('the plan of an item', () => {
       assert(!lenient.faults.includes('kill') && !lenient.claim.includes('linearizable'));
     });
 
+    it('keeps a weaker claim where the item names its own guarantee, or has only directed tests', async () => {
+      submit({ model: 'leader-follower', options: { reads: 'any' } });
+      const item = { id: 'a', title: 'A', points: 1 };
+      for (const trials of [
+        { tests: ['forgets-after-kill'] },
+        { random: {}, guarantee: 'convergence' } as const,
+      ])
+        assert.equal(
+          (await planOf({ title: 'R', items: [{ ...item, ...trials }] }, 'a')).program.rules,
+          undefined,
+        );
+    });
+
     it('does not spare a program partitions because it names no peers', async () => {
       submit({ model: 'quorum', run: ['node', 'node.mjs'] });
       await assert.rejects(randomRunOf(loadRubric('quorum')), /partition cannot be injected/);
