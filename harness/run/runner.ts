@@ -9,14 +9,14 @@
  * reports give the same commands.
  */
 import type { Settling } from '../../nodes/kernel/model.ts';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
 import { createPrng } from '../../nodes/kernel/prng.ts';
 import { rosterOf } from '../../nodes/kernel/roster.ts';
-import { proxyEvent } from '../checkers/objects/behindProxy.ts';
+import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
 import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
 import type { RunConfig } from '../contract/config.ts';
+import type { NemesisEvent } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, Report, Run } from '../contract/world.ts';
 import { faultyPhase } from '../faults/schedule.ts';
@@ -33,8 +33,8 @@ export class Runner implements Run {
   private readonly timings: RunTimings;
   /** How long replicas are given to agree, if that is judged. */
   private readonly settling: Settling | undefined;
-  /** The proxy, if clients have only one. */
-  private readonly onlyProxy: NodeId | undefined;
+  /** Recorded only where the checkers depend on it. */
+  private readonly proxies: NemesisEvent | undefined;
   private readonly port = new WorldPort();
   private readonly clients: ClientPool;
   private readonly faults: FaultInjection;
@@ -61,7 +61,10 @@ export class Runner implements Run {
     this.config = config;
     this.timings = { ...timingsDefault, ...options.timings };
     this.settling = settlingFor(claim, config.guarantee);
-    this.onlyProxy = fronts.length === 1 ? fronts[0] : undefined;
+    const leaderless = model.leaderless === true;
+    const hidesReplicas = fronts.length === 1 || (fronts.length > 1 && leaderless);
+    this.proxies =
+      hidesReplicas && this.settling !== undefined ? proxiesEvent(fronts, leaderless) : undefined;
     this.requests = requests;
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
     this.clients = new ClientPool({
@@ -253,8 +256,7 @@ export class Runner implements Run {
     for (const event of this.recovery.events) clients.recordNemesis(event, port.nowNs);
     if (this.recoveryOverdue && clients.succeeded === 0) return this.finish();
     if (this.lead?.readsAll === true && this.settling === undefined) return this.finish();
-    if (this.onlyProxy !== undefined && this.settling !== undefined)
-      clients.recordNemesis(proxyEvent(this.onlyProxy), port.nowNs);
+    if (this.proxies !== undefined) clients.recordNemesis(this.proxies, port.nowNs);
     this.phase = 'final-reads';
     const answerMs = this.timings.finalReadsTimeoutMs;
     const endNs = port.inMs(answerMs + (this.settling?.deadlineMs ?? 0));

@@ -11,6 +11,7 @@ export interface RunnerOptions {
   readonly workload: Workload;
   /** What the harness must know of the model. */
   readonly model: {
+    readonly leaderless?: boolean;
     /** Whether a write may be sent again under its Request-Id. */
     readonly deduplicates: System['deduplicates'];
     /** Clients are such as the claim is made for; without one they roam. */

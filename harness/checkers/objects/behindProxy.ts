@@ -1,12 +1,14 @@
 /**
- * Convergence as clients see it through a single proxy, which may send each read to another replica: the responses must stop
- * changing. The history says that its only node is a proxy, in an event before the final reads:
+ * Histories in which clients talk to proxies, so that the node of an operation is not the replica that served it. An event
+ * before the final reads says so:
  *
- *   {"process": "nemesis", "f": "proxy", "value": {"node": "n4"}}
+ *   {"process": "nemesis", "f": "proxies", "value": {"nodes": ["n4"], "leaderless": true}}
  *
- * A replica that the proxy never reads from is invisible, to this check as to any client.
+ * Through a single proxy, convergence means that the responses stop changing. A replica that the proxy never reads from is
+ * invisible, to this check as to any client.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import { fieldsOf, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import type { NemesisEvent } from '../../contract/event.ts';
 import { nemesisProcess } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -24,24 +26,35 @@ type Outcome =
   | { readonly kind: 'undecided'; readonly reason: string }
   | Alternating;
 
-const eventName = 'proxy';
+const eventName = 'proxies';
 /** Final reads are at most one sync interval apart, and replicas get five intervals to agree (workloads/settlingReads.ts). */
 const graceReads = 5;
 /** One change may be the last replica catching up. */
 const changesMin = 2;
 
-export function proxyEvent(node: NodeId): NemesisEvent {
-  return { f: eventName, value: { node } };
+export function proxiesEvent(nodes: readonly NodeId[], leaderless: boolean): NemesisEvent {
+  return { f: eventName, value: { nodes, leaderless } };
 }
 
-/** O(events since the last heal). */
-export function isBehindProxy(history: History): boolean {
+export function hasSingleProxy(history: History): boolean {
+  const { nodes } = proxiesIn(history);
+  return Array.isArray(nodes) && nodes.length === 1;
+}
+
+/** Whether a client's successive writes may reach different replicas, which then take them for concurrent. */
+export function mayScatterWrites(history: History): boolean {
+  return proxiesIn(history)['leaderless'] === true;
+}
+
+/** Empty if there are none. O(events) if nothing was healed, or else O(events since then). */
+function proxiesIn(history: History): JsonObject {
   for (let index = history.lastNemesisEvent; index >= 0; index--) {
     if (history.events.process[index] !== nemesisProcess) continue;
-    const { f } = history.op(index);
-    if (f === eventName || f === 'heal') return f === eventName;
+    const { f, value } = history.op(index);
+    if (f === eventName) return fieldsOf(value);
+    if (f === 'heal') break;
   }
-  return false;
+  return {};
 }
 
 /** `reads` are the final reads of one key, in invocation order. Each update with an unknown outcome may explain one change. */

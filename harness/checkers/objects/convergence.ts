@@ -19,7 +19,7 @@ import { appendTo } from '../graph/groups.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { AnswerNames } from './answerNames.ts';
 import { described } from './answers.ts';
-import { compareBehindProxy, isBehindProxy, type Alternating } from './behindProxy.ts';
+import { compareBehindProxy, hasSingleProxy, type Alternating } from './behindProxy.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { markedFinal, quiescenceOf } from './quiescence.ts';
@@ -52,7 +52,7 @@ function check(
   const gone = goneNodes(history);
   if (gone.length > 0) findings.leaveOpen(silenceReason(gone));
   const names = new AnswerNames(history, spec);
-  const isProxied = isBehindProxy(history);
+  const isProxied = hasSingleProxy(history);
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
     const { finalReads, openUpdates } = quiescenceOf(history, rows, spec);

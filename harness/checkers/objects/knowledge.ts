@@ -13,6 +13,7 @@ import { mismatchAccess, noValue, type Accesses } from '../accesses.ts';
 import type { Budget } from '../checker.ts';
 import { Writers } from '../writers.ts';
 import { siblingsIn } from './answerNames.ts';
+import { mayScatterWrites } from './behindProxy.ts';
 import { nodeOf } from './rows.ts';
 
 const none = -1;
@@ -39,9 +40,11 @@ export class Knowledge {
     this.firstReader = new Int32Array(length).fill(none);
     this.nextReader = new Int32Array(length).fill(none);
     this.reachedIn = new Int32Array(length);
+    this.linkReaders(initial);
+    // Behind a proxy, the same node is not the same replica.
+    if (mayScatterWrites(history)) return;
     if (showsSiblings(history, accesses)) this.linkAnswers(history);
     else this.linkProcesses(history);
-    this.linkReaders(initial);
   }
 
   /**
