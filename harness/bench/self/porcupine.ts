@@ -68,7 +68,7 @@ export async function benchPorcupine(settings: PorcupineSettings): Promise<Porcu
   };
   const rounds: PorcupineRound[] = [];
   while (rounds.length < settings.rounds) {
-    const ordeal = await run('check', [...check, '--json', '--brief', '--spec', 'cas-register'], parseCheck);
+    const ordeal = await run('check', [...check, '--brief', '--spec', 'cas-register'], parseCheck);
     const round = { ordeal, porcupine: await run('the peer', [peer], parsePeer) };
     onRound(round);
     rounds.push(round);
@@ -109,7 +109,10 @@ function logFiles(paths: readonly string[]): readonly string[] {
 type Parser = (stdout: string) => readonly string[];
 
 function parseCheck(stdout: string): readonly string[] {
-  return (JSON.parse(stdout) as readonly { readonly valid: unknown }[]).map(({ valid }) => String(valid));
+  const lines = stdout.trim().split('\n');
+  return lines.map((line) =>
+    line.endsWith(': valid') ? 'true' : line.endsWith(': violated') ? 'false' : 'unknown',
+  );
 }
 
 function parsePeer(stdout: string): readonly string[] {

@@ -124,7 +124,7 @@ function fromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
   const fromZero = judgeHistory(history, plan, { ...effort, budget });
   const [violated, anomalies] = [
     fromZero.levels.violated.length - judgement.levels.violated.length,
-    anomaliesOf(fromZero).length - anomaliesOf(judgement).length,
+    anomalyCount(fromZero) - anomalyCount(judgement),
   ];
   if (fromZero.valid === false && (violated || anomalies) >= 0) return { input, judgement };
   const warning = `${path}: ${startAtZero.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to choose`;
@@ -157,6 +157,9 @@ function hintsOn(input: CheckInput, valid: Validity, { startBudget }: Effort): s
   ];
 }
 
+const anomalyCount = ({ checkers, deciding }: Judgement): number =>
+  deciding.reduce((sum, name) => sum + (checkers.get(name)?.anomalies.length ?? 0), 0);
+
 function anomaliesOf({ checkers, deciding }: Judgement): CheckRow['anomalies'] {
   return deciding.flatMap((checker) =>
     (checkers.get(checker)?.anomalies ?? []).map((anomaly) => ({ checker, ...anomaly })),
@@ -179,7 +182,10 @@ export function checked(input: CheckInput, judgement: Judgement, milliseconds: n
     valid,
     operations: history.operations.length,
     milliseconds,
-    anomalies: anomaliesOf(judgement),
+    // Checkers explain an anomaly when it is first read, which can take longer than finding it.
+    get anomalies() {
+      return anomaliesOf(judgement);
+    },
     reasons: plan.nothing === undefined ? reasons : [plan.nothing, ...reasons],
     format: recording.source.format.name,
     spec: spec.name,

@@ -29,20 +29,19 @@ export function* linesOf(
 ): Generator<Line> {
   const window = new ByteWindow(source);
   let filled = window.bytes.subarray(0, 0);
-  let from = 0;
   let number = 1;
   for (;;) {
-    const to = filled.indexOf(lineFeed, from);
-    if (to !== -1) {
-      yield lineIn(filled.subarray(from, to), number++);
-      from = to + 1;
-      continue;
-    }
+    const whole = filled.subarray(0, filled.lastIndexOf(lineFeed) + 1);
+    // Decoding many lines at once is several times faster.
+    const texts = isUtf8(whole) ? whole.toString().split('\n') : undefined;
+    let from = texts ? whole.length : 0;
+    for (const text of texts?.slice(0, -1) ?? []) yield { number: number++, text };
+    for (let to = 0; from < whole.length; from = to + 1)
+      yield lineIn(whole.subarray(from, (to = whole.indexOf(lineFeed, from))), number++);
     if (window.end - from > bytesMax)
       refuse(number, `expected lines of at most ${bytesMax / 1024 / 1024} MB`);
     if (!window.advance(from)) return;
     filled = window.bytes.subarray(0, window.end);
-    from = 0;
   }
 }
 

@@ -10,7 +10,7 @@ const carriageReturn = 0x0d;
 
 /** The first bytes of a stream, as many as there are up to `count`, and the stream from its beginning. */
 export function peeked(source: ByteSource, count: number): { head: Buffer; source: ByteSource } {
-  const head = Buffer.alloc(count);
+  const head = Buffer.allocUnsafe(count);
   let filled = 0;
   for (let more = -1; more !== 0 && filled < count; filled += more) more = source(head.subarray(filled));
   return { head: head.subarray(0, filled), source: following(head.subarray(0, filled), source) };
