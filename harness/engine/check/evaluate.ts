@@ -137,8 +137,9 @@ const hintNodesMax = 1_000_000;
 /** Flags that would change the verdict, but are too unlikely to withhold it. */
 function hintsOn(input: CheckInput, valid: Validity, { startBudget }: Effort): string[] {
   const { history, spec, options, recording } = input;
-  if (recording.source.run !== undefined || spec.accesses === undefined) return [];
-  if (valid === false && isStartOpen(input) && isKeyValue(history, spec)) {
+  if (recording.source.run !== undefined) return [];
+  const hasRegisters = isKeyValue(history, spec) || spec.name === 'rw-register';
+  if (valid === false && isStartOpen(input) && hasRegisters) {
     const [id] = [...valueFlow(history, spec).unwritten].find(([, isEarly]) => isEarly) ?? [];
     const value = id === undefined ? '' : JSON.stringify(history.events.values.get(id));
     if (value)
@@ -146,8 +147,8 @@ function hintsOn(input: CheckInput, valid: Validity, { startBudget }: Effort): s
         `a read returned ${value}, which was never written; if that is the initial value, pass --initial '${value}'`,
       ];
   }
-  if (valid !== true || options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown')
-    return [];
+  if (valid !== true || spec.accesses === undefined) return [];
+  if (options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown') return [];
   const strict = { ...input, history: history.readAs({ ...history.reading, nilRead: 'value' }) };
   if (verdictOn(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) }) !== false)
     return [];

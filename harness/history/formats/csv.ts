@@ -19,14 +19,14 @@ import { columnsOf } from '../tables/roles.ts';
 import { Table, type Row } from '../tables/table.ts';
 
 const delimiters = [',', ';', '\t', '|'];
-/** Titles and empty lines may stand above the names of the columns. */
+/** Titles and empty lines may precede the header. */
 const titlesMax = 20;
 const cellsMin = 3;
-/** Nothing, or a line that consoles and Markdown draw under the names. */
+/** An empty cell, or part of the rule that consoles and Markdown draw under the header. */
 const isRule = /^[\s:+-]*$/;
 /** A database console's row count, or the end of a Markdown code block. */
 const footer = /^(?:\(?\d+ rows?(?: in set\b.*)?\)?|```)\r?$/;
-/** A quote that nobody closed shall not swallow the file. */
+/** Stops an unclosed quote from swallowing the file. */
 const cellLinesMax = 100;
 
 interface CellRow {
@@ -40,19 +40,19 @@ export function readCsv(file: string, source: ByteSource, mapping?: Mapping): Hi
 }
 
 function* rowsOfTable(file: string, source: ByteSource): Generator<Row, undefined> {
-  const refuse = (line: number, problem: string): never => {
+  const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
-  const lines = linesOf(source, refuse);
+  const lines = linesOf(source, reject);
   const { names, delimiter, line } =
-    headerIn(lines) ?? refuse(1, `expected a table with a header row such as ${example}`);
+    headerIn(lines) ?? reject(1, `expected a table with a header row such as ${example}`);
   const twice = names.find((name, at) => name !== '' && names.indexOf(name) < at);
-  if (twice !== undefined) refuse(line, `duplicate column '${twice}'`);
-  for (const row of cellRows(lines, delimiter, refuse)) {
-    const isRemark = row.cells.length < names.length && row.cells[0]?.startsWith('#') === true;
-    if (isRemark || row.cells.every((cell) => isRule.test(cell))) continue;
+  if (twice !== undefined) reject(line, `duplicate column '${twice}'`);
+  for (const row of cellRows(lines, delimiter, reject)) {
+    const isComment = row.cells.length < names.length && row.cells[0]?.startsWith('#') === true;
+    if (isComment || row.cells.every((cell) => isRule.test(cell))) continue;
     if (row.cells.length > names.length && row.cells.slice(names.length).some((cell) => cell.trim() !== ''))
-      refuse(row.line, `expected ${names.length} cells as in line ${line}, found ${row.cells.length}`);
+      reject(row.line, `expected ${names.length} cells as in line ${line}, found ${row.cells.length}`);
     const fields = names.map((name, at) => [name, literalOf(row.cells[at]?.trim() ?? '')] as const);
     yield { line: row.line, fields: Object.fromEntries(fields) };
   }
@@ -91,22 +91,22 @@ function isHeader(names: readonly string[]): boolean {
   return f !== undefined && ((start !== undefined && end !== undefined) || process !== undefined);
 }
 
-/** Rows whose quoted cells may go over several lines. */
+/** Rows whose quoted cells may span several lines. */
 function* cellRows(
   lines: Iterator<Line>,
   delimiter: string,
-  refuse: (line: number, problem: string) => never,
+  reject: (line: number, problem: string) => never,
 ): Generator<CellRow> {
   for (let next = lines.next(); next.done !== true; next = lines.next()) {
     const { number, isBroken = false } = next.value;
-    if (isBroken) refuse(number, notUtf8);
+    if (isBroken) reject(number, notUtf8);
     let { text } = next.value;
     if (footer.test(text)) continue;
     let row = cellsOf(text, delimiter);
     while (row.isOpen) {
       const more = lines.next();
       if (more.done === true || more.value.number - number > cellLinesMax)
-        return refuse(number, 'a quoted cell has no closing quote');
+        return reject(number, 'a quoted cell has no closing quote');
       text += `\n${more.value.text}`;
       row = cellsOf(text, delimiter);
     }
@@ -114,7 +114,7 @@ function* cellRows(
   }
 }
 
-/** The cells of a line; a quote inside of quotes is doubled. */
+/** The cells of a line; a quote inside a quoted cell is doubled. */
 function cellsOf(text: string, delimiter: string): { cells: string[]; isOpen: boolean } {
   const cells: string[] = [];
   let at = 0;

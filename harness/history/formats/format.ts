@@ -1,4 +1,4 @@
-/** What a format of recorded histories is: a name, a way to tell its files, and a reader into columns. */
+/** A history format: its name, how its files are recognised, and a reader. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Reading } from '../columns/events.ts';
 import type { History } from '../columns/history.ts';
@@ -9,17 +9,17 @@ import type { Row } from '../tables/table.ts';
 
 export interface HistoryRead {
   readonly history: History;
-  /** What was tolerated, a sentence each. */
+  /** Irregularities that were tolerated, one sentence each. */
   readonly warnings: readonly string[];
-  /** Set where nobody knows when operations were invoked: then only the order inside each process means anything. */
+  /** Set if invocation times are missing, so that only the order within each process is known. */
   readonly isTimeless?: boolean;
-  /** Set where times count something that nobody names, and no nanoseconds. */
+  /** Set if times have an unknown unit instead of nanoseconds. */
   readonly hasOwnUnit?: boolean;
-  /** Set where each client looked at a clock, which may differ from those of others. */
+  /** Set if times come from wall clocks, which may differ between clients. */
   readonly hasClocks?: boolean;
-  /** Set where the times of events go back, though they are taken in the order of the file. */
+  /** Set if events are taken in file order although their times go backwards. */
   readonly isOutOfOrder?: boolean;
-  /** Set where times are too coarse to order all events: the same history with only what they prove. */
+  /** Set if times tie: the same history with only the order that they prove. */
   readonly looser?: () => History;
   /** What the tool that recorded the history checks, and why that is the default. */
   readonly claim?: { readonly levels: readonly Guarantee[]; readonly reason: string };
@@ -31,16 +31,16 @@ export interface HistoryRead {
   readonly rewinds?: ReadonlySet<number>;
   /** Set for a table: its cells, and how they were read. */
   readonly mapped?: MappedTable;
-  /** The line of an event, from 1; without it every event stands on a line of its own. */
+  /** The line of an event, from 1; by default, each event has its own line. */
   readonly lineOf?: (index: number) => number;
 }
 
 export interface HistoryFormat {
   readonly name: string;
   readonly meaning: string;
-  /** How the answers in such files are meant unless somebody says otherwise; the history that is read says so too. */
+  /** The default interpretation of responses, for `--list`. */
   readonly readings: readonly { readonly of: string; readonly reading: Reading }[];
-  /** Whether such files leave open what registers hold at first: nil, or 0. */
+  /** Whether registers in such files may start at either nil or 0. */
   readonly leavesStartOpen?: boolean;
   /** Whether a file looks like it: its name, and its first bytes as Latin-1 text. */
   recognises(file: string, head: string): boolean;

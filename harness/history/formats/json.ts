@@ -1,7 +1,4 @@
-/**
- * JSON as programs print it: a list of events, or of operations with a begin and an end, alone or inside an object; or
- * such operations one after the other.
- */
+/** Reads JSON events or operations: in an array, in an array inside an object, or one after another. */
 import { fieldsOf, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import { parseExactly } from '../../contract/exactJson.ts';
 import { messageOf } from '../../contract/exit.ts';
@@ -28,10 +25,10 @@ import { Table, type Row } from '../tables/table.ts';
 /** Reads the objects of a stream; `file` is for messages. O(bytes), and sorting for operations. */
 export function readJson(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
   const warnings: string[] = [];
-  const refuse = (line: number, problem: string): never => {
+  const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
-  const pieces = jsonObjects(source, refuse, (line) =>
+  const pieces = jsonObjects(source, reject, (line) =>
     warnings.push(`${file}:${line}: the file is truncated; its incomplete last entry was ignored`),
   );
   const first = pieces.next();
@@ -64,7 +61,7 @@ export function readJson(file: string, source: ByteSource, mapping?: Mapping): H
       event = { ...fieldsOf(event), index: builder.length };
     }
     const shown = piece.text.length > 120 ? `'${piece.text.slice(0, 120)}…'` : `'${piece.text}'`;
-    appendEvent(builder, event, (problem) => refuse(piece.line, problem), shown);
+    appendEvent(builder, event, (problem) => reject(piece.line, problem), shown);
     lines.push(piece.line);
   }
   if (isRenumbered)
@@ -99,12 +96,11 @@ function* rowsOfPieces(file: string, pieces: Iterator<JsonPiece>): Generator<Row
     yield { line, fields: flattened(fields) };
 }
 
-/** What stands in the objects of a stream. */
 export function rowsOfJson(file: string, source: ByteSource): Iterable<Row> {
-  const refuse = (line: number, problem: string): never => {
+  const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
-  const pieces = jsonObjects(source, refuse, () => undefined);
+  const pieces = jsonObjects(source, reject, () => undefined);
   return rowsOfPieces(file, pieces);
 }
 
