@@ -65,7 +65,7 @@ describe('bench:porcupine', () => {
   });
 
   /** Stands in for `check`, which the tests above cover. */
-  const check = ['sh', '-c', `echo '[{"valid":true},{"valid":false}]'`];
+  const check = ['sh', '-c', `echo 'a.log: valid'; echo 'b.log: violated'`];
   const run = (path: string, ...paths: readonly string[]): Promise<unknown> =>
     benchPorcupine({
       check,
