@@ -19,3 +19,12 @@ export async function resolve(specifier, context, nextResolve) {
   const isModule = isOwnTypeScript && !usesCommonJs.test(readFileSync(new URL(resolved.url), 'utf8'));
   return isModule ? { ...resolved, format: 'module' } : resolved;
 }
+
+/**
+ * Keeps tsx from rewriting the library, which is large and already compiled.
+ * @type {import('node:module').LoadHook}
+ */
+export function load(url, context, nextLoad) {
+  if (url !== library) return nextLoad(url, context);
+  return { format: 'module', source: readFileSync(new URL(url)), shortCircuit: true };
+}
