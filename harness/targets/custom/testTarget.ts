@@ -44,11 +44,6 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     customFaults,
     ...(declaredFaults && { faultsDefault: [...new Set(declaredFaults)] }),
   };
-  const membersOf = (role: string | undefined, nodes: number): readonly NodeId[] => {
-    const owners = sizedRoles(roles, nodes, {}).flatMap((one) => Array<string>(one.count).fill(one.name));
-    const all = Array.from({ length: nodes }, (_, at) => nodeId(at + 1));
-    return all.filter((_, at) => role === undefined || owners[at] === role);
-  };
   return {
     ...base,
     model,
@@ -68,14 +63,18 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     adaptSchedule: (schedule, nodes) =>
       (base.adaptSchedule?.(schedule, nodes) ?? schedule).map((entry) => {
         const fault = custom.find((one) => one.name === entry.fault);
-        return fault ? { ...entry, params: { ...entry.params, among: membersOf(fault.role, nodes) } } : entry;
+        return fault
+          ? { ...entry, params: { ...entry.params, among: membersOf(roles, fault.role, nodes) } }
+          : entry;
       }),
     describe: (options, workloadName, nodes) => {
       const { system } = base.describe(options, workloadName, nodes);
       const hasOwnChecks = workload !== undefined || checkers.length > 0;
       // The version would be that of a program that the test merely uses.
       const version = roles.length === 1 ? (system?.version ?? null) : null;
-      const members = Object.fromEntries(roles.map((role) => [role.name, membersOf(role.name, nodes)]));
+      const members = Object.fromEntries(
+        roles.map((role) => [role.name, membersOf(roles, role.name, nodes)]),
+      );
       const own = {
         version,
         ...(hasOwnChecks && { hasOwnChecks }),
@@ -94,10 +93,21 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     },
     runnerOptions: (config) => ({
       ...base.runnerOptions?.(config),
-      entrances: membersOf(roles.at(-1)?.name, config.nodes),
+      entrances: membersOf(roles, roles.at(-1)?.name, config.nodes),
     }),
     warnings: (config) => (urls === undefined ? (base.warnings?.(config) ?? []) : []),
   };
+}
+
+/** The nodes of a role in a run with this many nodes; all of them if no role is given. */
+function membersOf(
+  roles: readonly DeclaredRole[],
+  role: string | undefined,
+  nodes: number,
+): readonly NodeId[] {
+  const owners = sizedRoles(roles, nodes, {}).flatMap((one) => Array<string>(one.count).fill(one.name));
+  const all = Array.from({ length: nodes }, (_, at) => nodeId(at + 1));
+  return all.filter((_, at) => role === undefined || owners[at] === role);
 }
 
 /** A test's own operations travel as the one action `call`. */
