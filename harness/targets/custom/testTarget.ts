@@ -11,7 +11,7 @@ import type { RoleClient } from '../database/clusterClient.ts';
 import type { Database } from '../database/database.ts';
 import { startRoles } from '../database/start.ts';
 import { databaseTarget } from '../database/target.ts';
-import type { SystemUnderTest } from '../systemUnderTest.ts';
+import type { SystemUnderTest, TargetFields } from '../systemUnderTest.ts';
 import { attach } from './attach.ts';
 import type { CustomOperations, TestDefinition, TestNode } from './defineTest.ts';
 import { withCustomFaults } from './faults.ts';
@@ -67,21 +67,8 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
           ? { ...entry, params: { ...entry.params, among: membersOf(roles, fault.role, nodes) } }
           : entry;
       }),
-    describe: (options, workloadName, nodes) => {
-      const { system } = base.describe(options, workloadName, nodes);
-      const hasOwnChecks = workload !== undefined || checkers.length > 0;
-      // The version would be that of a program that the test merely uses.
-      const version = roles.length === 1 ? (system?.version ?? null) : null;
-      const members = Object.fromEntries(
-        roles.map((role) => [role.name, membersOf(roles, role.name, nodes)]),
-      );
-      const own = {
-        version,
-        ...(hasOwnChecks && { hasOwnChecks }),
-        ...(roles.length > 1 && { roles: members }),
-      };
-      return system ? { system: { ...system, ...own } } : {};
-    },
+    describe: (options, workloadName, nodes) =>
+      identify(base.describe(options, workloadName, nodes), roles, nodes, !!workload || checkers.length > 0),
     start: async (config, context) => {
       const running = await (urls === undefined
         ? startRoles({ roles: sizedRoles(roles, config.nodes, config.options), client }, config, context)
@@ -96,6 +83,26 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
       entrances: membersOf(roles, roles.at(-1)?.name, config.nodes),
     }),
     warnings: (config) => (urls === undefined ? (base.warnings?.(config) ?? []) : []),
+  };
+}
+
+function identify(
+  { system }: TargetFields,
+  roles: readonly DeclaredRole[],
+  nodes: number,
+  hasOwnChecks: boolean,
+): TargetFields {
+  if (system === undefined) return {};
+  // With several roles, the version would be that of a program that the test merely uses.
+  const version = roles.length === 1 ? system.version : null;
+  const members = Object.fromEntries(roles.map(({ name }) => [name, membersOf(roles, name, nodes)]));
+  return {
+    system: {
+      ...system,
+      version,
+      ...(hasOwnChecks && { hasOwnChecks }),
+      ...(roles.length > 1 && { roles: members }),
+    },
   };
 }
 
