@@ -17,6 +17,7 @@ import { documentOf } from './page/document.ts';
 import { Navigation } from './page/navigation.tsx';
 import { style } from './page/style.ts';
 import { SlowestOperation } from './messages/panel.tsx';
+import { StoryPanel, storyStyle } from './messages/storyPanel.tsx';
 import { Faults } from './panels/faults.tsx';
 import { Checks } from './panels/checks.tsx';
 import { EnvironmentPanel } from './panels/environment.tsx';
@@ -60,9 +61,10 @@ export function renderPage(
   view: HistoryView,
   { title, facts, plannedFaults = [], runPanels }: Source,
 ): string {
-  const { results } = view;
+  const { results, trace } = view;
   const anomalies = anomaliesOf(view);
-  const explanation = results.valid === false ? explainFirst(en, results, anomalies) : undefined;
+  const explanation =
+    results.valid === false && !results.internalFailure ? explainFirst(en, results, anomalies) : undefined;
   const faults = faultPlotsOf([
     ...plannedFaults.map((name) => visible(name, 40)),
     ...view.bands.map(({ fault }) => fault),
@@ -86,6 +88,7 @@ export function renderPage(
       <Navigation valid={results.valid} headline={headline({ view, explanation })} sections={sections} />
       <main>
         <VerdictHeader view={view} explanation={explanation} facts={facts} isRun={isRun} />
+        {trace && <StoryPanel view={view} trace={trace} found={anomalies[0]} faults={faults} />}
         <Violations view={view} anomalies={anomalies} faults={faults} />
         {isChecked && (
           <>
@@ -103,7 +106,7 @@ export function renderPage(
   return documentOf({
     title: visible(`${headline({ view, explanation })} · ${title}`),
     body,
-    style: style + explorerStyle,
+    style: style + explorerStyle + (trace ? storyStyle : ''),
     ownScript: bundle.script,
     ...(isChecked && { packed: pack({ view, anomalies, faults }) }),
   });

@@ -1,4 +1,4 @@
-/** A line of messages.jsonl: what became of a message that the harness carried for a program written for Maelstrom. */
+/** A line of messages.jsonl: the fate of a message of a Maelstrom program, or of a simulated run. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
 export interface CarriedMessage {
@@ -12,4 +12,6 @@ export interface CarriedMessage {
   readonly fate: 'arrived' | 'held' | 'dropped';
   /** As it was written; of a long one the text, without its middle. */
   readonly message: Json;
+  /** In a few words, if a reference model can say it. */
+  readonly label?: string;
 }

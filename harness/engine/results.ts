@@ -6,6 +6,7 @@ import { outcomesOf } from '../checkers/stats.ts';
 import { serviceOf } from '../client/profile.ts';
 import { MalformedHistory, type Op } from '../contract/event.ts';
 import type { Results } from '../contract/results.ts';
+import type { Traced } from '../contract/trace.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { History } from '../history/columns/history.ts';
@@ -72,11 +73,12 @@ export async function writeResults(
   folder: RunFolder,
   outcome: Pick<Execution, 'history' | 'output'> | RunFailure,
   results: Results,
+  trace?: Traced,
 ): Promise<void> {
   folder.writeResults(results);
   // Loading the renderer takes as long as rendering, so it must not delay the start of the run.
   const { renderReport } = await import('../../reports/report.tsx');
-  const messages = messagesIn(folder.paths.messages);
+  const messages = trace ? undefined : messagesIn(folder.paths.messages);
   folder.writeReport(
     renderReport({
       ...{ config, results, history: outcome.history, environment: environment() },
@@ -84,6 +86,7 @@ export async function writeResults(
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
       ...('output' in outcome && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),
+      ...(trace !== undefined && { trace }),
     }),
   );
 }

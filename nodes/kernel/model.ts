@@ -4,7 +4,7 @@
  */
 import type { NodeId } from './ids.ts';
 import type { Prng } from './prng.ts';
-import type { Protocol, ProtocolCore } from './protocol.ts';
+import type { Descriptions, Protocol, ProtocolCore } from './protocol.ts';
 import type { Json, WireAnswer, WireRequest } from './wire.ts';
 
 /** Names of consistency levels; each is judged by the checker of that name. */
@@ -244,6 +244,7 @@ export interface System {
   readonly leaderless?: true;
   /** The number of its first node, if that is not 1: some programs know it by its name. */
   readonly firstNumber?: number;
+  readonly describe?: Descriptions;
 }
 
 export interface NodeModel<P extends Protocol = Protocol> extends System {

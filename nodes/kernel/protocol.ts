@@ -70,3 +70,9 @@ export interface ProtocolCore<P extends Protocol> {
    */
   status(): P['status'];
 }
+
+/** Short texts for diagrams. They also receive the messages and statuses of proxies, and return undefined for those. */
+export interface Descriptions {
+  message?(message: unknown): string | undefined;
+  status(status: unknown): string | undefined;
+}

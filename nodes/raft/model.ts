@@ -4,6 +4,7 @@ import { transportOption } from '../kernel/transport.ts';
 import { keptByOneLog, localReadsClaim, logModel, logSettling } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { RaftCore } from './core.ts';
+import { describe } from './describe.ts';
 import { membership, routes, servedRoutes, toAnswer } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { RaftProtocol } from './messages.ts';
@@ -76,6 +77,7 @@ export const raft: NodeModel<RaftProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  describe,
   routes,
   messageSchemas,
   servedRoutes: (options) => servedRoutes(parseOptions(options).machine),

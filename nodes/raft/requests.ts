@@ -56,7 +56,8 @@ function propose(raft: Raft, id: RequestId, command: Extract<Request, { type: 'o
   }
   const index = log.lastIndex + 1;
   appendEntries(raft, [{ term: raft.term, index, command }]);
-  if (rules.answersBeforeCommit) raft.out.reply(id, raft.machine.preview(command.operation));
+  const early = rules.answersBeforeCommit ? raft.machine.preview(command.operation) : null;
+  if (early !== null && early.type !== 'refused') raft.out.reply(id, early);
   else leadership.pending.set(index, id);
 }
 

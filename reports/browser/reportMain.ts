@@ -3,6 +3,7 @@ import { unpack } from '../explorer/model.ts';
 import type { PackedHistory } from '../explorer/packed.ts';
 import { startExplorer } from './controls.ts';
 import { byId } from './dom.ts';
+import { startSteps } from './steps.ts';
 import { startTimeline } from './timeline.ts';
 
 function startCopyButton(button: HTMLElement): void {
@@ -39,6 +40,7 @@ async function start(): Promise<void> {
   const copy = document.getElementById('copy');
   if (copy && 'clipboard' in navigator) startCopyButton(copy);
   document.querySelectorAll('.lane-names').forEach(startDiagram);
+  if (document.getElementById('story')) startSteps(byId('story'));
   if (document.getElementById('explorer')) {
     const model = unpack(await embeddedHistory());
     const open = startExplorer(model);

@@ -8,6 +8,7 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import { MalformedHistory, operationsOf, type Op, type Operation } from '../../harness/contract/event.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import type { Results } from '../../harness/contract/results.ts';
+import type { Traced } from '../../harness/contract/trace.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { FindMessages } from '../messages/transit.ts';
 import { bandsOf, type Band } from './bands.ts';
@@ -37,6 +38,8 @@ interface HistoryInput {
   readonly printedBy?: (node: string, timeNs: number) => PrintedLines | undefined;
   /** The message log, if the harness carried the messages. */
   readonly messages?: FindMessages;
+  /** Of a simulated run. It replaces the message log. */
+  readonly trace?: Traced;
 }
 
 export interface ReportInput extends HistoryInput {

@@ -64,6 +64,17 @@ export function MessageDiagram({ picture, faults, title }: DiagramProps): JSX.El
         {arrows.map((placed) => (
           <MessageArrow key={arrows.indexOf(placed)} placed={placed} />
         ))}
+        {layout.notes.map(({ note: { text, isWrong }, x, y }) => {
+          const half = (text.length * characterWidth) / 2 + 6;
+          return (
+            <g key={`${x} ${y}`} class={isWrong ? 'state-note wrong' : 'state-note'}>
+              <rect x={round(x - half)} y={round(y - 10)} width={round(2 * half)} height={18} rx={9} />
+              <text x={round(x)} y={round(y + 3)} text-anchor="middle">
+                {visible(text)}
+              </text>
+            </g>
+          );
+        })}
       </svg>
     </div>
   );

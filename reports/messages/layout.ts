@@ -1,9 +1,6 @@
-/**
- * Where everything lies in a space–time diagram. Time runs down. The order of events is exact, lengths are not: each event has
- * a row of its own, and long times without any are skipped. Pure numbers, so that a test can look at them.
- */
+/** The geometry of a space–time diagram. Time runs down, in order but not to scale: each event has a row, and long pauses are skipped. */
 import { atSeconds } from '../data/format.ts';
-import type { Arrow, Lane, Picture } from './picture.ts';
+import type { Arrow, Lane, Note, Picture } from './picture.ts';
 
 export interface Placed {
   readonly arrow: Arrow;
@@ -20,7 +17,8 @@ export interface Layout {
   readonly height: number;
   readonly lanes: readonly { readonly lane: Lane; readonly x: number }[];
   readonly arrows: readonly Placed[];
-  /** Times that stand at the side. */
+  readonly notes: readonly { readonly note: Note; readonly x: number; readonly y: number }[];
+  /** The times shown in the margin. */
   readonly times: readonly { readonly timeNs: number; readonly y: number }[];
   /** Where so much time was skipped. */
   readonly skips: readonly { readonly y: number; readonly ns: number }[];
@@ -34,6 +32,8 @@ const edge = 54;
 /** The last line has a fault's name beside it. */
 const rightEdge = 78;
 const laneGap = 126;
+const laneGapWithNotes = 300;
+const noteRow = 24;
 /** What clients say and hear has more words. */
 const clientGap = 160;
 /** Lines stand closer where the picture would be wider than a page, as long as there is room for a few words. */
@@ -59,7 +59,7 @@ interface Moment {
   readonly edge: 'start' | 'end';
 }
 
-export function layOut({ lanes, arrows }: Picture): Layout {
+export function layOut({ lanes, arrows, notes }: Picture): Layout {
   const xs = new Map<string, number>();
   const moments = arrows
     .flatMap((arrow): Moment[] => [
@@ -69,8 +69,11 @@ export function layOut({ lanes, arrows }: Picture): Layout {
     .sort((a, b) => a.timeNs - b.timeNs);
   const isWide = (at: number): boolean => lanes[at]?.kind === 'client' || lanes[at - 1]?.kind === 'client';
   const wide = lanes.filter((_, at) => at > 0 && isWide(at)).length;
-  const room = pageWidth - timesRight - edge - rightEdge - wide * clientGap;
-  const gap = Math.max(laneGapMin, Math.min(laneGap, Math.floor(room / (lanes.length - 1 - wide))));
+  const room = pageWidth - timesRight - edge - (notes ? 1.5 : 1) * rightEdge - wide * clientGap;
+  const gap = Math.max(
+    laneGapMin,
+    Math.min(notes ? laneGapWithNotes : laneGap, Math.floor(room / (lanes.length - 1 - wide))),
+  );
   let x = timesRight;
   for (const [at, { id }] of lanes.entries()) {
     x += at === 0 ? edge : isWide(at) ? clientGap : gap;
@@ -84,7 +87,23 @@ export function layOut({ lanes, arrows }: Picture): Layout {
   const knots: { timeNs: number; y: number }[] = [];
   const skips: { y: number; ns: number }[] = [];
   let y = top + firstRow;
+  const waiting = (notes ?? []).filter(({ node }) => xs.has(node)).sort((a, b) => a.timeNs - b.timeNs);
+  const placed: { note: Note; x: number; y: number }[] = [];
+  // Notes on different nodes share a row, unless an arrow comes between them.
+  const placeNotes = (untilNs: number): void => {
+    for (
+      let note = waiting[0];
+      note !== undefined && note.timeNs <= untilNs;
+      waiting.shift(), note = waiting[0]
+    ) {
+      const row = placed.filter((other) => other.y === y).map((other) => other.note.node);
+      if (row.length === 0 || row.includes(note.node)) y += noteRow;
+      placed.push({ note, x: xs.get(note.node) ?? 0, y });
+    }
+  };
   for (const [at, moment] of moments.entries()) {
+    // A state follows the arrival that caused it, and precedes the messages that it releases.
+    placeNotes(moment.edge === 'start' ? moment.timeNs : moment.timeNs - 1);
     const sinceNs = moment.timeNs - (moments[at - 1]?.timeNs ?? moment.timeNs);
     if (sinceNs > skipNs) {
       skips.push({ y: y + skipRow / 2, ns: sinceNs });
@@ -94,9 +113,11 @@ export function layOut({ lanes, arrows }: Picture): Layout {
     ys.set(nameOf(moment), y);
     knots.push({ timeNs: moment.timeNs, y });
   }
+  placeNotes(Infinity);
   const height = y + bottom;
   return {
-    width: x + rightEdge,
+    width: x + (notes ? 1.5 : 1) * rightEdge,
+    notes: placed,
     height,
     lanes: lanes.map((lane) => ({ lane, x: xs.get(lane.id) ?? 0 })),
     arrows: arrows.map((arrow) => {

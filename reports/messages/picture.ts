@@ -30,12 +30,22 @@ export interface Arrow {
   readonly title: string;
 }
 
+/** Text on a node's line, such as its new state. */
+export interface Note {
+  readonly node: string;
+  readonly timeNs: number;
+  readonly text: string;
+  readonly isWrong: boolean;
+}
+
 export interface Picture {
   /** From left to right. */
   readonly lanes: readonly Lane[];
   readonly arrows: readonly Arrow[];
   readonly told: readonly Knowledge[];
   readonly bands: readonly Band[];
+  /** A picture with notes spreads its lanes over the page. */
+  readonly notes?: readonly Note[];
 }
 
 const titleLengthMax = 500;
@@ -79,11 +89,14 @@ function lanesOf({ operations, transits }: Trace): readonly Lane[] {
   ];
 }
 
-function isNode(name: string): boolean {
+export function isNode(name: string): boolean {
   return /^n\d+$/.test(name);
 }
 
-function clientArrows(timed: TimedOperation, { blamed, subject, isViolation }: Trace): readonly Arrow[] {
+export function clientArrows(
+  timed: TimedOperation,
+  { blamed, subject, isViolation }: Pick<Trace, 'blamed' | 'subject' | 'isViolation'>,
+): readonly Arrow[] {
   const { operation, startNs, endNs, outcome } = timed;
   const { node } = observationOf(timed);
   if (node === undefined) return [];

@@ -151,6 +151,11 @@ function optionsText({ config, results }: ReportView): string {
 export function headline({ view: { results }, explanation }: VerdictProps): string {
   const { ok, fail, info } = results.operations;
   if (explanation) return visible(explanation.headline);
+  const failure = results.internalFailure;
+  if (failure)
+    return visible(
+      failure.kind === 'crash' ? `${failure.node} crashed` : `Invariant violated: ${failure.kind}`,
+    );
   if (results.valid === true) return capitalised(en.headline.clean(ok + fail + info));
   if (results.valid === false) return capitalised(en.headline.violated());
   return capitalised(results.problem ? en.headline.unchecked() : en.headline.unknown());
@@ -160,6 +165,8 @@ export function headline({ view: { results }, explanation }: VerdictProps): stri
 function leadOf({ results, bands }: HistoryView, isRun: boolean): string {
   // This reason starts with the program's name, which must not be capitalised.
   if (results.problem !== undefined) return `${visible(results.reasons[0] ?? '', 300)}.`;
+  if (results.internalFailure)
+    return visible(results.internalFailure.explanation.replaceAll(/\n\s*/g, ' '), 600);
   if (results.valid !== true)
     return (
       results.reasons

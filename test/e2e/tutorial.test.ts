@@ -49,7 +49,7 @@ describe('the tutorial', () => {
     const [npx, ordeal, ...words] = line.trim().split(' ');
     assert.deepEqual([npx, ordeal], ['npx', 'ordeal']);
     const args = words.map((word) => (word === 'store' ? join(folder, word) : word));
-    if (args[0] !== 'jepsen') return runCommand(args);
+    if (args[0] === 'grade') return runCommand(args);
     const seed = args.includes('--seed') ? [] : ['--seed', '1'];
     return runCommand([...args, ...seed, '--out', join(folder, 'runs')]);
   }
@@ -85,9 +85,9 @@ describe('the tutorial', () => {
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('shows a violation and its fix in each chapter, and ends with a run that passes', () => {
+  it('shows a violation and its fix in each chapter, then a run that passes, then a simulation', () => {
     const outlines = chapters.map((chapter) => chapter.match(/^[✓✗]|It passes/gm)?.join(' '));
-    assert.deepEqual(outlines, [...Array.from({ length: 5 }, () => '✗ It passes'), '✓']);
+    assert.deepEqual(outlines, [...Array.from({ length: 5 }, () => '✗ It passes'), '✓', '✓ ✗']);
   });
 
   // Each chapter builds on the program that the previous one left.

@@ -44,7 +44,8 @@ export async function writeRunFolder(
   const writer = folder.openHistory();
   for (const op of history) writer.append(op);
   writer.close();
-  writeWhole(paths.messages, run.messages.map((message) => `${JSON.stringify(message)}\n`).join(''));
+  writeLines(paths.messages, run.messages);
+  if (run.states.length > 0) writeLines(join(paths.folder, 'states.jsonl'), run.states);
   const stored: ScenarioFile = { version: 1, options: portable(options, run), scenario };
   writeWhole(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
 
@@ -61,6 +62,7 @@ export async function writeRunFolder(
     folder,
     { history, output: writeLogs(paths.nodes, run) },
     results,
+    run,
   );
   return paths.folder;
 }
@@ -77,6 +79,10 @@ export function readScenario(folder: string): ScenarioFile {
   const problems = schemaProblems('scenario', stored);
   if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);
   return stored as ScenarioFile;
+}
+
+function writeLines(file: string, values: readonly object[]): void {
+  writeWhole(file, values.map((value) => `${JSON.stringify(value)}\n`).join(''));
 }
 
 function scenarioPath(folder: string): string {

@@ -5,12 +5,13 @@ import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { HarnessError, stackOf, UsageError } from '../../contract/exit.ts';
 import type { InternalFailure } from '../../contract/results.ts';
+import type { Traced } from '../../contract/trace.ts';
 import { sessionsFor } from '../../run/sessions.ts';
 import type { Constraints } from '../../runtime/sim/reductions.ts';
 import { planScenario, recordSeed, type Scenario } from '../../runtime/sim/scenario.ts';
 import { shrink, type Attempt } from '../../runtime/sim/shrink.ts';
 import type { Simulated } from '../../runtime/sim/simulation.ts';
-import { Trace, type Traced } from '../../runtime/sim/trace.ts';
+import { Trace } from '../../runtime/sim/trace.ts';
 import {
   planTrial,
   profileOf,
@@ -47,7 +48,7 @@ export interface RecordedRun extends Traced {
 }
 
 /** About ten seconds of one core. A step of a user's program costs ten times as much as one of a reference model. */
-const shrinkBudget = { attempts: 1500, steps: 2_000_000 };
+const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 const programStepCost = 10;
 
 export function serveCampaign(open: (options: CampaignOptions) => Promise<Subject>): void {
@@ -122,7 +123,7 @@ function constraintsOf({ model, nodes }: Campaign<System>, { config }: Plan): Co
 export async function record(subject: Subject, scenario: Scenario): Promise<RecordedRun> {
   const { campaign } = subject;
   const plan = planScenario(campaign, scenario);
-  const trace = new Trace();
+  const trace = new Trace(campaign.program ? undefined : campaign.model.describe);
   const simulated = await subject.simulate(plan, trace);
   const { history, failure, warnings = [] } = simulated;
   const trial = trialOf(campaign, plan, simulated);

@@ -130,10 +130,12 @@ export function simulate(setup: SimulationSetup): Simulated {
 class Monitor implements ClusterObserver {
   private readonly watch: InvariantWatch | null;
   private readonly simulation: Simulation;
+  private readonly trace: Trace | undefined;
 
-  constructor({ model, options, nodes, isUnwatched }: SimulationSetup, simulation: Simulation) {
+  constructor({ model, options, nodes, isUnwatched, trace }: SimulationSetup, simulation: Simulation) {
     this.watch = isUnwatched ? null : watchInvariants(model, rosterOf(model, options, nodes.length).fronts);
     this.simulation = simulation;
+    this.trace = trace;
   }
 
   stepping(node: NodeId, event: NodeEvent<Protocol>): void {
@@ -148,6 +150,7 @@ class Monitor implements ClusterObserver {
 
   released(node: NodeId, incarnation: number, status: unknown): void {
     if (this.simulation.failure !== null || this.watch === null) return;
+    this.trace?.state(node, status);
     const broken = this.watch(node, incarnation, status);
     if (broken !== null) this.simulation.fail(broken.name, node, broken.explanation);
   }

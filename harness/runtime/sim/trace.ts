@@ -1,45 +1,62 @@
 /** Records what happens inside one simulated run, for its run folder and report. */
+import type { Descriptions } from '../../../nodes/kernel/protocol.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { CarriedMessage } from '../../contract/carriedMessage.ts';
+import type { NodeLog, NodeState, Traced } from '../../contract/trace.ts';
 import type { Scheduler } from './scheduler.ts';
 
-export interface NodeLog {
-  readonly timeNs: number;
-  readonly node: string;
-  readonly stream: 'stdout' | 'stderr';
-  readonly text: string;
-}
-
-/** Plain JSON, in the order of time. Times are those of the history; events before the run began are at 0. */
-export interface Traced {
-  readonly messages: readonly CarriedMessage[];
-  readonly logs: readonly NodeLog[];
-}
-
-/** More of either kind is dropped. A shrunk run has a few hundred. */
+/** More of one kind is dropped. A shrunk run has a few hundred. */
 const entriesMax = 100_000;
 
 export class Trace {
   private readonly messages: CarriedMessage[] = [];
   private readonly logs: NodeLog[] = [];
+  private readonly states: NodeState[] = [];
+  private readonly describe: Descriptions | undefined;
   private sinceNs = (_atUs?: number): number => 0;
+
+  constructor(describe?: Descriptions) {
+    this.describe = describe;
+  }
 
   attach(scheduler: Scheduler, clock: { timeNsOf(atUs: number): number }): void {
     this.sinceNs = (atUs = scheduler.nowUs) => clock.timeNsOf(atUs);
   }
 
   recorded(): Traced {
-    return { messages: this.messages, logs: this.logs };
+    return { messages: this.messages, logs: this.logs, states: this.states };
   }
 
   /** `sentUs` is on the scheduler's clock. */
   message(fate: CarriedMessage['fate'], from: string, to: string, sentUs: number, content: unknown): void {
     if (this.messages.length === entriesMax) return;
-    const message = JSON.parse(JSON.stringify(content ?? null)) as Json;
-    this.messages.push({ timeNs: this.sinceNs(), from, to, sentNs: this.sinceNs(sentUs), fate, message });
+    const message = jsonOf(content);
+    const label = this.describe?.message?.(message);
+    this.messages.push({
+      timeNs: this.sinceNs(),
+      from,
+      to,
+      sentNs: this.sinceNs(sentUs),
+      fate,
+      message,
+      ...(label && { label }),
+    });
+  }
+
+  state(node: string, status: unknown): void {
+    const state = jsonOf(status);
+    const previous = this.states.findLast((one) => one.node === node);
+    if (this.states.length === entriesMax || JSON.stringify(previous?.state) === JSON.stringify(state))
+      return;
+    const summary = this.describe?.status(status);
+    this.states.push({ timeNs: this.sinceNs(), node, state, ...(summary && { summary }) });
   }
 
   log(node: string, stream: NodeLog['stream'], text: string): void {
     if (this.logs.length < entriesMax) this.logs.push({ timeNs: this.sinceNs(), node, stream, text });
   }
+}
+
+function jsonOf(value: unknown): Json {
+  return JSON.parse(JSON.stringify(value ?? null)) as Json;
 }

@@ -1,0 +1,81 @@
+/**
+ * Selects the messages of a simulated run that a reader needs: those sent in the causal past of the violation (Lamport 1978),
+ * without the repetitions of heartbeats and gossip.
+ */
+import type { CarriedMessage } from '../../harness/contract/carriedMessage.ts';
+import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
+import { isClient } from './transit.ts';
+
+export interface Delivery extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs' | 'label'> {
+  /** When it arrived, or was stopped. */
+  readonly timeNs: number;
+  readonly hasArrived: boolean;
+  readonly content: Json;
+  /** How many later messages that said the same it stands for. */
+  readonly repeats: number;
+}
+
+/** For each node, the last moment that can have influenced the violation. */
+export type Horizons = ReadonlyMap<string, number>;
+
+/** Messages between nodes and services, by the time they ended. One that was held and then arrived counts once. */
+export function deliveriesOf(messages: readonly CarriedMessage[]): readonly Delivery[] {
+  const idOf = ({ from, to, sentNs, message }: CarriedMessage): string =>
+    JSON.stringify([from, to, sentNs, message]);
+  const between = messages.filter(({ from, to }) => !isClient(from) && !isClient(to));
+  const released = new Set(between.filter(({ fate }) => fate !== 'held').map(idOf));
+  return between
+    .filter((one) => one.fate !== 'held' || !released.has(idOf(one)))
+    .map(({ fate, message, ...delivery }) => {
+      // Maelstrom's messages have an envelope.
+      const { dest, body = null } = fieldsOf(message);
+      return {
+        ...delivery,
+        hasArrived: fate === 'arrived',
+        content: dest === undefined ? message : body,
+        repeats: 0,
+      };
+    });
+}
+
+/** One pass from the last delivery to the first is enough, because a message arrives after it is sent. */
+export function horizonsOf(
+  deliveries: readonly Delivery[],
+  ends: Iterable<readonly [string, number]>,
+): Horizons {
+  const horizons = new Map<string, number>();
+  const raise = (node: string, timeNs: number): unknown =>
+    horizons.set(node, Math.max(timeNs, horizons.get(node) ?? -1));
+  for (const [node, timeNs] of ends) raise(node, timeNs);
+  for (const { from, to, sentNs, timeNs, hasArrived } of deliveries.toReversed())
+    if (hasArrived && timeNs <= (horizons.get(to) ?? -1)) raise(from, sentNs);
+  return horizons;
+}
+
+/** Fields that only number messages. */
+export const counters = /^(msg_id|in_reply_to|id|round|ticket)$/;
+
+/**
+ * Folds each message into the last one of its type on its link, if they differ only in counters and had the same fate. A client
+ * request or a fault, at one of `breaksNs`, starts afresh, so that the messages it causes are shown.
+ */
+export function foldRepeats(
+  deliveries: readonly Delivery[],
+  breaksNs: readonly number[],
+): readonly Delivery[] {
+  const kept: Delivery[] = [];
+  const last = new Map<string, { readonly at: number; readonly text: string }>();
+  for (const delivery of deliveries.toSorted((a, b) => a.sentNs - b.sentNs)) {
+    const { from, to, sentNs, hasArrived, content } = delivery;
+    const era = breaksNs.filter((timeNs) => timeNs <= sentNs).length;
+    const kind = JSON.stringify([from, to, fieldsOf(content)['type']]);
+    const text = JSON.stringify([era, hasArrived, content], (name, value: Json) =>
+      counters.test(name) ? undefined : value,
+    );
+    const previous = last.get(kind);
+    const first = previous?.text === text ? kept[previous.at] : undefined;
+    if (previous === undefined || first === undefined) last.set(kind, { at: kept.push(delivery) - 1, text });
+    else kept[previous.at] = { ...first, repeats: first.repeats + 1 };
+  }
+  return kept;
+}

@@ -1,0 +1,134 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import type { Json } from '../../nodes/kernel/wire.ts';
+import { campaignOf } from '../../harness/engine/sim/campaign.ts';
+import { writeRunFolder } from '../../harness/engine/sim/failureFolder.ts';
+import { record, shrinkSeed, type RecordedRun, type Subject } from '../../harness/engine/sim/serve.ts';
+import { simulatePlan } from '../../harness/runtime/sim/trial.ts';
+import { deliveriesOf, foldRepeats, horizonsOf, type Delivery } from '../../reports/messages/causalPast.ts';
+import { pageOpener } from './chromium.ts';
+
+function delivery(from: string, to: string, sentNs: number, timeNs: number, content: Json = null): Delivery {
+  return { from, to, sentNs, timeNs, content, hasArrived: true, repeats: 0 };
+}
+
+describe('the causal past', () => {
+  it('is what following messages backwards reaches', () => {
+    const node = fc.constantFrom('n1', 'n2', 'n3', 'n4');
+    const any = fc
+      .tuple(node, node, fc.nat(20), fc.integer({ min: 1, max: 8 }), fc.boolean())
+      .map(([from, to, sentNs, tookNs, hasArrived]) => ({
+        ...delivery(from, to, sentNs, sentNs + tookNs),
+        hasArrived,
+      }));
+    fc.assert(
+      fc.property(fc.array(any, { maxLength: 14 }), fc.nat(28), (all, endNs) => {
+        const expected = new Map<string, number>();
+        const visit = (at: string, timeNs: number): void => {
+          expected.set(at, Math.max(timeNs, expected.get(at) ?? 0));
+          for (const one of all)
+            if (one.hasArrived && one.to === at && one.timeNs <= timeNs) visit(one.from, one.sentNs);
+        };
+        visit('n1', endNs);
+        assert.deepEqual(
+          horizonsOf(
+            all.toSorted((a, b) => a.timeNs - b.timeNs),
+            [['n1', endNs]],
+          ),
+          expected,
+        );
+      }),
+      { seed: 1 },
+    );
+  });
+
+  it('folds heartbeats, but not a change, a loss, or the first one after a request', () => {
+    const beat = (atNs: number, commit: number): Delivery =>
+      delivery('n1', 'n2', atNs, atNs + 1, { type: 'beat', round: atNs, commit });
+    const beats = [
+      beat(0, 1),
+      beat(10, 1),
+      beat(20, 2),
+      beat(30, 2),
+      beat(40, 2),
+      beat(50, 2),
+      { ...beat(60, 2), hasArrived: false },
+    ];
+    const folded = foldRepeats(beats, [45]).map(({ sentNs, repeats }) => [sentNs, repeats]);
+    assert.deepEqual(folded, [
+      [0, 1],
+      [20, 2],
+      [50, 0],
+      [60, 0],
+    ]);
+  });
+
+  it('counts a held message once, and leaves out those of clients', () => {
+    const held = {
+      from: 'n0',
+      to: 'n1',
+      sentNs: 1,
+      timeNs: 2,
+      fate: 'held',
+      message: { dest: 'n1', body: { type: 'a' } },
+    } as const;
+    const found = deliveriesOf([held, { ...held, from: 'c1' }, { ...held, timeNs: 9, fate: 'arrived' }]);
+    assert.deepEqual(found, [delivery('n0', 'n1', 1, 9, { type: 'a' })]);
+  });
+});
+
+describe('the report of a shrunk failure', () => {
+  const open = pageOpener();
+  const options = { model: 'raft', bug: 'ack-before-commit', set: [], timeLimit: 8 };
+  const campaign = campaignOf(options);
+  const subject: Subject = { campaign, simulate: (plan, trace) => simulatePlan(campaign, plan, trace) };
+  let run: RecordedRun;
+  let out = '';
+  before(async () => {
+    out = mkdtempSync(join(tmpdir(), 'ordeal-story-'));
+    run = await record(subject, await shrinkSeed(subject, 2, { attempts: 200, steps: Infinity }));
+  });
+  after(() => rmSync(out, { recursive: true, force: true }));
+
+  async function opened(shown: RecordedRun): ReturnType<typeof open> {
+    const folder = await writeRunFolder(campaign, options, shown, { out, spell: (command) => command });
+    return open(readFileSync(join(folder, 'report.html'), 'utf8'));
+  }
+
+  it('steps through the messages with the keyboard, and shows their bodies and the state of each node', async () => {
+    const { page, complaints } = await opened(run);
+    const pane = async (): Promise<string> => (await page.textContent('#story-steps > :not([hidden])')) ?? '';
+    await page.keyboard.press('ArrowRight');
+    assert.match(await pane(), /^Step 1 of \d+/);
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowLeft');
+    assert.match(await pane(), /^Step 2 of \d+/);
+    await page.locator('#story .message', { hasText: 'AppendEntries' }).first().dispatchEvent('click');
+    assert.match(await pane(), /"type":"append-entries".*role: "leader"/s);
+    assert.match((await page.textContent('#story svg')) ?? '', /leader, term \d+, log \[.*\], commit \d+/);
+    assert.equal(await page.locator('#story .message.answer.wrong').count(), 1);
+    assert.deepEqual(complaints, []);
+  });
+
+  it('leads with a crash, and shows what nodes logged as text', async () => {
+    const failure = {
+      kind: 'crash',
+      node: 'n1',
+      timeNs: run.history.at(-1)?.timeNs ?? 0,
+      explanation: 'n1 crashed with <i>',
+    };
+    const logs = [{ timeNs: 0, node: 'n1', stream: 'stderr', text: '<img src=x>\n' }] as const;
+    const { page, complaints } = await opened({ ...run, failure, logs });
+    assert.deepEqual(
+      [await page.textContent('h1'), await page.textContent('.lead')],
+      ['n1 crashed', failure.explanation],
+    );
+    assert.match((await page.textContent('#story-steps')) ?? '', /<img src=x>/);
+    assert.equal(await page.textContent('#story .state-note.wrong'), '✗ crash');
+    assert.deepEqual(complaints, []);
+  });
+});
