@@ -1,19 +1,7 @@
 /** Ranks subjects for the recommendations: by their weaknesses first, then by cost, which is mean latency. */
 import type { LoadResults, Measured, Staleness, SubjectResults, Times } from '../contract/bench.ts';
-import {
-  failedShare,
-  failedShareMax,
-  isBroken,
-  stoppedBy,
-  wasLinearizable,
-  worstNodeDown,
-} from '../contract/benchFindings.ts';
-import type { Validity } from '../contract/verdict.ts';
-import { implies } from '../verdict/levels.ts';
-import type { Guarantee } from '../../nodes/kernel/model.ts';
+import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../contract/benchFindings.ts';
 import { milliseconds } from '../../reports/data/format.ts';
-
-const aboutAsCheap = 0.05;
 
 export interface Candidate {
   readonly name: string;
@@ -52,28 +40,6 @@ export function candidateOf(results: SubjectResults, measured: Measured | undefi
 /** What makes a candidate worse than any latency does; 0 is best. */
 export function flawsOf({ stops, failed }: Candidate): number {
   return (failed > 0 ? 2 : 0) + (stops === null ? 0 : 1);
-}
-
-/** Of candidates in the order of their cost. Where that is about the same, fewer nodes count, then the stronger guarantee. */
-export function cheapestOf(candidates: readonly Candidate[]): Candidate | undefined {
-  const [first] = candidates;
-  const weakness = ({ results }: Candidate): number => (isLinearizable(results) === true ? 0 : 1);
-  return candidates
-    .filter(({ meanMs }) => first && isAboutAsCheap(meanMs, first))
-    .sort((a, b) => nodesOf(a) - nodesOf(b) || weakness(a) - weakness(b))[0];
-}
-
-export function isAboutAsCheap(meanMs: number, than: Candidate): boolean {
-  return meanMs <= than.meanMs * (1 + aboutAsCheap);
-}
-
-export function claims({ claim }: SubjectResults, level: Guarantee): boolean {
-  return claim.guarantees.some((claimed) => implies(claimed, level));
-}
-
-/** What claims to be, and was never seen otherwise: runs without a violation alone prove nothing. */
-export function isLinearizable(results: SubjectResults): Validity {
-  return !isBroken(results) && claims(results, 'linearizable') && wasLinearizable(results);
 }
 
 export function nodesOf({ results }: Candidate): number {

@@ -11,6 +11,8 @@ export interface BenchConfig {
   readonly compare?: string;
   /** A folder with a submission.json. */
   readonly submission?: string;
+  /** A database, or a file with a test or a system definition. */
+  readonly system?: string;
   readonly nodes?: number;
   /** `option=value` */
   readonly set: readonly string[];
@@ -25,6 +27,8 @@ export interface BenchConfig {
   readonly keys?: string;
   readonly full?: boolean;
   readonly seed: number;
+  /** Not a flag. Set for a journal or baseline from before the two default grids: ABD alone, in the long form. */
+  readonly isLegacy?: true;
 }
 
 /** In the order in which commands list them. */
@@ -34,6 +38,7 @@ const flags: readonly (keyof BenchConfig)[] = [
   'model',
   'compare',
   'submission',
+  'system',
   'nodes',
   'set',
   'sweep',

@@ -44,7 +44,7 @@ function rowsOf(results: SubjectResults): Row[] {
 
 function cellsOfLoad(load: LoadResults): [string, Cell][] {
   return [
-    ['share of reads', load.readShare],
+    ['share of reads', load.isCustom ? null : load.readShare],
     ['keys', load.keys],
     ['offered per second', load.perSecond],
     ['offered: share of lowest capacity', load.ofCapacity],
@@ -64,7 +64,7 @@ function cellsOfTimes(kind: string, { count, errors, dropped, response }: Times)
   ];
 }
 
-function cellsOfAll({ capacity, staleness, failures, verdict }: Measured): [string, Cell][] {
+function cellsOfAll({ capacity, staleness, failures, verdict, overhead }: Measured): [string, Cell][] {
   return [
     ['most per second', capacity?.perSecond],
     ['most per second: clients', capacity?.clients],
@@ -83,8 +83,16 @@ function cellsOfAll({ capacity, staleness, failures, verdict }: Measured): [stri
       [`${failure}: writes answered`, available.write],
       [`${failure}: recovered after ms`, recoveredMs],
     ]),
+    ...(overhead ? cellsOfOverhead(overhead) : []),
     ['keeps its claim', validityInWords[`${verdict.valid}`]],
     ['linearizable', validityInWords[`${verdict.linearizable}`]],
+  ];
+}
+
+function cellsOfOverhead({ readMs, writeMs }: NonNullable<Measured['overhead']>): [string, Cell][] {
+  return [
+    ['reads: overhead ms', readMs],
+    ['writes: overhead ms', writeMs],
   ];
 }
 

@@ -20,8 +20,8 @@ const journalName = 'journal.jsonl';
 const latestName = 'latest-bench';
 
 interface Head {
-  /** Version of the format of the journal. */
-  readonly version: 1;
+  /** In version 1, the same flags selected one quorum grid and the long form. */
+  readonly version: 1 | 2;
   readonly question: BenchConfig;
 }
 
@@ -45,7 +45,7 @@ export class BenchFolder {
     const name = `bench-${label}-${config.seed}`;
     const path = newFolder(name, latestName, { startedAt: new Date(), ...(out !== undefined && { out }) });
     const folder = new BenchFolder(path, config, new Map());
-    folder.append({ version: 1, question: config } satisfies Head);
+    folder.append({ version: 2, question: config } satisfies Head);
     return folder;
   }
 
@@ -59,7 +59,8 @@ export class BenchFolder {
       );
     const path = realpathSync(place);
     const { head, entries } = readJournal(join(path, journalName));
-    return new BenchFolder(path, head.question, new Map(entries.map(({ step, result }) => [step, result])));
+    const config: BenchConfig = head.version === 1 ? { ...head.question, isLegacy: true } : head.question;
+    return new BenchFolder(path, config, new Map(entries.map(({ step, result }) => [step, result])));
   }
 
   get steps(): readonly string[] {
@@ -105,7 +106,7 @@ function readJournal(file: string): { readonly head: Head; readonly entries: rea
       );
     }
   });
-  if ((head as Partial<Head> | undefined)?.version !== 1)
+  if (![1, 2].includes((head as Partial<Head> | undefined)?.version ?? 0))
     throw new UsageError(`${file} is not a benchmark journal that this version of Ordeal can resume`);
   return { head: head as Head, entries: entries as Entry[] };
 }

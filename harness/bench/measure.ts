@@ -5,7 +5,7 @@ import type { Measured } from '../contract/bench.ts';
 import { HarnessError } from '../contract/exit.ts';
 import { runInPool } from '../engine/workerPool.ts';
 import type { BenchFolder } from './folder.ts';
-import { realSeconds, secondsOf, simSeconds, type Step } from './plan/duration.ts';
+import { realSeconds, secondsOf, type Step } from './plan/duration.ts';
 import type { BenchPlan } from './plan/plan.ts';
 import { shortlistOf, shortlistSize } from './plan/shortlist.ts';
 import { measureOnProcesses } from './processes/measureOnProcesses.ts';
@@ -20,6 +20,8 @@ export interface Measuring {
   /** Simulator processes. */
   readonly jobs: number;
   readonly signal: AbortSignal;
+  /** Called between the two phases, if there are two. */
+  readonly onSimulated: (simulated: Measurements) => Promise<void>;
 }
 
 const skipped: PhaseResults = { measured: new Map(), error: null };
@@ -28,6 +30,8 @@ export async function measure(plan: BenchPlan, measuring: Measuring): Promise<Me
   const { signal } = measuring;
   const sim = plan.modes.sim ? await simulate(plan, measuring) : skipped;
   const isFinished = !plan.modes.real || signal.aborted || sim.error !== null;
+  if (!isFinished && plan.modes.sim)
+    await measuring.onSimulated({ sim: sim.measured, real: new Map(), isPartial: true, error: null });
   const real = isFinished ? skipped : await runShortlist(plan, sim.measured, measuring);
   const error = sim.error ?? real.error;
   return { sim: sim.measured, real: real.measured, isPartial: signal.aborted || error !== null, error };
@@ -35,15 +39,15 @@ export async function measure(plan: BenchPlan, measuring: Measuring): Promise<Me
 
 /** An estimate for the steps that are not in the journal yet. */
 export function secondsToMeasure(
-  { subjects, loads, pairs, modes }: BenchPlan,
+  { subjects, loads, pairs, modes, effort: { seconds } }: BenchPlan,
   { folder, jobs }: Measuring,
 ): number {
   const pending = subjects.filter(({ name }) => modes.sim && folder.stored(`sim ${name}`) === undefined);
   const shortlisted = modes.sim ? shortlistSize(subjects.length) : subjects.length;
-  const real = modes.real ? realSeconds({ subjects: shortlisted, loads: loads.length, pairs }) : 0;
+  const real = modes.real ? shortlisted * realSeconds(loads.length * pairs, modes.sim, seconds) : 0;
   const done = folder.steps.filter((step) => !step.startsWith('sim ')) as readonly Step[];
-  const saved = done.reduce((sum, step) => sum + secondsOf(step), 0);
-  return simSeconds(pending.length, jobs) + Math.max(0, real - saved);
+  const saved = done.reduce((sum, step) => sum + secondsOf(step, seconds), 0);
+  return Math.ceil(pending.length / jobs) * seconds.sim + Math.max(0, real - saved);
 }
 
 async function simulate(

@@ -12,21 +12,10 @@
 import type { Recommendation, Comparison, Staleness, SubjectResults } from '../contract/bench.ts';
 import { primaryMode, isBroken, wasLinearizable, measurementsOf } from '../contract/benchFindings.ts';
 import type { Validity } from '../contract/verdict.ts';
+import { cheapestOf, isAboutAsCheap, isFresh, isLinearizable } from '../verdict/benchChoice.ts';
 import { percent, share } from '../../reports/data/format.ts';
-import {
-  candidateOf,
-  cheapestOf,
-  claims,
-  costOf,
-  flawsOf,
-  isAboutAsCheap,
-  isLinearizable,
-  namesOf,
-  nodesOf,
-  type Candidate,
-} from './candidates.ts';
+import { candidateOf, costOf, flawsOf, namesOf, nodesOf, type Candidate } from './candidates.ts';
 
-const freshShare = 0.999;
 const freshAfterMs = 10;
 
 interface Requirement {
@@ -55,7 +44,7 @@ const requirements: readonly Requirement[] = [
     is: 'configuration with 99.9 % fresh reads after 10 ms',
     none: () => 'has 99.9 % fresh reads after 10 ms',
     open: 'Confirming 99.9 % takes about 4,000 reads with none stale, or a prediction or guarantee that supports it.',
-    decide: isFresh,
+    decide: (results) => isFresh(results, freshAfterMs),
   },
 ];
 
@@ -111,10 +100,12 @@ function recommendationFor(requirement: Requirement, found: Found): Recommendati
   const leastFlaws = Math.min(...suitable.map(flawsOf));
   const best = cheapestOf(suitable.filter((candidate) => flawsOf(candidate) === leastFlaws));
   if (!best) return { question: requirement.name, subject: null, ...withoutAny(requirement, found, open) };
+  // Faster subjects may have lost to it on this condition alone.
+  const condition = best.wasNodeDown && best.stops === null ? ' that survives one node failure' : '';
   return {
     question: requirement.name,
     subject: best.name,
-    sentence: `${best.name} is the best ${requirement.is}${isUnfinished ? ' so far' : ''}: ${costOf(best)}.`,
+    sentence: `${best.name} is the best ${requirement.is}${isUnfinished ? ' so far' : ''}${condition}: ${costOf(best)}.`,
     details: [
       ...onFewerNodes(best, suitable),
       ...comparedWithFastest(best, candidates, requirement),
@@ -258,25 +249,4 @@ function pointOf(staleness: Staleness | null): Staleness['fresh'][number] | unde
 function leastFreshOf(results: SubjectResults): number | null {
   const found = measurementsOf(results).flatMap(({ staleness }) => pointOf(staleness)?.fresh ?? []);
   return found.length === 0 ? null : Math.min(...found);
-}
-
-/**
- * A share of 1 in a thousand reads does not yet show 99.9 %. It counts all the same if something else says so, too: the
- * prediction from the latencies, or the claim, since a regular register returns the last acknowledged write or a later one.
- * In the same way a share below it counts with a prediction below it.
- */
-function isFresh(results: SubjectResults): Validity {
-  if (isBroken(results)) return false;
-  const isRegular =
-    claims(results, 'regular') && measurementsOf(results).some(({ verdict }) => verdict.valid === true);
-  const verdicts = measurementsOf(results).flatMap(({ staleness }): Validity[] => {
-    const point = pointOf(staleness);
-    if (!point || point.reads === 0) return [];
-    const isDoubted = point.fresh < freshShare && (point.predicted ?? 1) < freshShare;
-    if (point.high < freshShare || isDoubted) return [false];
-    const isExpected = isRegular || (point.predicted ?? 0) >= freshShare;
-    return [point.low >= freshShare || (point.fresh >= freshShare && isExpected) || 'unknown'];
-  });
-  if (verdicts.includes(false)) return false;
-  return verdicts.includes(true) || (verdicts.length === 0 && isRegular) || 'unknown';
 }

@@ -9,7 +9,7 @@ import { spellFor } from '../engine/spelling.ts';
 import { reproCommand } from './config.ts';
 import { benchCsv } from './csv.ts';
 import type { BenchFolder } from './folder.ts';
-import { systemOf, type BenchPlan } from './plan/plan.ts';
+import { defaultSweeps, systemOf, type BenchPlan } from './plan/plan.ts';
 import { recommend } from './recommendations.ts';
 import { comparisonsOf } from './statistics/comparisons.ts';
 import { checkProbes } from './verdicts.ts';
@@ -40,7 +40,8 @@ export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher:
   return {
     version: 1,
     seed: plan.config.seed,
-    repro: spellFor(launcher, reproCommand(plan.config)),
+    repro: spellFor(launcher, reproOf(plan)),
+    effort: plan.effort.name,
     network: plan.network,
     subjects,
     comparisons,
@@ -48,6 +49,12 @@ export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher:
     ...(isPartial && { isPartial }),
     ...(error instanceof ProgramError && { problem: error.problem }),
   };
+}
+
+/** The legacy default is now spelled with explicit sweeps. */
+export function reproOf({ config }: BenchPlan): string {
+  const sweep = [...config.sweep, ...(config.isLegacy ? defaultSweeps(config) : [])];
+  return reproCommand({ ...config, sweep });
 }
 
 export function subjectResults(
@@ -71,14 +78,18 @@ export function subjectResults(
   });
 }
 
-export async function writeResults(folder: BenchFolder, results: BenchResults): Promise<void> {
+export async function writeResults(
+  folder: BenchFolder,
+  results: BenchResults,
+  state: { readonly isRunning?: boolean } = {},
+): Promise<void> {
   const facts = { ...environment(), ...commitOfCheckout(), folder: folder.path };
   folder.write('bench.json', benchJson(results));
   folder.write('bench.csv', benchCsv(results));
   folder.write('environment.json', `${JSON.stringify(facts, null, 2)}\n`);
   // Imported late, because loading the renderer takes as long as rendering.
   const { renderBench } = await import('../../reports/bench/report.tsx');
-  folder.write('bench.html', renderBench(results, facts));
+  folder.write('bench.html', renderBench(results, facts, state));
 }
 
 export function benchJson(results: BenchResults): string {

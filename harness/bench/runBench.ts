@@ -5,18 +5,19 @@ import type { BenchResults } from '../contract/bench.ts';
 import { UsageError } from '../contract/exit.ts';
 import { spellFor } from '../engine/spelling.ts';
 import { assess, type Assessment } from './assessment.ts';
-import { reproCommand, resumedConfig, type BenchConfig } from './config.ts';
+import { resumedConfig, type BenchConfig } from './config.ts';
 import { BenchFolder } from './folder.ts';
 import { measure, secondsToMeasure } from './measure.ts';
-import { baselineFor } from './plan/baselineFile.ts';
+import { baselineFor, readBaseline } from './plan/baselineFile.ts';
 import { planBench, type BenchPlan } from './plan/plan.ts';
+import { loadTarget } from './plan/targets.ts';
 import { parseThresholds } from './plan/threshold.ts';
-import { resultsOf, writeResults } from './results.ts';
+import { reproOf, resultsOf, writeResults, type Measurements } from './results.ts';
 import { BenchSteps, type StepProgress } from './steps.ts';
 import { requirePosix } from '../runtime/platform.ts';
 
 /** The flags of `bench` in camel case, and three options for the caller. */
-export interface BenchOptions extends Partial<BenchConfig> {
+export interface BenchOptions extends Partial<Omit<BenchConfig, 'isLegacy'>> {
   /** Thresholds, such as `p99>50ms`. */
   readonly failIf?: readonly string[];
   /** The bench.json of an earlier benchmark, or its folder. */
@@ -35,6 +36,8 @@ export interface BenchOptions extends Partial<BenchConfig> {
 
 export type BenchProgress =
   | StepProgress
+  /** The folder has a report of virtual time. Real processes come next. */
+  | { readonly type: 'simulated'; readonly folder: string }
   | {
       readonly type: 'planned';
       readonly repro: string;
@@ -72,18 +75,26 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const thresholds = failIf.flatMap(parseThresholds);
   const resumed = resume ? BenchFolder.resume(out) : null;
   const { set = [], sweep = [], seed = randomInt(1_000_000) } = given;
-  const config = resumed
+  const earlier = baselinePath === undefined ? undefined : readBaseline(baselinePath);
+  // Results are comparable only if they are measured at the same rate.
+  const isLegacy = earlier !== undefined && earlier.effort === undefined;
+  const config: BenchConfig = resumed
     ? resumedConfig(resumed.config, given, resumed.path)
-    : { ...given, set, sweep, seed };
+    : { ...given, set, sweep, seed, ...(isLegacy && { isLegacy }) };
   if (config.sim !== true) requirePosix('a benchmark without --sim');
-  const plan = planBench(config);
-  const baseline = baselinePath === undefined ? null : baselineFor(plan, baselinePath);
+  const plan = planBench(config, await loadTarget(config));
+  const baseline = baselinePath === undefined ? null : baselineFor(plan, baselinePath, earlier);
   const folder = resumed ?? BenchFolder.create(folderLabel(plan), config, out);
 
-  const measuring = { folder, jobs, signal, steps: new BenchSteps(folder, onProgress) };
+  const onSimulated = async (simulated: Measurements): Promise<void> => {
+    await writeResults(folder, resultsOf(plan, simulated, launcher), { isRunning: true });
+    onProgress({ type: 'simulated', folder: folder.path });
+  };
+  const steps = new BenchSteps(folder, onProgress, plan.effort);
+  const measuring = { folder, jobs, signal, steps, onSimulated };
   onProgress({
     type: 'planned',
-    repro: spellFor(launcher, reproCommand(config)),
+    repro: spellFor(launcher, reproOf(plan)),
     skipped: plan.skipped,
     estimatedSeconds: secondsToMeasure(plan, measuring),
   });

@@ -1,6 +1,7 @@
 /** The steps of a benchmark. Each is reported when it starts and journaled when it ends; a journaled step is not repeated. */
 import type { BenchFolder } from './folder.ts';
 import { secondsOf, type Step } from './plan/duration.ts';
+import { longEffort, type Effort } from './plan/effort.ts';
 
 export type StepProgress =
   | { readonly type: 'step-started'; readonly description: string }
@@ -14,10 +15,12 @@ const graceSeconds = 15;
 export class BenchSteps {
   private readonly journal: Pick<BenchFolder, 'stored' | 'store'>;
   private readonly onProgress: (progress: StepProgress) => void;
+  private readonly effort: Effort;
   private readonly startedMs = performance.now();
   private finishedSeconds = 0;
 
-  constructor(journal: BenchSteps['journal'], onProgress: BenchSteps['onProgress']) {
+  constructor(journal: BenchSteps['journal'], onProgress: BenchSteps['onProgress'], effort = longEffort) {
+    this.effort = effort;
     this.journal = journal;
     this.onProgress = onProgress;
   }
@@ -34,7 +37,7 @@ export class BenchSteps {
   /** `parallel` is the number of such steps that run at the same time. */
   finish(step: Step, result: unknown, parallel = 1): void {
     this.journal.store(step, result);
-    const estimatedSeconds = secondsOf(step) / parallel;
+    const estimatedSeconds = secondsOf(step, this.effort.seconds) / parallel;
     this.finishedSeconds += estimatedSeconds;
     this.onProgress({ type: 'step-finished', estimatedSeconds });
   }

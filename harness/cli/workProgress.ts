@@ -31,6 +31,11 @@ export class WorkProgress {
     this.done += estimatedSeconds;
   }
 
+  /** Prints text that stays above the progress line. */
+  note(text: string): void {
+    process.stderr.write(`${this.isTerminal ? '\r\x1b[K' : ''}${text}\n`);
+  }
+
   stop(): void {
     if (this.timer !== null) clearInterval(this.timer);
     if (this.isTerminal) process.stderr.write('\r\x1b[K');

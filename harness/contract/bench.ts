@@ -13,6 +13,8 @@ export interface BenchResults {
   readonly seed: number;
   /** The command that repeats it. */
   readonly repro: string;
+  /** How much was measured. Absent in files from before the short form. */
+  readonly effort?: 'short' | 'long';
   readonly network: NetworkLatency;
   /** In the order in which they were asked for. */
   readonly subjects: readonly SubjectResults[];
@@ -58,6 +60,8 @@ export interface Measured {
   readonly staleness: Staleness | null;
   readonly failures: readonly FailureResults[];
   readonly verdict: BenchVerdict;
+  /** On real processes: the median latency that remains without network delay, and that virtual time leaves out. */
+  readonly overhead?: { readonly readMs: number | null; readonly writeMs: number | null };
 }
 
 /** An open loop: operations begin when a Poisson process says so, whether earlier ones have ended or not. */
@@ -65,6 +69,8 @@ export interface LoadResults {
   /** Share of reads. */
   readonly readShare: number;
   readonly keys: 'uniform' | 'zipfian';
+  /** A user's test generated the operations, so `readShare` does not apply. Its spec's observers count as reads. */
+  readonly isCustom?: true;
   /** Operations per second that were to begin. */
   readonly perSecond: number;
   /** What part of the lowest capacity among the subjects that is; null in virtual time. */

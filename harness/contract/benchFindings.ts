@@ -1,5 +1,5 @@
 /** What the results of a benchmark say of a subject, for all who tell it: answers, page, terminal and exit code. */
-import type { FailureResults, Measured, SubjectResults, Times } from './bench.ts';
+import type { FailureResults, Measured, Subject, SubjectResults, Times } from './bench.ts';
 import type { Validity } from './verdict.ts';
 
 /** The mode whose figures are compared first: virtual time, unless more subjects were measured on real processes. */
@@ -40,6 +40,25 @@ export function worstNodeDown({ failures }: Pick<Measured, 'failures'>): Failure
   return failures
     .filter(({ failure }) => failure !== 'minority-cut')
     .sort((a, b) => a.available.all - b.available.all)[0];
+}
+
+/** How many nodes were down or cut off at once while both reads and writes continued. 0 if that was not measured. */
+export function failuresSurvived(measured: Pick<Measured, 'failures'>, nodes: number): number {
+  const down = worstNodeDown(measured);
+  if (down === undefined || stoppedBy(down).length > 0) return 0;
+  const cut = measured.failures.find(({ failure }) => failure === 'minority-cut');
+  return cut && stoppedBy(cut).length === 0 ? Math.floor((nodes - 1) / 2) : 1;
+}
+
+/** The options that make the quorum model read and write in one round trip, as Dynamo and Cassandra do. */
+export const oneRoundOptions = { readRepair: 'off', timestamps: 'wall' } as const;
+
+/** Null for other models, and for quorums that mix the two protocols. */
+export function protocolOf({ model, options }: Subject): 'one-round' | 'ABD' | null {
+  const { timestamps = 'logical', readRepair = 'sync' } = options;
+  if (model !== 'quorum') return null;
+  if (timestamps === 'logical') return readRepair === 'sync' ? 'ABD' : null;
+  return readRepair === 'sync' ? null : 'one-round';
 }
 
 /** Some operations fail whenever a node is down, those that it had been sent: stopped is what fails more often than not. */

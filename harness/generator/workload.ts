@@ -4,6 +4,7 @@
  */
 import { nodeId, type NodeId } from '../../nodes/kernel/ids.ts';
 import type { Guarantee, OptionValues, Sessions, Settling } from '../../nodes/kernel/model.ts';
+import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { specNamed } from '../specs/index.ts';
@@ -82,7 +83,11 @@ export interface Workload {
   /** The name of the sequential spec that its operations follow. */
   readonly spec: string;
   /** Set for the workload of a user's test, whose spec is in no registry, if it has one at all. */
-  readonly custom?: { readonly spec: SequentialSpec | undefined };
+  readonly custom?: {
+    readonly spec: SequentialSpec | undefined;
+    /** The operation with this index on a key, for benchmarks, which do their own pacing. */
+    readonly generate: (prng: Prng, index: number) => Invocation;
+  };
 }
 
 export function specOfWorkload({

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import type { Capacity as CapacityResults } from '../../harness/contract/bench.ts';
 import { count } from '../data/format.ts';
 import { latencyTicks, plotHeight } from './chart.tsx';
-import { Lines, linesWidth, type Line } from './lines.tsx';
+import { lineGroupOf, Lines, linesWidth, type Line } from './lines.tsx';
 import { modeNames, type BenchView, type SubjectView } from './view.ts';
 
 type Step = CapacityResults['steps'][number];
@@ -15,10 +15,11 @@ const ticksMax = 8;
 
 /** Of the first mode that has curves: in virtual time there may be one number of clients only. */
 export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | null {
-  const { subjects } = view;
   const modes: readonly Mode[] = [view.mode, 'real', 'sim'];
-  const mode = modes.find((one) => subjects.some((subject) => stepsOf(subject, one).length > 1));
+  const mode = modes.find((one) => view.subjects.some((subject) => stepsOf(subject, one).length > 1));
   if (mode === undefined) return null;
+  const subjects = view.subjects.filter((subject) => stepsOf(subject, mode).length > 0);
+  const group = lineGroupOf(subjects);
   const steps = subjects.flatMap((subject) => stepsOf(subject, mode));
   const linesOf = (pointOf: (step: Step) => Line['points']): Line[] =>
     subjects.map((subject) => ({ subject, points: stepsOf(subject, mode).flatMap(pointOf) }));
@@ -37,6 +38,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
       <div class="columns">
         <Lines
           id="capacity-clients"
+          group={group}
           title="Operations per second"
           description="Throughput by number of concurrent clients, one line per configuration."
           xName={xName}
@@ -49,6 +51,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
         {times.length > 0 && (
           <Lines
             id="capacity-latency"
+            group={group}
             title="Median latency"
             description="Median latency by number of concurrent clients, one line per configuration."
             xName={xName}

@@ -13,12 +13,17 @@ export interface Figure {
   text(value: number): string;
 }
 
-function latency(id: string, name: string, of: (all: Times) => number | null): Figure {
+function latency(
+  id: string,
+  name: string,
+  of: (times: Times) => number | null,
+  kind: 'all' | 'read' | 'write' = 'all',
+): Figure {
   return {
     id,
     name,
     better: 'less',
-    of: ({ load }) => (load ? of(load.all) : null),
+    of: ({ load }) => (load ? of(load[kind]) : null),
     text: milliseconds,
   };
 }
@@ -35,8 +40,9 @@ function fresh(afterMs: number): Figure {
 }
 
 export const figures: readonly Figure[] = [
+  latency('read', 'read median', ({ response }) => response.at.p50, 'read'),
+  latency('write', 'write median', ({ response }) => response.at.p50, 'write'),
   latency('mean', 'mean latency', ({ response }) => response.meanMs),
-  latency('p50', 'median', ({ response }) => response.at.p50),
   latency('p99', 'p99', ({ response }) => response.at.p99),
   {
     id: 'throughput',

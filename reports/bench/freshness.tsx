@@ -8,12 +8,13 @@ import type { Staleness } from '../../harness/contract/bench.ts';
 import { share } from '../data/format.ts';
 import { round } from '../plots/frame.tsx';
 import { plotHeight } from './chart.tsx';
-import { Lines, linesWidth, lookOf } from './lines.tsx';
+import { Lines, linesWidth, type LineGroup } from './lines.tsx';
 import type { SubjectView } from './view.ts';
 
 type Point = Staleness['fresh'][number] & { readonly subject: SubjectView };
 
-export function Freshness({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element | null {
+export function Freshness({ group }: { readonly group: LineGroup }): JSX.Element | null {
+  const { subjects } = group;
   const points = subjects.flatMap((subject) =>
     (subject.measured?.staleness?.fresh ?? []).map((point): Point => ({ subject, ...point })),
   );
@@ -39,10 +40,10 @@ export function Freshness({ subjects }: { readonly subjects: readonly SubjectVie
         xName="milliseconds since the write was acknowledged"
         xTicks={delays.map((afterMs) => ({ at: x(afterMs), text: String(afterMs) }))}
         yTicks={y.ticks(5).map((value) => ({ at: y(value), text: share(value) }))}
-        {...{ lines, x, y }}
+        {...{ group, lines, x, y }}
       >
         {points.map(({ subject, fresh, low, high, afterMs }) => (
-          <g key={`${subject.name} ${afterMs}`} class={`interval ${lookOf(subject)}`}>
+          <g key={`${subject.name} ${afterMs}`} class={`interval ${group.classOf(subject)}`}>
             <path d={`M${round(x(afterMs))} ${round(y(low))}V${round(y(high))}`} />
             <circle cx={round(x(afterMs))} cy={round(y(fresh))} r={3.5}>
               <title>{`${subject.name} after ${afterMs} ms: ${share(fresh)}`}</title>

@@ -1,9 +1,8 @@
-/**
- * A line for each subject. The answers stand out in colour; the others are grey, and named at their ends while there is room.
- */
+/** Charts with one line per subject. No two lines of a chart share both colour and dash pattern, up to 36 lines. */
 import { line } from 'd3-shape';
 import type { ComponentChildren, JSX } from 'preact';
 import { apart, Chart, plotHeight, plotWidth, type Tick } from './chart.tsx';
+import { sizeOf, type Plane } from './planes.ts';
 import type { SubjectView } from './view.ts';
 
 export interface Line {
@@ -11,16 +10,60 @@ export interface Line {
   readonly points: readonly (readonly [x: number, y: number])[];
 }
 
-const namedMax = 12;
+/** The subjects that share a chart. */
+export interface LineGroup {
+  /** Suffixes for the id and the title of the chart. */
+  readonly id: string;
+  readonly title: string;
+  /** Their names omit what the title says. */
+  readonly subjects: readonly SubjectView[];
+  readonly classOf: (subject: SubjectView) => string;
+}
+
+/** The style sheet has this many colours, and as many dash patterns. */
+export const lineStyles = 6;
+
+function classes(colour: number, dashes: number): string {
+  return `colour-${colour % lineStyles} dashes-${dashes % lineStyles}`;
+}
+
+export function lineGroupOf(subjects: readonly SubjectView[]): LineGroup {
+  const classOf = (subject: SubjectView): string => {
+    const at = subjects.indexOf(subject);
+    return classes(at, at + Math.floor(at / lineStyles));
+  };
+  return { id: '', title: '', subjects, classOf };
+}
+
+/** One group per plane, in which the colour shows r and the dash pattern w; without planes, a single group. */
+export function lineGroupsOf(
+  all: readonly SubjectView[],
+  planes: readonly Plane[] | null,
+): readonly LineGroup[] {
+  if (planes === null) return [lineGroupOf(all)];
+  return planes.map(({ name, rs, ws, subjects }, at) => ({
+    id: at === 0 ? '' : `-${at + 1}`,
+    title: name === '' ? '' : `: ${name}`,
+    subjects: subjects.map((one) =>
+      name === '' ? one : { ...one, name: `r=${sizeOf(one, 'r')} w=${sizeOf(one, 'w')}` },
+    ),
+    classOf: (one) => classes(rs.indexOf(sizeOf(one, 'r') ?? 0), ws.indexOf(sizeOf(one, 'w') ?? 0)),
+  }));
+}
+
+/** As many names as fit above each other. */
+const namedMax = 16;
+/** A name is preceded by a sample of its line. */
+const sampleWidth = 26;
 /** Of a name at the end of a line: how many letters there is room for, and about how wide one is. */
-const lettersMin = 12;
+const lettersMin = 8;
 const lettersMax = 24;
 const letterWidth = 8;
 
 /** What the names of these subjects leave of a chart for their lines. */
 export function linesWidth(subjects: readonly SubjectView[]): number {
   const longest = Math.max(lettersMin, ...subjects.map((subject) => labelOf(subject).length));
-  return plotWidth - 8 - letterWidth * Math.min(lettersMax, longest);
+  return plotWidth - 12 - sampleWidth - letterWidth * Math.min(lettersMax, longest);
 }
 
 function labelOf({ isBroken, name }: SubjectView): string {
@@ -32,6 +75,7 @@ export function Lines(props: {
   readonly title: string;
   readonly description: string;
   readonly xName: string;
+  readonly group: LineGroup;
   readonly lines: readonly Line[];
   readonly x: (value: number) => number;
   readonly y: (value: number) => number;
@@ -40,7 +84,7 @@ export function Lines(props: {
   /** Drawn on top of the lines. */
   readonly children?: ComponentChildren;
 }): JSX.Element {
-  const { lines, x, y, children, ...frame } = props;
+  const { group, lines, x, y, children, id, title, ...frame } = props;
   const path = line<readonly [number, number]>()
     .x(([value]) => x(value))
     .y(([, value]) => y(value))
@@ -52,21 +96,28 @@ export function Lines(props: {
   const labels = named.map(({ subject, points }) => ({
     y: y(points.at(-1)?.[1] ?? 0),
     text: labelOf(subject),
-    className: lookOf(subject),
+    className: `${group.classOf(subject)} ${lookOf(subject)}`,
   }));
   const labelsX = linesWidth(lines.map(({ subject }) => subject)) + 8;
   return (
-    <Chart {...frame}>
+    <Chart {...frame} id={id + group.id} title={title + group.title}>
       {ordered.map(({ subject, points }) => (
-        <path key={subject.name} class={`line ${lookOf(subject)}`} d={path([...points]) ?? ''}>
+        <path
+          key={subject.name}
+          class={`line ${group.classOf(subject)} ${lookOf(subject)}`}
+          d={path([...points]) ?? ''}
+        >
           <title>{subject.name}</title>
         </path>
       ))}
       {children}
       {apart(labels, plotHeight).map(({ y: at, text, className }) => (
-        <text key={text} class={`line-name ${className}`} x={labelsX} y={Math.round(at) + 4}>
-          {text.length > lettersMax ? `${text.slice(0, lettersMax - 1)}…` : text}
-        </text>
+        <g key={text}>
+          <path class={`line ${className}`} d={`M${labelsX} ${Math.round(at)}h${sampleWidth}`} />
+          <text class={`line-name ${className}`} x={labelsX + sampleWidth + 4} y={Math.round(at) + 4}>
+            {text.length > lettersMax ? `${text.slice(0, lettersMax - 1)}…` : text}
+          </text>
+        </g>
       ))}
     </Chart>
   );

@@ -19,7 +19,7 @@ const sentences: readonly (readonly [what: string, how: string])[] = [
   ],
   [
     'Throughput',
-    'Each client sends its next request as soon as it gets a response. On real processes, the number of clients doubles until throughput stops growing. If there is a leader, it receives all requests, even reads that followers could serve. The gRPC client uses more CPU than the HTTP client, so the two are not comparable. Virtual time always uses 16 clients, because computation is free there and throughput would grow without limit.',
+    'Each client sends its next request as soon as it gets a response. On real processes, the number of clients doubles until throughput stops growing. If there is a leader, it receives all requests, even reads that followers could serve. The gRPC client and database drivers use more CPU than the HTTP client, so they are not comparable with it. Virtual time always uses 16 clients, because computation is free there and throughput would grow without limit.',
   ],
   [
     'Fresh',
@@ -31,7 +31,7 @@ const sentences: readonly (readonly [what: string, how: string])[] = [
   ],
   [
     'One node down',
-    'The share of operations that succeeded during an outage of up to three seconds. For systems with a leader, it is the worse of losing the leader and losing a follower.',
+    'The share of operations that succeeded during an outage of up to three seconds, or eight for a database’s leader. For systems with a leader, it is the worse of losing the leader and losing a follower.',
   ],
   [
     'p99',
@@ -106,7 +106,7 @@ function Loads({ view }: { readonly view: BenchView }): JSX.Element {
       {rows.map(({ mode, load, of }, at) => (
         <tr key={at}>
           <th scope="row">{modeNames[mode]}</th>
-          <td>{percent(load.readShare, 1)}</td>
+          <td>{load.isCustom ? '–' : percent(load.readShare, 1)}</td>
           <td>{load.keys}</td>
           <td>
             {count(load.perSecond)}

@@ -2,8 +2,7 @@
 import { scaleLog } from 'd3-scale';
 import type { JSX } from 'preact';
 import { latencyTicks, plotHeight } from './chart.tsx';
-import { Lines, linesWidth, type Line } from './lines.tsx';
-import type { SubjectView } from './view.ts';
+import { Lines, linesWidth, type Line, type LineGroup } from './lines.tsx';
 
 const kinds = ['read', 'write'] as const;
 const ticks = [0, 90, 99, 99.9, 99.99, 99.999];
@@ -13,30 +12,29 @@ export function ninesOf(percentile: number): number {
   return -Math.log10(1 - percentile / 100);
 }
 
-export function PercentileCurves({
-  subjects,
-}: {
-  readonly subjects: readonly SubjectView[];
-}): JSX.Element | null {
-  const charts = kinds.map((kind) => ({
-    kind,
-    lines: subjects.map((subject): Line => {
-      const curve = subject.load?.[kind].response.curve ?? [];
-      return { subject, points: curve.filter(([percentile, ms]) => percentile < 100 && ms > 0) };
-    }),
-  }));
+export function PercentileCurves({ groups }: { readonly groups: readonly LineGroup[] }): JSX.Element | null {
+  const charts = groups.flatMap((group) =>
+    kinds.map((kind) => ({
+      group,
+      kind,
+      lines: group.subjects.map((subject): Line => {
+        const curve = subject.load?.[kind].response.curve ?? [];
+        return { subject, points: curve.filter(([percentile, ms]) => percentile < 100 && ms > 0) };
+      }),
+    })),
+  );
   const all = charts.flatMap(({ lines }) => lines.flatMap(({ points }) => points));
   if (all.length === 0) return null;
   const times = all.map(([, ms]) => ms);
   const most = Math.max(1, ...all.map(([percentile]) => ninesOf(percentile)));
-  const width = linesWidth(subjects);
+  const width = linesWidth(groups.flatMap(({ subjects }) => subjects));
   const x = (percentile: number): number => (ninesOf(percentile) / most) * width;
   const y = scaleLog([Math.min(...times) / 1.2, Math.max(...times) * 1.2], [plotHeight, 0]);
   return (
     <>
-      {charts.map(({ kind, lines }) => (
+      {charts.map(({ group, kind, lines }) => (
         <Lines
-          key={kind}
+          key={kind + group.id}
           id={`percentiles-${kind}`}
           title={kind === 'read' ? 'Read latency' : 'Write latency'}
           description={`Response time of ${kind}s by percentile, one line per configuration.`}
@@ -45,7 +43,7 @@ export function PercentileCurves({
             .filter((percentile) => ninesOf(percentile) <= most + 0.01)
             .map((percentile) => ({ at: x(percentile), text: `${percentile} %` }))}
           yTicks={latencyTicks(y)}
-          {...{ lines, x, y }}
+          {...{ group, lines, x, y }}
         />
       ))}
     </>

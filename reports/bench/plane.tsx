@@ -6,6 +6,7 @@ import type { JSX } from 'preact';
 import { share, milliseconds } from '../data/format.ts';
 import { linearizableInWords, measuredFigures, shadeOf, whenNodeDown, type Figure } from './figures.ts';
 import { FiguresTable } from './figuresTable.tsx';
+import { Lesson } from './lesson.tsx';
 import { at, doesBothTwice, someOf, type Plane } from './planes.ts';
 import { Marks } from './subjectName.tsx';
 import type { BenchView, SubjectView } from './view.ts';
@@ -25,12 +26,16 @@ export function Planes({
         <Choice figures={shown} />
         <p class="note choice-note">Stronger colours are better.</p>
         {planes.map((plane) => (
-          <PlaneTable key={plane.name} plane={plane} figures={shown} view={view} />
+          <>
+            <Lesson plane={plane} planes={planes} />
+            <PlaneTable plane={plane} figures={shown} view={view} />
+          </>
         ))}
       </div>
       <ul class="legend">
         <li>
-          <span class="frame strict" /> r + w &gt; n: every read reaches a replica with the latest write
+          <span class="frame strict" /> r + w &gt; n: every read reaches a replica with the latest
+          acknowledged write
         </li>
         <li>
           <span class="frame" /> r + w ≤ n: a read may miss it
@@ -76,7 +81,7 @@ function PlaneTable({
   return (
     <div class="scroll plane-scroll">
       <table class={`plane of-${Math.min(ws.length, 7)}`}>
-        {name !== '' && <caption>{name}</caption>}
+        {name !== '' && !plane.subjects[0]?.protocol && <caption>{name}</caption>}
         <thead>
           <tr>
             <td />
@@ -130,7 +135,7 @@ function Cell({
           <div key={figure.id} class={`shown ${figure.id}`}>
             {value !== null && <i class={`tint shade-${shadeOf(figure, value, view.subjects)}`} />}
             <b>{value === null ? '–' : figure.text(value)}</b>
-            {value === null && <small>not measured</small>}
+            <small>{value === null ? 'not measured' : figure.name}</small>
           </div>
         );
       })}
@@ -155,7 +160,7 @@ function SmallFigures({ subject }: { readonly subject: SubjectView }): JSX.Eleme
     <ul class="small-figures">
       {kinds.map(([kind, { response }]) => (
         <li key={kind}>
-          {kind} {milliseconds(response.at.p50)} <small>p99 {milliseconds(response.at.p99)}</small>
+          {kind} <b>{milliseconds(response.at.p50)}</b> <small>p99 {milliseconds(response.at.p99)}</small>
         </li>
       ))}
       {atOnce !== undefined && (

@@ -1,9 +1,10 @@
 /** Subjects as planes of r × w, where that is what was swept; one plane for each model, and setting of whatever else was. */
+import { protocolOf } from '../../harness/contract/benchFindings.ts';
 import { visible } from '../data/text.ts';
 import type { SubjectView } from './view.ts';
 
 export interface Plane {
-  /** `n=3`; empty when only r and w were swept. */
+  /** `n=3` or `ABD`; empty when only r and w were swept. */
   readonly name: string;
   readonly rs: readonly number[];
   readonly ws: readonly number[];
@@ -21,6 +22,7 @@ export function planesOf(subjects: readonly SubjectView[]): readonly Plane[] | n
     const { model, swept } = subject.results.subject;
     const others = Object.entries(swept).filter(([name]) => name !== 'r' && name !== 'w');
     const name = [
+      ...(subject.protocol === null ? [] : [subject.protocol]),
       ...(models.size > 1 ? [model] : []),
       ...others.map(([option, value]) => `${option}=${value}`),
     ].join(' ');
@@ -65,6 +67,5 @@ export function at(plane: Plane, r: number, w: number): SubjectView | undefined 
 
 /** With the usual options of a quorum store, which make it linearizable. Textbooks often leave out both first steps. */
 export function doesBothTwice({ results: { subject } }: SubjectView): boolean {
-  const { timestamps = 'logical', readRepair = 'sync' } = subject.options;
-  return subject.model === 'quorum' && timestamps === 'logical' && readRepair === 'sync';
+  return protocolOf(subject) === 'ABD';
 }

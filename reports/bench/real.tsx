@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import type { Comparison, LoadResults } from '../../harness/contract/bench.ts';
 import { count, plural, milliseconds } from '../data/format.ts';
 import { round } from '../plots/frame.tsx';
+import { predictionColumns, predictionRows } from './predictions.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import type { BenchView, SubjectView } from './view.ts';
@@ -17,18 +18,7 @@ export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Eleme
   return (
     <section id="real">
       <h2>On real processes</h2>
-      <Table
-        head={[
-          '',
-          'reads: median',
-          'p99',
-          'writes: median',
-          'p99',
-          'max ops/s',
-          'in virtual time: reads',
-          'writes',
-        ]}
-      >
+      <Table head={['', 'reads: median', 'p99', 'writes: median', 'p99', 'max ops/s']}>
         {measured.map((subject) => (
           <Row key={subject.name} subject={subject} />
         ))}
@@ -43,15 +33,42 @@ export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Eleme
           unreliable.
         </p>
       )}
+      <Predictions subjects={measured} />
       {comparisons.length > 0 && <Comparisons view={view} />}
     </section>
   );
 }
 
+function Predictions({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element | null {
+  const rows = subjects.flatMap(({ name, results }) =>
+    predictionRows(results).map((cells) => ({ name, cells })),
+  );
+  if (rows.length === 0) return null;
+  return (
+    <>
+      <h3>Prediction, overhead and measurement</h3>
+      <p class="note">
+        Virtual time predicts the effect of the network. The overhead is what real processes add, measured on
+        a network without delay; the expected latency is the sum. For quorums, the expected freshness allows
+        for this machine’s disk and client latency.
+      </p>
+      <Table head={['', ...predictionColumns]}>
+        {rows.map(({ name, cells }) => (
+          <tr key={`${name} ${cells[0]}`}>
+            <th scope="row">{name}</th>
+            {cells.map((cell, at) => (
+              <td key={at}>{cell}</td>
+            ))}
+          </tr>
+        ))}
+      </Table>
+    </>
+  );
+}
+
 function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
-  const { real, sim } = subject.results;
+  const { real } = subject.results;
   const [load] = real?.loads ?? [];
-  const [simulated] = sim?.loads ?? [];
   return (
     <tr>
       <th scope="row">
@@ -59,8 +76,6 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
       </th>
       {times(load)}
       <td>{real?.capacity ? count(real.capacity.perSecond) : '– not measured'}</td>
-      <td>{milliseconds(simulated?.read.response.at.p50)}</td>
-      <td>{milliseconds(simulated?.write.response.at.p50)}</td>
     </tr>
   );
 }

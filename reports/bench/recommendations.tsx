@@ -1,14 +1,15 @@
 /** The top of the page: what was compared, and the two recommendations. */
 import type { JSX } from 'preact';
 import type { Recommendation, SubjectResults } from '../../harness/contract/bench.ts';
+import { oneRoundOptions } from '../../harness/contract/benchFindings.ts';
 import { listed, percent, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { doesBothTwice, planesOf, replicasOf, sizeOf, someOf } from './planes.ts';
-import { modeNames, type BenchView, type SubjectView } from './view.ts';
+import { alsoFresh, modeNames, repeatedAnswer, type BenchView, type SubjectView } from './view.ts';
 
 /** When each recommendation applies. */
 const needs: Readonly<Record<Recommendation['question'], string>> = {
-  linearizable: 'If every read must see the latest write',
+  linearizable: 'If operations must be linearizable',
   fresh: 'If reads may be up to 10 ms stale',
 };
 
@@ -17,22 +18,38 @@ export function headline(view: BenchView): string {
   return planesOf(view.subjects) ? 'How large should quorums be?' : 'Which configuration is best?';
 }
 
-export function Recommendations({ view }: { readonly view: BenchView }): JSX.Element {
+export function Recommendations({
+  view,
+  isRunning,
+}: {
+  readonly view: BenchView;
+  readonly isRunning: boolean;
+}): JSX.Element {
   const { answers, isPartial } = view.results;
+  const repeated = repeatedAnswer(answers);
   return (
     <header class="answers" id="answers">
       <h1>{headline(view)}</h1>
       <p class="note">
-        {comparedOf(view)}
+        {unbroken(comparedOf(view))}
         {isUnfair(view) &&
           ' Each client runs next to the node it contacts, so all clients of a leader are in its region. Clients in other regions would see an extra round trip.'}
       </p>
-      {isPartial && <p class="warning">This benchmark was interrupted, so the results are partial.</p>}
+      {isPartial && (
+        <p class="warning">
+          {isRunning
+            ? 'Real processes are still being measured. Reload this page when the benchmark has finished.'
+            : 'This benchmark was interrupted, so the results are partial.'}
+        </p>
+      )}
       <div class="columns">
-        {answers.map((answer) => (
-          <RecommendationCard key={answer.question} answer={answer} view={view} />
-        ))}
+        {answers
+          .filter((answer) => answer !== repeated)
+          .map((answer) => (
+            <RecommendationCard key={answer.question} answer={answer} view={view} />
+          ))}
       </div>
+      {repeated && <p>{alsoFresh}</p>}
     </header>
   );
 }
@@ -69,9 +86,10 @@ function sizesInWords(subject: SubjectView | undefined): string | null {
   const [r, w] = subject ? [sizeOf(subject, 'r'), sizeOf(subject, 'w')] : [null, null];
   if (!subject || r === null || w === null) return null;
   const n = replicasOf(subject);
+  const protocol = subject.protocol === 'ABD' ? 'ABD, with two rounds. ' : '';
   if (r === w || !doesBothTwice(subject))
-    return `A read waits for ${someOf(r, n)} replicas, a write for ${someOf(w, n)}.`;
-  return `A read queries ${someOf(r, n)} replicas, a write is stored on ${someOf(w, n)}; both need ${someOf(Math.max(r, w), n)} to be up.`;
+    return `${protocol}A read waits for ${someOf(r, n)} replicas, a write for ${someOf(w, n)}.`;
+  return `${protocol}A read queries ${someOf(r, n)} replicas, a write is stored on ${someOf(w, n)}; both need ${someOf(Math.max(r, w), n)} to be up.`;
 }
 
 /** No line ends between a number and its unit. */
@@ -93,25 +111,26 @@ function comparedOf({ results, mode, subjects: views }: BenchView): string {
   const origin = origins[network.name];
   const models = [...new Set(subjects.map(({ subject }) => visible(subject.model, 40)))];
   const sizes = [...new Set(subjects.map(({ subject }) => subject.nodes))].sort((a, b) => a - b).map(String);
-  const fixed = fixedIn(subjects);
+  const fixed = fixedIn(subjects, views.some(({ protocol }) => protocol) ? oneRoundOptions : {});
   const [load] = views.flatMap((view) => view.load ?? []);
   return [
     `${plural(subjects.length, 'configuration')} of ${listed(models)}`,
     fixed.length > 0 && ` with ${listed(fixed)}`,
     ` on ${sizes.join() === '1' ? '1 node' : `${listed(sizes)} nodes`}, with the network profile ${visible(network.name, 60)}`,
     origin !== undefined && ` (${origin})`,
-    load && `, compared ${modeNames[mode]} with ${percent(load.readShare, 1)} reads`,
+    load &&
+      `, compared ${modeNames[mode]} with ${load.isCustom ? 'the test’s own operations' : `${percent(load.readShare, 1)} reads`}`,
     '.',
   ]
     .filter(Boolean)
     .join('');
 }
 
-/** `readRepair=off`: options that somebody chose for all. */
-function fixedIn(subjects: readonly SubjectResults[]): readonly string[] {
+/** Options from `--set`, such as `readRepair=off`. `implied` has those that the benchmark set itself. */
+function fixedIn(subjects: readonly SubjectResults[], implied: object): readonly string[] {
   const chosen = subjects.flatMap(({ subject: { options, swept } }) =>
     Object.entries(options)
-      .filter(([name]) => !Object.hasOwn(swept, name))
+      .filter(([name]) => !Object.hasOwn(swept, name) && !Object.hasOwn(implied, name))
       .map(([name, value]) => visible(`${name}=${value}`, 60)),
   );
   return [...new Set(chosen)];
@@ -121,5 +140,6 @@ function fixedIn(subjects: readonly SubjectResults[]): readonly string[] {
 const origins: Readonly<Record<string, string>> = {
   'lnkd-ssd': 'LinkedIn’s measured latencies with SSDs',
   'lnkd-disk': 'LinkedIn’s measured latencies with hard disks',
+  loopback: 'no added delay',
   ymmr: 'Yammer’s measured latencies',
 };

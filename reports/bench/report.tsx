@@ -10,9 +10,11 @@ import type { Environment } from '../data/view.ts';
 import { documentOf } from '../page/document.ts';
 import { Recommendations, headline } from './recommendations.tsx';
 import { Capacity } from './capacity.tsx';
+import { Controls, controlsStyle } from './controls.tsx';
 import { Failures } from './failures.tsx';
 import { FiguresTable } from './figuresTable.tsx';
 import { Freshness } from './freshness.tsx';
+import { lineGroupsOf } from './lines.tsx';
 import { Method } from './method.tsx';
 import { PercentileCurves } from './percentiles.tsx';
 import { Planes } from './plane.tsx';
@@ -25,13 +27,18 @@ import { Verdicts } from './verdicts.tsx';
 import { Versions } from './versions.tsx';
 import { viewOf } from './view.ts';
 
-/** `environment` is a table of facts in display order: machine, versions, time. */
-export function renderBench(results: BenchResults, environment: Environment): string {
+/** `environment` is a table of facts in display order. `isRunning`: the results are partial because more will follow. */
+export function renderBench(
+  results: BenchResults,
+  environment: Environment,
+  { isRunning = false } = {},
+): string {
   const view = viewOf(results, environment);
   const planes = planesOf(view.subjects);
+  const groups = lineGroupsOf(view.subjects, planes);
   const main = renderToString(
     <main>
-      <Recommendations view={view} />
+      <Recommendations view={view} isRunning={isRunning} />
       {planes ? (
         <Planes view={view} planes={planes} />
       ) : (
@@ -40,13 +47,16 @@ export function renderBench(results: BenchResults, environment: Environment): st
           <FiguresTable view={view} />
         </section>
       )}
+      <Controls view={view} />
       {view.subjects.some(({ measured }) => measured) && (
         <section id="charts">
           <h2>Latency and freshness</h2>
           <div class="columns">
+            <PercentileCurves groups={groups} />
+            {groups.map((group) => (
+              <Freshness key={group.id} group={group} />
+            ))}
             <Tradeoff subjects={view.subjects} />
-            <Freshness subjects={view.subjects} />
-            <PercentileCurves subjects={view.subjects} />
           </div>
         </section>
       )}
@@ -60,13 +70,18 @@ export function renderBench(results: BenchResults, environment: Environment): st
     </main>,
   );
   const title = visible(`${headline(view)} · seed ${results.seed}`);
-  return documentOf({ title, body: renderToString(<Places main={main} />) + main, style });
+  return documentOf({
+    title,
+    body: renderToString(<Places main={main} />) + main,
+    style: style + controlsStyle(view),
+  });
 }
 
 const places = {
   answers: 'Recommendations',
   plane: 'Configurations',
   figures: 'Configurations',
+  controls: 'Your workload',
   charts: 'Latency and freshness',
   versions: 'Staleness',
   scaling: 'Scaling',

@@ -1,12 +1,21 @@
 /** What the page of a benchmark has beyond the style of a run's report. */
 import { style as runStyle } from '../page/style.ts';
 import { figures, shades } from './figures.ts';
+import { lineStyles } from './lines.tsx';
 
 /** The chosen figure is the only one that a cell of the plane shows large. */
 const choices = figures.map(({ id }) => `#show-${id}:checked~.plane-scroll .${id}`).join(',');
 const tints = Array.from(
   { length: shades + 1 },
   (_, shade) => `.shade-${shade}{opacity:${(0.04 + (0.42 * shade) / shades).toFixed(2)}}`,
+).join('\n');
+
+/** Text has a contrast of at least 4.5 with each of these, in both themes. */
+const colours = ['ok', 'info', 'good', 'fail', 'ink', 'muted'];
+const dashes = ['none', '8 4', '2 3', '10 3 2 3', '4 6', '16 4'];
+const series = Array.from(
+  { length: lineStyles },
+  (_, at) => `.colour-${at}{--series:var(--${colours[at]})}.dashes-${at}{stroke-dasharray:${dashes[at]}}`,
 ).join('\n');
 
 export const style = `${runStyle}
@@ -29,7 +38,13 @@ header.answers>.note{margin:.2rem 0 0}
 .choosing label:hover{border-color:var(--ink)}
 .choosing input:checked+label{background:var(--ink);border-color:var(--ink);color:var(--panel);font-weight:600}
 .choosing input:focus-visible+label{outline:3px solid var(--link);outline-offset:2px}
-.choice-note{flex-basis:100%;margin:0}
+.choice-note{margin:0 0 0 6px}
+.lesson{flex-basis:100%;font-size:.97rem}
+.lesson h3{font-size:1.15rem;margin:.9rem 0 0}
+.control{position:relative;margin:6px 0}
+.control>span{width:13rem;font-weight:600}
+.result .sentence{margin-top:1rem}
+.shown small{position:relative;margin-left:8px}
 .plane-scroll{flex-basis:100%}
 .plane{border-collapse:separate;border-spacing:6px;table-layout:fixed;width:calc(100% + 12px);margin:0 -6px}
 .plane th,.plane td{border:0;padding:0}
@@ -76,24 +91,20 @@ thead td{border-top:0}
 .bar-line rect{fill:var(--ok)}
 
 .chart{min-width:440px}
-.line{fill:none;stroke:var(--muted);stroke-width:1.3;opacity:.55}
-.line.linearizable{stroke:var(--good);stroke-width:3;opacity:1}
-.line.fresh{stroke:var(--ok);stroke-width:3;stroke-dasharray:8 3;opacity:1}
-.line.broken{stroke:var(--bad);stroke-width:2;stroke-dasharray:2 3;opacity:1}
-.plot .line-name{font-size:12px;fill:var(--muted);paint-order:stroke;stroke:var(--panel);stroke-width:3px}
-.plot .line-name.linearizable{fill:var(--good);font-weight:700}
-.plot .line-name.fresh{fill:var(--ok);font-weight:700}
+${series}
+.line{fill:none;stroke:var(--series);stroke-width:1.7}
+.line.linearizable,.line.fresh{stroke-width:3}
+.plot .line-name{font-size:12px;fill:var(--series,var(--muted));paint-order:stroke;stroke:var(--panel);stroke-width:3px;stroke-dasharray:none}
+.plot .line-name.linearizable,.plot .line-name.fresh{font-weight:700}
 .plot .line-name.broken{fill:var(--bad)}
 .front{fill:none;stroke:var(--muted);stroke-width:1.5;stroke-dasharray:4 3}
 .dot{fill:var(--panel);stroke:var(--muted);stroke-width:2}
 .dot.linearizable{fill:var(--good);stroke:var(--good)}
 .dot.fresh{fill:var(--ok);stroke:var(--ok)}
 .dot.broken{stroke:var(--bad);stroke-dasharray:2 2}
-.interval path{stroke:var(--muted);stroke-width:1.6;fill:none}
-.interval circle{fill:var(--muted)}
-.interval.linearizable *{stroke:var(--good);fill:var(--good)}
+.interval path{stroke:var(--series,var(--muted));stroke-dasharray:none;stroke-width:1.6;fill:none}
+.interval circle{fill:var(--series,var(--muted))}
 .interval.fresh path,.interval.fresh circle{stroke:var(--ok);fill:var(--ok)}
-.interval.broken *{stroke:var(--bad);fill:var(--bad)}
 .stopped{color:var(--bad);font-weight:700}
 code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 #method table{margin-top:16px}
@@ -106,7 +117,7 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .of-4,.of-5,.of-6,.of-7{width:40rem}
 .plane thead td{width:2.7rem}
 .plane th b{white-space:nowrap;font-size:1rem}
-.plane th span,.small-figures,.plane .chip span{display:none}
+.plane th span,.small-figures,.shown small,.plane .chip span{display:none}
 .plane .chip{margin:0 4px 0 0;padding:0 6px}
 .plane td.cell{padding:6px 5px}
 .plane .shown b{font-size:1rem}

@@ -119,12 +119,12 @@ function PointNames({
   const named = new Set([...matters, ...front, ...(points.length > namedMax ? [] : points)]);
   const placed = [...named].flatMap(({ subject, meanMs, fresh }) => {
     // Recommendations are bold.
-    const width = subject.name.length * (subject.answers.length > 0 ? 7.8 : 6.8);
-    const places = [20, -12, 34, -26].map((below) => ({
+    const width = subject.name.length * (subject.answers.length > 0 ? 8.4 : 7.4);
+    const places = [22, -14, 38, -30].map((below) => ({
       x: Math.min(plotWidth - width, Math.max(0, x(meanMs) - width / 2)),
       y: y(fresh) + below - 10,
       width,
-      height: 13,
+      height: 15,
     }));
     const free = places.find(
       (place) =>

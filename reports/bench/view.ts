@@ -6,7 +6,13 @@ import type {
   Measured,
   SubjectResults,
 } from '../../harness/contract/bench.ts';
-import { failedShare, failedShareMax, primaryMode, isBroken } from '../../harness/contract/benchFindings.ts';
+import {
+  failedShare,
+  failedShareMax,
+  primaryMode,
+  isBroken,
+  protocolOf,
+} from '../../harness/contract/benchFindings.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
 
@@ -14,6 +20,8 @@ export interface SubjectView {
   readonly results: SubjectResults;
   /** To be looked at; without the name of the model where all have the same. */
   readonly name: string;
+  /** Set where the benchmark has both default grids. */
+  readonly protocol: ReturnType<typeof protocolOf>;
   /** In the mode that the page compares first; null when it was not measured there. */
   readonly measured: Measured | null;
   /** The first load there. */
@@ -36,12 +44,17 @@ export interface BenchView {
 export function viewOf(results: BenchResults, environment: Environment): BenchView {
   const mode = primaryMode(results.subjects);
   const shorten = shortener(results.subjects);
+  const hasBothGrids = results.subjects.some(
+    ({ subject }) => protocolOf(subject) === 'one-round' && subject.name.startsWith('quorum one-round '),
+  );
   const subjects = results.subjects.map((subject): SubjectView => {
     const measured = subject[mode] ?? null;
     const { name } = subject.subject;
+    const protocol = hasBothGrids ? protocolOf(subject.subject) : null;
     return {
       results: subject,
-      name: visible(shorten(name), 60),
+      name: visible(`${protocol === 'ABD' ? 'ABD ' : ''}${shorten(name)}`, 60),
+      protocol,
       measured,
       load: measured?.loads[0] ?? null,
       isBroken: isBroken(subject),
@@ -68,6 +81,13 @@ function shortener(subjects: readonly SubjectResults[]): (name: string) => strin
   const isShared = subjects.every(({ subject: { name } }) => name.startsWith(prefix) && name !== prefix);
   return (name) => (isShared ? name.slice(prefix.length) : name);
 }
+
+/** The second recommendation, if it names the same subject as the first. `alsoFresh` then replaces it. */
+export function repeatedAnswer([first, second]: BenchResults['answers']): Recommendation | undefined {
+  return first?.subject && first.subject === second?.subject ? second : undefined;
+}
+
+export const alsoFresh = 'It is also the best choice if reads may be up to 10 ms stale.';
 
 /** Where something was measured. */
 export const modeNames = { sim: 'in virtual time', real: 'on real processes' } as const;

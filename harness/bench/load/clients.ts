@@ -18,7 +18,16 @@ import type { Routes } from './routes.ts';
 /** What to do when a timer goes off. */
 export type Alarm = (nowNs: number) => void;
 
-export type RegisterAction = Extract<Action, { readonly kind: 'read' | 'write' }>;
+export interface LoadOperation {
+  readonly action: Extract<Action, { readonly kind: 'read' | 'write' | 'call' }>;
+  readonly isRead: boolean;
+}
+
+export const readOf = (key: string): LoadOperation => ({ action: { kind: 'read', key }, isRead: true });
+export const writeOf = (key: string, value: number): LoadOperation => ({
+  action: { kind: 'write', key, value },
+  isRead: false,
+});
 
 /** Called once an operation has its end. */
 export type OnEnd = (result: ClientResult, nowNs: number) => void;
@@ -42,7 +51,7 @@ interface Session {
   readonly onTimer: Alarm;
   /** It does one operation, and leaves. */
   readonly isStranger: boolean;
-  current: { readonly action: RegisterAction; readonly asked: NodeId; readonly onEnd: OnEnd } | null;
+  current: (LoadOperation & { readonly asked: NodeId; readonly onEnd: OnEnd }) | null;
 }
 
 export class Clients {
@@ -61,15 +70,14 @@ export class Clients {
   }
 
   /** Begins an operation; a stranger does it who has seen nothing yet, if that matters. */
-  begin(action: RegisterAction, nowNs: number, onEnd: OnEnd, isStranger = false): void {
-    const isRead = action.kind === 'read';
+  begin({ action, isRead }: LoadOperation, nowNs: number, onEnd: OnEnd, isStranger = false): void {
     const { routes, timers } = this.options;
     const session = (isStranger ? undefined : this.takeFree()) ?? this.newSession(isRead, nowNs, isStranger);
     const { client, process } = session;
     const route = this.stays(isRead) ? { node: client.entryNode(isRead) } : routes.choose(isRead, nowNs);
     const { node } = route;
     const value = action.kind === 'read' ? null : action.value;
-    session.current = { action, asked: node, onEnd };
+    session.current = { action, isRead, asked: node, onEnd };
     this.open++;
     this.record({ process, type: 'invoke', f: action.kind, key: action.key, value, node }, nowNs);
     client.invoke({ process, action, isObserver: isRead, ...route }, nowNs);
@@ -94,14 +102,14 @@ export class Clients {
     timers.set(session.onTimer, session.client.timerNs);
     const { current, process, isStranger } = session;
     if (result === null || current === null) return;
-    const { action, asked, onEnd } = current;
+    const { action, isRead, asked, onEnd } = current;
     const { type, node } = result;
     const { kind, key } = action;
     const isOk = type === 'ok';
     const value = action.kind === 'write' ? action.value : isOk ? result.result : null;
     const error = isOk ? {} : { error: result.error };
     this.record({ process, type, f: kind, key, value, ...error, node }, nowNs);
-    if (isOk) routes.answered(kind === 'read', asked, node);
+    if (isOk) routes.answered(isRead, asked, node);
     session.current = null;
     this.open--;
     const goesOn = isOk || (type === 'fail' && sessions === 'roaming');

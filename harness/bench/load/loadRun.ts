@@ -17,7 +17,8 @@ import type { Command, Report, Run } from '../../contract/world.ts';
 import type { Nemesis, NemesisStep } from '../../faults/nemesis.ts';
 import { WorldPort } from '../../run/worldPort.ts';
 import { Unresponsive } from '../unresponsive.ts';
-import { Clients, type Alarm } from './clients.ts';
+import { Clients, writeOf, type Alarm } from './clients.ts';
+import type { NextOperation } from './customOperations.ts';
 import { nemesisOf, nodesHit } from './failures.ts';
 import { Keys } from './keys.ts';
 import type { LoadObserver, LoadPlan, TimedOperation } from './loadPlan.ts';
@@ -34,6 +35,12 @@ export interface LoadOptions {
   readonly plan: LoadPlan;
   readonly seed: number | string;
   readonly observer: LoadObserver;
+  /** The nodes that clients use. Default: those of the roster. */
+  readonly entrances?: readonly NodeId[] | undefined;
+  /** The leader that a failure kills or spares. Default: the node that last accepted a write. */
+  readonly leader?: NodeId | undefined;
+  /** Replaces reads and writes. Keys then get no initial value. */
+  readonly custom?: NextOperation | undefined;
 }
 
 /** Keys that are written at the same time before the load begins. */
@@ -62,9 +69,10 @@ export class LoadRun implements Run {
   private lastValue = 0;
 
   constructor(options: LoadOptions) {
-    const { model, plan, profile, observer } = options;
+    const { model, plan, profile, observer, custom } = options;
     const prng = createPrng(options.seed).fork('load');
-    const { nodes, entrances, fronts } = rosterOf(model, options.options, options.nodes);
+    const { nodes, fronts, ...roster } = rosterOf(model, options.options, options.nodes);
+    const entrances = options.entrances ?? roster.entrances;
     const { world, timers } = this;
     const nextValue = (): number => ++this.lastValue;
     this.options = options;
@@ -86,9 +94,9 @@ export class LoadRun implements Run {
     });
     this.clients = clients;
     const keys = new Keys(plan.keys, plan.keyChoice, prng.fork('keys'));
-    this.unwritten = [...keys.names];
+    this.unwritten = custom ? [] : [...keys.names];
     const onOperation = this.onOperation.bind(this);
-    this.load = new OfferedLoad({ plan, keys, clients, timers, nextValue, onOperation, prng });
+    this.load = new OfferedLoad({ plan, keys, clients, timers, nextValue, onOperation, custom, prng });
     if (plan.probes !== undefined) {
       const onProbe = observer.onProbe?.bind(observer) ?? ((): void => undefined);
       const probePrng = prng.fork('probes');
@@ -120,6 +128,8 @@ export class LoadRun implements Run {
           this.follow(this.nemesis.performed(report.problems));
         return;
       case 'damaged':
+      case 'breakpoint-set':
+      case 'message':
         return;
       case 'exited':
         throw new HarnessError(`${report.node} exited under load: ${report.why}`);
@@ -131,6 +141,7 @@ export class LoadRun implements Run {
   /** Writes every key once. The service may still be on its way up: what is not acknowledged is written again. */
   private preload(): void {
     this.timers.set(this.giveUp, this.world.inMs(preloadTimeoutMs));
+    if (this.unwritten.length === 0) return this.warmUp();
     for (let width = Math.min(preloadWidth, this.unwritten.length); width > 0; width--) this.preloadNext();
   }
 
@@ -140,7 +151,7 @@ export class LoadRun implements Run {
       if (this.clients.open === 0) this.warmUp();
       return;
     }
-    this.clients.begin({ kind: 'write', key, value: ++this.lastValue }, this.world.nowNs, ({ type }) => {
+    this.clients.begin(writeOf(key, ++this.lastValue), this.world.nowNs, ({ type }) => {
       if (type !== 'ok') this.unwritten.push(key);
       if (this.phase === 'preload') this.preloadNext();
     });
@@ -191,11 +202,12 @@ export class LoadRun implements Run {
     const { plan, observer } = this.options;
     if (plan.failure === undefined || this.phase !== 'measured') return;
     const { failure, lastsMs } = plan.failure;
-    const hit = nodesHit(failure, this.nodes, this.routes.leader, this.prng.fork('failure'));
+    const leader = this.options.leader ?? this.routes.leader;
+    const hit = nodesHit(failure, this.nodes, leader, this.prng.fork('failure'));
     this.nemesis = nemesisOf(failure, this.nodes, hit);
     if (failure === 'minority-cut') this.routes.cutOff = hit;
     observer.onFailure?.('begin', nowNs);
-    this.follow(this.nemesis.advance(0, this.routes.leader));
+    this.follow(this.nemesis.advance(0, leader));
     this.timers.set(this.heal, nowNs + lastsMs * 1e6);
   };
 

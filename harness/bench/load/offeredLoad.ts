@@ -2,7 +2,8 @@
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Timers } from '../../run/timers.ts';
 import { Arrivals } from './arrivals.ts';
-import type { Alarm, Clients, RegisterAction } from './clients.ts';
+import { readOf, writeOf, type Alarm, type Clients } from './clients.ts';
+import type { NextOperation } from './customOperations.ts';
 import type { Keys } from './keys.ts';
 import type { LoadPlan, TimedOperation } from './loadPlan.ts';
 
@@ -14,6 +15,7 @@ export interface OfferedLoadOptions {
   /** Values that nobody else writes. */
   readonly nextValue: () => number;
   readonly onOperation: (operation: Omit<TimedOperation, 'phase'>) => void;
+  readonly custom: NextOperation | undefined;
   readonly prng: Prng;
 }
 
@@ -61,15 +63,16 @@ export class OfferedLoad {
   }
 
   private begin(intendedNs: number, nowNs: number, then?: (nowNs: number) => void): void {
-    const { plan, keys, clients, nextValue, onOperation } = this.options;
-    const kind = this.mix.chance(plan.readShare) ? 'read' : 'write';
+    const { plan, keys, clients, nextValue, onOperation, custom } = this.options;
     const key = keys.draw();
+    const operation =
+      custom?.(key, this.mix) ?? (this.mix.chance(plan.readShare) ? readOf(key) : writeOf(key, nextValue()));
+    const kind = operation.isRead ? 'read' : 'write';
     if (plan.pace?.kind === 'open' && clients.open >= plan.pace.openMax) {
       onOperation({ kind, intendedNs, startNs: nowNs, endNs: nowNs, outcome: 'dropped' });
       return;
     }
-    const action: RegisterAction = kind === 'read' ? { kind, key } : { kind, key, value: nextValue() };
-    clients.begin(action, nowNs, ({ type }, endNs) => {
+    clients.begin(operation, nowNs, ({ type }, endNs) => {
       onOperation({ kind, intendedNs, startNs: nowNs, endNs, outcome: type });
       then?.(endNs);
     });

@@ -78,7 +78,7 @@ interface RunOfLoad {
 
 /** There is one run at least. */
 export interface RunsOfLoad<Run extends RunOfLoad = RunOfLoad> {
-  readonly load: Pick<LoadResults, 'readShare' | 'keys' | 'perSecond' | 'ofCapacity'>;
+  readonly load: Pick<LoadResults, 'readShare' | 'keys' | 'isCustom' | 'perSecond' | 'ofCapacity'>;
   readonly runs: readonly Run[];
 }
 

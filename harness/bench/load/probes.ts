@@ -6,7 +6,7 @@
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Timers } from '../../run/timers.ts';
 import { Arrivals } from './arrivals.ts';
-import type { Alarm, Clients } from './clients.ts';
+import { readOf, writeOf, type Alarm, type Clients } from './clients.ts';
 import type { Probe, ProbePlan } from './loadPlan.ts';
 
 export interface ProbesOptions {
@@ -55,7 +55,7 @@ export class Probes {
     const afterMs = plan.afterMs[this.count % plan.afterMs.length] ?? 0;
     const key = `probe${this.count++}`;
     const value = nextValue();
-    clients.begin({ kind: 'write', key, value }, nowNs, ({ type }, ackNs) => {
+    clients.begin(writeOf(key, value), nowNs, ({ type }, ackNs) => {
       if (type === 'ok') this.readLater(key, value, afterMs, ackNs);
     });
   }
@@ -65,7 +65,7 @@ export class Probes {
     const read: Alarm = (nowNs) => {
       this.waiting--;
       clients.begin(
-        { kind: 'read', key },
+        readOf(key),
         nowNs,
         (result) => {
           if (result.type === 'ok') onProbe({ afterMs, isFresh: result.result === value });

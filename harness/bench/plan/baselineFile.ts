@@ -10,8 +10,8 @@ import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { systemOf, type BenchPlan } from './plan.ts';
 
 /** Throws UsageError if the file has nothing to compare with the current benchmark. */
-export function baselineFor(plan: BenchPlan, path: string): BenchResults {
-  const earlier = inTermsOf(plan, readBaseline(path));
+export function baselineFor(plan: BenchPlan, path: string, stored = readBaseline(path)): BenchResults {
+  const earlier = inTermsOf(plan, stored);
   checkComparable(earlier, plan, path);
   return earlier;
 }

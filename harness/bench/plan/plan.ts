@@ -1,36 +1,31 @@
 /** Turns the configuration of a benchmark into its subjects and loads. Throws UsageError. */
 import { models } from '../../../nodes/index.ts';
-import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { BenchResults, LoadResults, Mode, Subject } from '../../contract/bench.ts';
+import { oneRoundOptions } from '../../contract/benchFindings.ts';
 import { choose } from '../../contract/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { RunSettings } from '../../contract/runOptions.ts';
 import { planRun } from '../../engine/plan.ts';
 import { networkNamed } from '../../latency/networks.ts';
-import { referenceTarget } from '../../targets/reference/target.ts';
-import { readSubmission } from '../../targets/submission/manifest.ts';
-import { submissionTarget } from '../../targets/submission/target.ts';
+import { optionsForWorkload } from '../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { BenchConfig } from '../config.ts';
 import type { System } from '../system.ts';
+import { longEffort, shortEffort, type Effort } from './effort.ts';
+import { shortlistSize } from './shortlist.ts';
 import { subjectsOf, type SubjectSelection } from './subjects.ts';
-import { parseSweeps, type Sweep } from './sweep.ts';
+import { parseSweeps } from './sweep.ts';
+import { defaultModel, targetsOf, type NamedTarget } from './targets.ts';
 
 export interface BenchPlan extends SubjectSelection {
   readonly config: BenchConfig;
   readonly targets: readonly NamedTarget[];
   readonly network: BenchResults['network'];
   /** The first is the primary load, on which recommendations and thresholds are based. */
-  readonly loads: readonly Pick<LoadResults, 'readShare' | 'keys'>[];
+  readonly loads: readonly Pick<LoadResults, 'readShare' | 'keys' | 'isCustom'>[];
+  readonly effort: Effort;
   /** How many times each subject runs each load on real processes. */
   readonly pairs: number;
   readonly modes: Readonly<Record<Mode, boolean>>;
-}
-
-/** One system under test. A sweep makes several subjects of it, whose `model` is this name. */
-interface NamedTarget {
-  readonly name: string;
-  readonly open: (settings: RunSettings) => SystemUnderTest<NodeModel>;
 }
 
 export const mixes = [
@@ -40,85 +35,90 @@ export const mixes = [
 export const keyChoices = [{ name: 'uniform' }, { name: 'zipfian' }] as const;
 /** On this network, quorum sizes matter more than CPU noise, and writes replicate slowly enough to cause stale reads. */
 export const defaultNetwork = 'lnkd-disk';
-const defaultModel = 'quorum';
-
-/** Eight pairs are the fewest with which six comparisons can all be significant. */
-const defaultPairs = 8;
+/** The nodes of a `--system` connect directly. */
+const loopback = { name: 'loopback', places: ['this machine'], between: {} };
 const fullPairs = 12;
 
-/** The run with faults that checks a subject's claimed guarantee. */
-const faultRun = { workload: 'register', concurrency: 10, timeLimit: 8, faultInterval: 2 } as const;
-
-export function planBench(config: BenchConfig): BenchPlan {
+/** `loaded` is the result of `loadTarget`. */
+export function planBench(config: BenchConfig, loaded?: SystemUnderTest): BenchPlan {
   if (config.sim && config.real)
     throw new UsageError('--sim and --real cannot be used together. To measure both ways, omit both');
-  const targets = targetsOf(config);
+  const targets = targetsOf(config, loaded);
   const realOnly = targets.find(({ open }) => open({}).isSimulatable !== true);
   if (realOnly !== undefined && config.sim)
     throw new UsageError(`${realOnly.name} cannot run in virtual time: omit --sim`);
-  const network = networkNamed(config.latency ?? defaultNetwork);
-  const { readShare } = choose('mix', mixes, config.mix ?? 'half');
-  const { name: keys } = choose('key distribution', keyChoices, config.keys ?? 'uniform');
-  const otherLoads = mixes
-    .flatMap((mix) => keyChoices.map(({ name }) => ({ readShare: mix.readShare, keys: name })))
-    .filter((load) => load.readShare !== readShare || load.keys !== keys);
-  const sweeps = sweepsOf(config);
-  const { subjects, skipped } = subjectsOf({
-    models: targets.map(({ name, open }) => ({ ...open({}).model, name })),
-    others: models,
-    set: config.set,
-    sweeps,
-    nodes: config.nodes ?? null,
-    whyNot: (subject) => whyNot({ config, targets, network }, subject),
-  });
-  const isDefaultSweep = sweeps.length > config.sweep.length;
+  const isSystem = config.system !== undefined;
+  const isShort = (isSystem || defaultSweeps(config).length > 0) && !config.full && !config.isLegacy;
+  const effort = isShort ? shortEffort : longEffort;
+  const network = isSystem ? loopback : networkNamed(config.latency ?? defaultNetwork);
+  const context = { config, targets, network, effort };
+  const selection = selectSubjects(context);
+  const sim = config.real !== true && realOnly === undefined;
+  const onProcesses = sim ? shortlistSize(selection.subjects.length) : selection.subjects.length;
+  // More than three subjects have more than three comparisons.
+  const { rounds } = (onProcesses > 3 ? longEffort : effort).real;
   return {
-    config,
-    targets,
-    // All combinations of r and w would take half an hour on real processes.
-    subjects: config.real && isDefaultSweep ? subjects.filter(isRepresentative) : subjects,
-    skipped,
-    network,
-    loads: [{ readShare, keys }, ...(config.full ? otherLoads : [])],
-    pairs: config.full ? fullPairs : defaultPairs,
-    modes: { sim: config.real !== true && realOnly === undefined, real: config.sim !== true },
+    ...context,
+    ...selection,
+    loads: loadsOf(config, loaded !== undefined && workloadOf(loaded) !== 'register'),
+    pairs: config.full ? fullPairs : rounds,
+    modes: { sim, real: config.sim !== true },
   };
 }
 
-/** The submission, if there is one, and then the reference models. */
-function targetsOf(config: BenchConfig): readonly NamedTarget[] {
-  const references = modelNamesOf(config).map((name): NamedTarget => ({
-    name,
-    open: (settings) => referenceTarget({ ...settings, model: name }),
-  }));
-  if (config.submission === undefined) return references;
-  const submission = readSubmission(config.submission, models);
-  const { name, client } = submission.manifest;
-  if (client !== undefined)
-    throw new UsageError(`${name} uses a client adapter, which bench does not support`);
-  if (references.some((reference) => reference.name === name))
-    throw new UsageError(
-      `the submission has the same name as the model ${name}: rename it in submission.json`,
-    );
-  return [{ name, open: (settings) => submissionTarget(submission, settings) }, ...references];
+function loadsOf(config: BenchConfig, isCustom: boolean): BenchPlan['loads'] {
+  if (isCustom && config.mix !== undefined)
+    throw new UsageError('--mix does not apply to a test with its own operations: change its `generate`');
+  const { readShare } = choose('mix', mixes, config.mix ?? 'half');
+  const { name: keys } = choose('key distribution', keyChoices, config.keys ?? 'uniform');
+  const others = (isCustom ? [{ readShare }] : mixes)
+    .flatMap((mix) => keyChoices.map(({ name }) => ({ readShare: mix.readShare, keys: name })))
+    .filter((load) => load.readShare !== readShare || load.keys !== keys);
+  const loads = [{ readShare, keys }, ...(config.full ? others : [])];
+  return loads.map((load) => ({ ...load, ...(isCustom && { isCustom }) }));
 }
 
-function modelNamesOf({ model, compare, submission }: BenchConfig): readonly string[] {
-  if (model !== undefined && compare !== undefined)
-    throw new UsageError('--model and --compare cannot be used together: list all models in --compare');
-  const list = compare ?? model ?? (submission === undefined ? defaultModel : undefined);
-  const names = list?.split(',').map((name) => name.trim()) ?? [];
-  if (names.length > 1 && names.includes(''))
-    throw new UsageError(`'${list}' has an extra comma. Example: raft,quorum`);
-  return [...new Set(names)].map((name) => choose('model', models, name).name);
+type SystemContext = Pick<BenchPlan, 'config' | 'targets' | 'network' | 'effort'>;
+
+function selectSubjects(context: SystemContext): SubjectSelection {
+  const { config, targets } = context;
+  const grid = defaultSweeps(config);
+  const select = (set: readonly string[]): SubjectSelection =>
+    subjectsOf({
+      models: targets.map(({ name, open }) => {
+        const target = open({});
+        return { ...target.model, name, requiredNodes: (options) => target.requiredNodes?.(options) };
+      }),
+      others: config.system === undefined ? models : [],
+      set,
+      sweeps: parseSweeps([...config.sweep, ...grid]),
+      nodes: config.nodes ?? null,
+      whyNot: (subject) => whyNot(context, subject),
+    });
+  const { subjects, skipped } = select(config.set);
+  if (grid.length === 0) return { subjects, skipped };
+  const isProtocolFixed =
+    config.isLegacy || Object.keys(oneRoundOptions).some((name) => isFixed(config, name));
+  const oneRound = isProtocolFixed
+    ? []
+    : select([...config.set, ...Object.entries(oneRoundOptions).map((pair) => pair.join('='))]).subjects.map(
+        (subject) => ({ ...subject, name: subject.name.replace(' ', ' one-round ') }),
+      );
+  const all = [...oneRound, ...subjects];
+  // All combinations of r and w would take too long on real processes.
+  return { subjects: config.real ? all.filter(isRepresentative) : all, skipped };
 }
 
 /** For the quorum model alone, the default is to sweep r and w. */
-function sweepsOf({ model = defaultModel, compare, submission, set, sweep }: BenchConfig): readonly Sweep[] {
-  const isQuorumAlone = compare === undefined && submission === undefined && model === defaultModel;
-  if (sweep.length > 0 || !isQuorumAlone) return parseSweeps(sweep);
-  const isFixed = (name: string): boolean => set.some((pair) => pair.startsWith(`${name}=`));
-  return parseSweeps(['r', 'w'].filter((name) => !isFixed(name)).map((name) => `${name}=1..n`));
+export function defaultSweeps(config: BenchConfig): readonly string[] {
+  const { model = defaultModel, compare, submission, system, sweep } = config;
+  if (sweep.length > 0 || model !== defaultModel || (compare ?? submission ?? system) !== undefined)
+    return [];
+  return ['r', 'w'].filter((name) => !isFixed(config, name)).map((name) => `${name}=1..n`);
+}
+
+function isFixed({ set }: BenchConfig, option: string): boolean {
+  return set.some((pair) => pair.startsWith(`${option}=`));
 }
 
 /** Read one and write one, majority quorums, or read one and write all. */
@@ -128,8 +128,6 @@ function isRepresentative({ nodes, options, swept }: Subject): boolean {
   const majority = Math.floor(n / 2) + 1;
   return (r === w && (r === 1 || r === majority)) || (r === 1 && w === n);
 }
-
-type SystemContext = Pick<BenchPlan, 'config' | 'targets' | 'network'>;
 
 function whyNot(context: SystemContext, subject: Subject): string | null {
   try {
@@ -141,13 +139,28 @@ function whyNot(context: SystemContext, subject: Subject): string | null {
   }
 }
 
-export function systemOf({ config, targets, network }: SystemContext, subject: Subject): System {
-  const target = choose('model', targets, subject.model).open({
-    ...faultRun,
-    nodes: subject.nodes,
-    set: Object.entries(subject.options).map(([name, value]) => `${name}=${value}`),
-    latency: network.name,
-    seed: config.seed,
-  });
-  return { ...planRun(target), subject, network };
+/** Reads and writes, unless a user's test brings its own operations. */
+function workloadOf({ model }: SystemUnderTest): string {
+  return model.workloads[0] === 'custom' ? 'custom' : 'register';
+}
+
+export function systemOf({ config, targets, network, effort }: SystemContext, subject: Subject): System {
+  const { open } = choose('model', targets, subject.model);
+  const target = open({});
+  const set = Object.entries(subject.options).map(([name, value]) => `${name}=${value}`);
+  const workload = workloadOf(target);
+  // A user's test may ask for partitions, which the loopback interface does not allow.
+  const faults = target.model.faultsDefault?.filter((fault) =>
+    target.survivedFaults(optionsForWorkload(target.model, set, workload)).includes(fault),
+  );
+  const plan = planRun(
+    open({
+      ...{ workload, set, nodes: subject.nodes, seed: config.seed, concurrency: 10 },
+      timeLimit: effort.real.faultSeconds,
+      faultInterval: effort.real.faultSeconds / 4,
+      ...(faults && { faults: faults.join(',') || 'none' }),
+      ...(config.system === undefined && { latency: network.name }),
+    }),
+  );
+  return { ...plan, subject, network };
 }

@@ -1,14 +1,17 @@
 /** The subjects of a benchmark: every combination of swept values for each model. Invalid ones are skipped, with a reason. */
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
+import type { OptionValues, System } from '../../../nodes/kernel/model.ts';
 import { checkOptions, closest, OptionsError } from '../../../nodes/kernel/options.ts';
 import type { Subject } from '../../contract/bench.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { valuesOf, type Sweep } from './sweep.ts';
 
+/** `requiredNodes` is the cluster size, where the options determine one. */
+type Model = System & { readonly requiredNodes?: (options: OptionValues) => number | undefined };
+
 export interface SubjectRequest {
-  readonly models: readonly NodeModel[];
+  readonly models: readonly Model[];
   /** All models, for the hint that an unknown option belongs to another one. */
-  readonly others: readonly NodeModel[];
+  readonly others: readonly Model[];
   /** Fixed options, as `name=value`. With several models each option must be one of some of them. */
   readonly set: readonly string[];
   readonly sweeps: readonly Sweep[];
@@ -61,7 +64,7 @@ export function subjectsOf(asked: SubjectRequest): SubjectSelection {
   return { subjects, skipped };
 }
 
-const hasOption = (model: NodeModel, name: string): boolean =>
+const hasOption = (model: Model, name: string): boolean =>
   model.options.some((option) => option.name === name);
 
 function pairsOf(set: readonly string[]): Choice {
@@ -100,7 +103,7 @@ function checkOptionNames({ models, others, sweeps, nodes }: SubjectRequest, fix
 
 /** All choices of the swept options, the last one changing fastest. */
 function combinations(
-  model: NodeModel,
+  model: Model,
   fixed: Choice,
   sweeps: readonly Sweep[],
   nodes: number | null,
@@ -120,7 +123,7 @@ function combinations(
 }
 
 /** What bounds may name: the options as they are in such a cluster, and its size. */
-function numbersOf(model: NodeModel, given: Choice, nodes: number | null): OptionValues {
+function numbersOf(model: Model, given: Choice, nodes: number | null): OptionValues {
   const { values, size } = typed(model, given, nodes);
   try {
     return { ...(model.sized?.(values, size) ?? values), nodes: size };
@@ -132,7 +135,7 @@ function numbersOf(model: NodeModel, given: Choice, nodes: number | null): Optio
 
 /** Throws UsageError for a value that the option can never have. */
 function typed(
-  model: NodeModel,
+  model: Model,
   { nodes: swept, ...given }: Choice,
   asked: number | null,
 ): { readonly values: OptionValues; readonly size: number } {
@@ -144,11 +147,13 @@ function typed(
     throw new UsageError(`--sweep nodes: '${swept}' is not a whole number from 1 to ${nodesMax}`);
   // Replicas of a key beyond the cluster make it larger, unless its size was fixed.
   const size =
-    swept === undefined ? (asked ?? Math.max(model.nodesDefault, Number(values['n'] ?? 0))) : Number(swept);
+    swept === undefined
+      ? (asked ?? model.requiredNodes?.(values) ?? Math.max(model.nodesDefault, Number(values['n'] ?? 0)))
+      : Number(swept);
   return { values, size };
 }
 
-function checked(model: NodeModel, given: Choice): OptionValues {
+function checked(model: Model, given: Choice): OptionValues {
   try {
     return checkOptions(model, given);
   } catch (error) {
@@ -160,7 +165,7 @@ type Row = { readonly subject: Subject } | { readonly name: string; readonly why
 
 const nameOf = (row: Row): string => ('subject' in row ? row.subject.name : row.name);
 
-function subjectOf({ nodes, whyNot }: SubjectRequest, model: NodeModel, fixed: Choice, choice: Choice): Row {
+function subjectOf({ nodes, whyNot }: SubjectRequest, model: Model, fixed: Choice, choice: Choice): Row {
   const { values, size } = typed(model, { ...fixed, ...choice }, nodes);
   const known = numbersOf(model, { ...fixed, ...choice }, nodes);
   const valueOf = (name: string): string | number => known[name] ?? '';

@@ -8,26 +8,22 @@ import { transportOf } from '../../../nodes/kernel/transport.ts';
 import type { Action } from '../../contract/action.ts';
 import type { Capacity } from '../../contract/bench.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
+import { longEffort, type Effort } from '../plan/effort.ts';
 import { runClosedLoop, type ClosedLoopResult } from './closedLoop.ts';
 import { runLoad } from './runLoad.ts';
-import { withFreshCluster, type FreshCluster, type Workspace } from './freshCluster.ts';
-import type { System } from '../system.ts';
+import { ownClientsMax, withFreshCluster, type FreshCluster, type Workspace } from './freshCluster.ts';
+import { hasOwnClient, type System } from '../system.ts';
 
 export interface CapacitySettings extends Workspace {
   readonly seed: number;
   /** Share of reads. */
   readonly readShare: number;
-  readonly stepMs?: number;
+  readonly effort?: Effort;
 }
 
 /** A closed loop on a running cluster; the first part of it is not counted. */
 type Step = (clients: number, uncountedMs: number) => Promise<ClosedLoopResult>;
 
-/** Before each step is counted. */
-const settleMs = 200;
-const stepDefaultMs = 700;
-/** Nodes start cold: their code is compiled while they serve. */
-const warmUpMs = 1500;
 const warmUpClients = 16;
 const clientsMax = 1024;
 const keyCount = 64;
@@ -37,14 +33,16 @@ const gainMin = 1.05;
 const flatSteps = 2;
 
 export async function capacityOf(system: System, settings: CapacitySettings): Promise<Capacity> {
-  const isHttp = transportOf(system.config.options) === 'http';
+  const { warmUpMs, settleMs, stepMs } = (settings.effort ?? longEffort).real.capacity;
+  const isHttp = !hasOwnClient(system) && transportOf(system.config.options) === 'http';
+  const most = hasOwnClient(system) ? ownClientsMax : clientsMax;
   return withFreshCluster(system, settings, settings.seed, async (fresh) => {
     const run = isHttp
-      ? await withAutocannon(system, fresh, settings)
-      : withOwnClients(system, fresh, settings);
+      ? await withAutocannon(system, fresh, settings, stepMs)
+      : withOwnClients(system, fresh, settings, stepMs);
     await run(warmUpClients, warmUpMs);
     const steps: ClosedLoopResult[] = [];
-    for (let clients = 1; clients <= clientsMax && !isPastKnee(steps); clients *= 2)
+    for (let clients = 1; clients <= most && !isPastKnee(steps); clients *= 2)
       steps.push(await run(clients, settleMs));
     const { perSecond, clients } = bestOf(steps);
     return { perSecond, clients, steps };
@@ -54,7 +52,8 @@ export async function capacityOf(system: System, settings: CapacitySettings): Pr
 async function withAutocannon(
   system: System,
   { running, entrances }: FreshCluster,
-  { seed, signal, readShare, stepMs = stepDefaultMs }: CapacitySettings,
+  { seed, signal, readShare }: CapacitySettings,
+  stepMs: number,
 ): Promise<Step> {
   const { profile } = system;
   // Every load writes its keys first, also one without operations: no read finds nothing, which would cost less than a value.
@@ -76,7 +75,8 @@ async function withAutocannon(
 function withOwnClients(
   system: System,
   { running }: FreshCluster,
-  { seed, signal, readShare, stepMs = stepDefaultMs }: CapacitySettings,
+  { seed, signal, readShare }: CapacitySettings,
+  stepMs: number,
 ): Step {
   return async (clients, uncountedMs) => {
     const warmUp = { atLeastMs: uncountedMs, atMostMs: uncountedMs };

@@ -35,6 +35,11 @@ export function checkLoad(system: CheckedSystem, history: readonly Op[], budget:
   };
 }
 
+/** For a load whose history is not checked. It leaves the verdict of the run with faults unchanged in `worstOf`. */
+export function unchecked(system: CheckedSystem): BenchVerdict {
+  return { valid: true, linearizable: ifClaimed(system, true), runs: 0 };
+}
+
 /** All of them together; the worst one explains itself. */
 export function worstOf(verdicts: readonly BenchVerdict[]): BenchVerdict {
   const valid = worst(verdicts.map((verdict) => verdict.valid));

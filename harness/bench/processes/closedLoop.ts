@@ -4,13 +4,14 @@
  * answer is counted here.
  */
 import autocannon from 'autocannon';
-import { parseAnswer } from '../../contract/exactJson.ts';
 import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Capacity } from '../../contract/bench.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import { Contexts } from '../../client/contexts.ts';
+import { attemptOutcome } from '../../client/outcome.ts';
 import { toWire } from '../../client/profile.ts';
+import { outcomeOf } from '../../runtime/process/httpClient.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentilesAt } from '../statistics/percentiles.ts';
 
@@ -36,6 +37,8 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
   const { urls, clients, warmUpMs, countedMs, signal } = loop;
   const latencies = new LatencyHistogram();
   let errors = 0;
+  // Autocannon passes the body of a response to one callback, and its duration to another immediately afterwards.
+  let isOk = false;
   const startMs = performance.now() + warmUpMs;
   const endMs = startMs + countedMs;
   const isCounted = (): boolean => {
@@ -51,7 +54,7 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
         duration: (warmUpMs + countedMs) / 1000,
         sampleInt: 50,
         timeout: timeoutSeconds,
-        requests: [requestsOf(loop)],
+        requests: [requestsOf(loop, (succeeded) => (isOk = succeeded))],
       },
       (error: Error | null) => {
         signal.removeEventListener('abort', stop);
@@ -62,9 +65,9 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
     );
     const stop = (): void => instance.stop();
     signal.addEventListener('abort', stop);
-    instance.on('response', (_client, status, _bytes, ms) => {
+    instance.on('response', (_client, _status, _bytes, ms) => {
       if (!isCounted()) return;
-      if (status === 200) latencies.record(ms);
+      if (isOk) latencies.record(ms);
       else errors++;
     });
     instance.on('reqError', () => {
@@ -84,24 +87,28 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
  * Each request is drawn when it is sent. What answers ask clients to give back is given back, or a store that keeps
  * concurrent values would pile them up.
  */
-function requestsOf({ profile, draw }: Pick<ClosedLoop, 'profile' | 'draw'>): autocannon.Request {
+function requestsOf(
+  { profile, draw }: Pick<ClosedLoop, 'profile' | 'draw'>,
+  onResult: (isOk: boolean) => void,
+): autocannon.Request {
   const contexts = new Contexts(profile);
-  const hasContexts = profile.contexts !== undefined;
   return {
     setupRequest: (request, context) => {
       const action = draw();
       const key = 'key' in action ? action.key : '';
-      Object.assign(context, { key });
+      Object.assign(context, { key, action });
       const { method, path, body } = toWire(profile, action, undefined, contexts.of(0, key));
       const headers = { 'content-type': 'application/json' };
       return body === undefined
         ? { ...request, method, path, body: '', headers: {} }
         : { ...request, method, path, body: JSON.stringify(body), headers };
     },
-    ...(hasContexts && {
-      onResponse: (status: number, body: string, context: object) => {
-        if (status === 200) contexts.learn((context as { key: string }).key, parseAnswer(body));
-      },
-    }),
+    onResponse: (status: number, text: string, context: object) => {
+      const { key, action } = context as { readonly key: string; readonly action: Action };
+      const answer = outcomeOf({ status, body: text }, '');
+      const isOk = attemptOutcome(profile, action, answer).kind === 'ok';
+      if (isOk && answer.kind === 'answer' && answer.body !== undefined) contexts.learn(key, answer.body);
+      onResult(isOk);
+    },
   };
 }

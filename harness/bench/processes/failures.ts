@@ -1,10 +1,11 @@
-/** What failures cost on real processes: one after the other on the same cluster, while a load goes on. */
+/** What failures cost on real processes: each on a new cluster, under load. */
 import type { FailureResults, LoadResults } from '../../contract/bench.ts';
+import { orElse } from '../../contract/orElse.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
 import { runLoad } from './runLoad.ts';
 import { withFreshCluster, type Workspace } from './freshCluster.ts';
-import type { System } from '../system.ts';
+import { hasOwnClient, type System } from '../system.ts';
 
 type Failure = FailureResults['failure'];
 
@@ -15,32 +16,45 @@ export interface FailureSettings extends Workspace {
   readonly failures?: readonly Failure[];
 }
 
-const warmUpMs = 700;
+const warmUpMs = 300;
 /** How the system does without the failure. */
 const beforeMs = 800;
-const failureMs = 2500;
+const outageMs = 2500;
+/** Databases take seconds to fail over, which must be well under half of the outage to count as surviving it. */
+const failoverOutageMs = 8000;
 /** Who gets no answer for so long has waited in vain. */
 const timeoutMs = 1000;
 
 export async function failuresOf(system: System, settings: FailureSettings): Promise<FailureResults[]> {
   const { load, seed, signal, failures = possibleFailures(system) } = settings;
-  return withFreshCluster(system, settings, seed, async ({ running }) => {
-    const results: FailureResults[] = [];
-    for (const failure of failures) {
-      const observer = new Availability();
-      const plan = {
-        keys: 100,
-        keyChoice: load.keys,
-        readShare: load.readShare,
-        pace: { kind: 'open', perSecond: load.perSecond, openMax: 2000 },
-        warmUp: { atLeastMs: warmUpMs, atMostMs: warmUpMs },
-        lastsMs: beforeMs + failureMs,
-        failure: { failure, atMs: beforeMs, lastsMs: failureMs },
-        timeoutMs,
-      } as const;
-      await runLoad({ system, running, plan, seed, signal, observer });
+  const results: FailureResults[] = [];
+  for (const failure of failures.filter((one) => isInjectable(system, one))) {
+    const failureMs = failure === 'leader-killed' && hasOwnClient(system) ? failoverOutageMs : outageMs;
+    const observer = new Availability();
+    const plan = {
+      keys: 100,
+      keyChoice: load.keys,
+      readShare: load.readShare,
+      pace: { kind: 'open', perSecond: load.perSecond, openMax: 2000 },
+      warmUp: { atLeastMs: warmUpMs, atMostMs: warmUpMs },
+      lastsMs: beforeMs + failureMs,
+      failure: { failure, atMs: beforeMs, lastsMs: failureMs },
+      timeoutMs,
+    } as const;
+    await withFreshCluster(system, settings, seed, async ({ running, leader }) => {
+      if (failure === 'leader-killed' && leader === null && hasOwnClient(system)) return;
+      await runLoad({ system, running, plan, seed, signal, observer, leader: leader ?? undefined });
       results.push(observer.results(failure));
-    }
-    return results;
-  });
+    });
+  }
+  return results;
+}
+
+/** Nodes that connect directly cannot be partitioned, and those of a running cluster cannot be killed. */
+function isInjectable({ target }: System, failure: Failure): boolean {
+  const fault = failure === 'minority-cut' ? 'partition' : 'kill';
+  return orElse(() => {
+    target.validateFaults([fault], { hasProxies: false, isScripted: true });
+    return true;
+  }, false);
 }

@@ -5,8 +5,9 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
+import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
-import type { System } from '../system.ts';
+import { hasOwnClient, type System } from '../system.ts';
 import { Unresponsive } from '../unresponsive.ts';
 
 export interface Workspace {
@@ -20,6 +21,8 @@ export interface FreshCluster {
   readonly running: RunningSystem;
   /** Where clients send requests: the proxies if there are any, else the leader if there is one, else all nodes. */
   readonly entrances: readonly NodeId[];
+  /** Null if the system does not report one. */
+  readonly leader: NodeId | null;
   /** On the same disk as the nodes' data. */
   readonly folder: string;
 }
@@ -29,6 +32,8 @@ export function unfinished({ aborted }: AbortSignal, what: string): HarnessError
   return aborted ? new Interrupted(`${what} was interrupted`) : new HarnessError(`${what} timed out`);
 }
 
+/** The most concurrent clients of a database or adapter. Each needs its own connection. */
+export const ownClientsMax = 128;
 const electionMs = 30_000;
 const pollMs = 20;
 
@@ -40,20 +45,36 @@ export async function withFreshCluster<T>(
   use: (fresh: FreshCluster) => Promise<T>,
 ): Promise<T> {
   const { target, model, config, network } = system;
-  const { nodes, entrances, fronts } = rosterOf(model, config.options, config.nodes);
+  const roster = rosterOf(model, config.options, config.nodes);
+  const entrances = target.runnerOptions?.(config).entrances ?? roster.entrances;
+  const settings = { ...config, seed, latency: network.name, concurrency: ownClientsMax };
   return withTemporaryFolder(resolve(parent, 'bench-cluster-'), async (folder) => {
-    const running = await target.start({ ...config, seed, latency: network.name }, { folder, signal });
+    const running = withLastingClients(await target.start(settings, { folder, signal }));
     try {
-      const leader = await waitForLeader(system, running, nodes, signal);
-      return await use({
-        running,
-        folder,
-        entrances: leader === null || fronts.length > 0 ? entrances : [leader],
-      });
+      const leader = model.leaderless ? null : await waitForLeader(system, running, roster.nodes, signal);
+      const isDirect = leader === null || roster.fronts.length > 0;
+      return await use({ running, folder, leader, entrances: isDirect ? entrances : [leader] });
     } finally {
       await running.close();
     }
   });
+}
+
+/** Clients close with the cluster, not with each run: closing a database's only client also stops its failover. */
+function withLastingClients(running: RunningSystem): RunningSystem {
+  const clients = new Set<NodeClient>();
+  return {
+    cluster: running.cluster,
+    async connect() {
+      const client = await running.connect();
+      clients.add(client);
+      return { send: client.send.bind(client), close: () => undefined };
+    },
+    close() {
+      for (const client of clients) client.close();
+      return running.close();
+    },
+  };
 }
 
 /** Null for a system that does not report a leader. */
@@ -72,8 +93,11 @@ export async function waitForLeader(
       for (const node of nodes) {
         if (signal.aborted) throw new Interrupted('interrupted before a leader was elected');
         const outcome = await client.send(running.cluster.endpoint(node), profile.leader, 1000);
+        const isAnswered = outcome.kind === 'answer' && outcome.status === 200;
         const { leader } = (outcome.kind === 'answer' ? outcome.body : {}) as { leader?: NodeId | null };
         if (leader) return leader;
+        // A status without the field will never name one.
+        if (leader === undefined && isAnswered && hasOwnClient({ profile })) return null;
       }
       await sleep(pollMs);
     }

@@ -3,8 +3,9 @@ import { deadlineBudget } from '../../checkers/budget.ts';
 import type { BenchVerdict, LoadResults, LoadRunResults, Times } from '../../contract/bench.ts';
 import { History } from '../../history/columns/history.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
+import { longEffort } from '../plan/effort.ts';
 import { VersionsBehind } from '../staleness/versions.ts';
-import { checkLoad, worstOf } from './checkHistory.ts';
+import { checkLoad, unchecked, worstOf } from './checkHistory.ts';
 import { isDisturbed } from '../../runtime/process/machineWatch.ts';
 import { runLoad, type LoadOutcome } from './runLoad.ts';
 import { withFreshCluster, type Workspace } from './freshCluster.ts';
@@ -16,6 +17,7 @@ export interface LoadSettings extends Workspace {
   /** Runs of one block are compared as pairs. */
   readonly block: number;
   readonly lastsMs?: number;
+  readonly warmUp?: LoadPlan['warmUp'];
   /** How often a disturbed run is repeated. */
   readonly repeatsMax?: number;
 }
@@ -31,21 +33,23 @@ export interface LoadOnce {
   readonly verdict: BenchVerdict;
 }
 
-const lastsDefaultMs = 3500;
 const repeatsDefault = 2;
 const checkBudgetMs = 5000;
 
 export async function loadOnce(system: System, settings: LoadSettings): Promise<LoadOnce> {
-  const { load, seed, lastsMs = lastsDefaultMs, repeatsMax = repeatsDefault, signal } = settings;
-  const plan = planOf(load, lastsMs);
+  const { load, seed, repeatsMax = repeatsDefault, signal } = settings;
+  const { lastsMs, warmUp } = { ...longEffort.real.run, ...settings };
+  const plan = { ...planOf(load), warmUp, lastsMs };
   const attempts: LoadOnce[] = [];
   do {
     const result = await withFreshCluster(system, settings, seed, ({ running }) =>
       runLoad({ system, running, plan, seed, signal }),
     );
     const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
-    const verdict = checkLoad(system, result.history, budget);
-    attempts.push({ ...summaryOf(result, settings, lastsMs), verdict });
+    // The histories of a user's own operations are checked only in the run with faults, which has final reads.
+    const history = system.workload.custom ? [] : result.history;
+    const verdict = history.length === 0 ? unchecked(system) : checkLoad(system, history, budget);
+    attempts.push({ ...summaryOf({ ...result, history }, settings, lastsMs), verdict });
   } while (attempts.at(-1)?.run.isDisturbed === true && attempts.length <= repeatsMax);
   return bestOf(attempts);
 }
@@ -89,14 +93,12 @@ function summaryOf(
   };
 }
 
-function planOf({ readShare, keys, perSecond }: LoadSettings['load'], lastsMs: number): LoadPlan {
+function planOf({ readShare, keys, perSecond }: LoadSettings['load']): Omit<LoadPlan, 'warmUp' | 'lastsMs'> {
   return {
     keys: 200,
     keyChoice: keys,
     readShare,
     pace: { kind: 'open', perSecond, openMax: 1000 },
-    warmUp: { atLeastMs: 1500, atMostMs: 3500 },
-    lastsMs,
     timeoutMs: 2000,
   };
 }

@@ -17,6 +17,7 @@ import { emptyResults, Unresponsive } from '../unresponsive.ts';
 import { predictSystem } from '../staleness/predictSystem.ts';
 import type { BenchVerdict, Capacity, FailureResults, Subject } from '../../contract/bench.ts';
 import { Interrupted } from '../../contract/exit.ts';
+import { overheadOf, withoutDelay } from './overhead.ts';
 import { preflight } from './preflight.ts';
 import { systemOf, type BenchPlan } from '../plan/plan.ts';
 import type { PhaseResults } from '../results.ts';
@@ -30,6 +31,8 @@ interface Parts {
   unresponsive: Unresponsive | null;
   /** For each load of the plan. */
   readonly runs: readonly LoadOnce[][];
+  /** A latency run without network delay; only where there is a prediction to add it to. */
+  undelayed: LoadOnce | null;
   freshness: Freshness | null;
   failures: readonly FailureResults[] | null;
   /** Of a run with faults. */
@@ -44,7 +47,14 @@ export async function measureOnProcesses(
   workspace: Workspace,
 ): Promise<PhaseResults> {
   const all = subjects.map((subject): Parts => {
-    const nothing = { capacity: null, unresponsive: null, freshness: null, failures: null, verdict: null };
+    const nothing = {
+      capacity: null,
+      unresponsive: null,
+      undelayed: null,
+      freshness: null,
+      failures: null,
+      verdict: null,
+    };
     return { system: systemOf(plan, subject), runs: plan.loads.map(() => []), ...nothing };
   });
   let pace = paceOf([]);
@@ -60,7 +70,10 @@ export async function measureOnProcesses(
     const responsive = all.filter(({ unresponsive }) => unresponsive === null);
     const [first] = all;
     if (responsive.length === 0 && first?.unresponsive) throw first.unresponsive;
-    pace = paceOf(responsive.map(({ capacity }) => capacity?.perSecond ?? 0));
+    pace = paceOf(
+      responsive.map(({ capacity }) => capacity?.perSecond ?? 0),
+      plan.effort.real.rateMax,
+    );
     await measureLoads(plan, responsive, pace.perSecond, steps, workspace);
     for (const parts of responsive) await measureRest(plan, parts, pace.perSecond, steps, workspace);
   } catch (thrown) {
@@ -73,21 +86,25 @@ export async function measureOnProcesses(
   );
   const measured = new Map([
     ...silent,
-    ...loaded.map(({ system, runs, freshness, ...parts }) => {
+    ...loaded.map(({ system, runs, freshness, undelayed, ...parts }) => {
       const loads = plan.loads.map((load, at) => ({
         load: { ...load, ...pace },
         runs: runs[at] ?? [],
       }));
       const probed = freshness?.probed ?? null;
       const prediction = freshness && predictSystem(system, freshness.surroundings);
-      return [system.subject.name, realResultsOf({ ...parts, loads, probed, prediction })] as const;
+      const results = realResultsOf({ ...parts, loads, probed, prediction });
+      return [
+        system.subject.name,
+        { ...results, ...(undelayed && { overhead: overheadOf(undelayed) }) },
+      ] as const;
     }),
   ]);
   return { measured, error };
 }
 
 async function measureCapacities(
-  { config: { seed }, loads: [load] }: BenchPlan,
+  { config: { seed }, loads: [load], effort }: BenchPlan,
   all: readonly Parts[],
   steps: BenchSteps,
   workspace: Workspace,
@@ -96,7 +113,7 @@ async function measureCapacities(
     const { name } = parts.system.subject;
     try {
       parts.capacity = await steps.run(`capacity ${name}`, `${name}: measuring maximum throughput`, () =>
-        capacityOf(parts.system, { ...workspace, seed, readShare: load?.readShare ?? 0.5 }),
+        capacityOf(parts.system, { ...workspace, seed, effort, readShare: load?.readShare ?? 0.5 }),
       );
     } catch (error) {
       if (!(error instanceof Unresponsive)) throw error;
@@ -106,7 +123,7 @@ async function measureCapacities(
 }
 
 async function measureLoads(
-  { config: { seed }, loads, pairs }: BenchPlan,
+  { config: { seed }, loads, pairs, effort }: BenchPlan,
   all: readonly Parts[],
   perSecond: number,
   steps: BenchSteps,
@@ -121,6 +138,7 @@ async function measureLoads(
         const run = await steps.run(`run ${name}, load ${at}, block ${block}`, doing, () =>
           loadOnce(system, {
             ...workspace,
+            ...effort.real.run,
             load: { ...load, perSecond },
             // All subjects of a block get the same requests.
             seed: seed + block,
@@ -136,7 +154,7 @@ async function measureLoads(
 
 /** These measurements are insensitive to machine noise, so they need no interleaving. */
 async function measureRest(
-  { config: { seed }, loads: [load] }: BenchPlan,
+  { config: { seed }, loads: [load], effort, modes }: BenchPlan,
   parts: Parts,
   perSecond: number,
   steps: BenchSteps,
@@ -145,9 +163,18 @@ async function measureRest(
   const { system } = parts;
   const { name } = system.subject;
   if (load === undefined) return;
-  parts.freshness = await steps.run(`freshness ${name}`, `${name}: measuring staleness`, () =>
-    freshnessOf(system, { ...workspace, seed, perSecond }),
-  );
+  if (modes.sim)
+    parts.undelayed = await steps.run(`overhead ${name}`, `${name}: measuring overhead`, () =>
+      loadOnce(withoutDelay(system), {
+        ...{ ...workspace, ...effort.real.run, seed, block: 0, load: { ...load, perSecond } },
+        ...(steps.areLate && { repeatsMax: 0 }),
+      }),
+    );
+  // Probes need reads and writes.
+  if (!load.isCustom)
+    parts.freshness = await steps.run(`freshness ${name}`, `${name}: measuring staleness`, () =>
+      freshnessOf(system, { ...workspace, seed, perSecond: perSecond * effort.real.probeFactor }),
+    );
   parts.failures = await steps.run(`failures ${name}`, `${name}: measuring availability`, () =>
     failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
   );

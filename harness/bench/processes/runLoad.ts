@@ -1,6 +1,8 @@
 /** Puts a load on a running cluster, and counts what comes of it. */
+import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { nsPerMs, type Op } from '../../contract/event.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
+import { customOperations } from '../load/customOperations.ts';
 import type { LoadObserver, LoadPlan } from '../load/loadPlan.ts';
 import { RunTimes } from '../load/operationTimes.ts';
 import { LoadRun } from '../load/loadRun.ts';
@@ -17,6 +19,7 @@ export interface LoadOnCluster {
   readonly plan: LoadPlan;
   readonly seed: number;
   readonly signal: AbortSignal;
+  readonly leader?: NodeId | undefined;
   /** Is told, too. */
   readonly observer?: Pick<LoadObserver, 'onOperation' | 'onFailure'>;
 }
@@ -35,7 +38,7 @@ const graceMs = 60_000;
 
 export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
   const { system, running, plan, seed, signal, observer } = load;
-  const { model, profile, config } = system;
+  const { target, model, workload, profile, config } = system;
   const [times, lag] = [new RunTimes(), new LatencyHistogram()];
   const probes = (plan.probes?.afterMs ?? []).map((afterMs) => ({ afterMs, reads: 0, fresh: 0 }));
   const watch = new MachineWatch();
@@ -47,6 +50,9 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
     profile,
     seed,
     plan,
+    entrances: target.runnerOptions?.(config).entrances,
+    leader: load.leader,
+    custom: customOperations(workload),
     observer: {
       onOperation: (operation) => {
         observer?.onOperation(operation);

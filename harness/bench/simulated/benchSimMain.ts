@@ -4,6 +4,7 @@ import { HarnessError, stackOf } from '../../contract/exit.ts';
 import { serveTasks } from '../../engine/workerPool.ts';
 import type { BenchConfig } from '../config.ts';
 import { planBench, systemOf, type BenchPlan } from '../plan/plan.ts';
+import { asReference } from '../system.ts';
 import { measureInSim } from './measureInSim.ts';
 
 export interface SimTask {
@@ -17,9 +18,9 @@ let plan: BenchPlan | undefined;
 serveTasks(async ({ config, subject }: SimTask): Promise<Measured> => {
   try {
     plan ??= planBench(config);
-    const system = systemOf(plan, subject);
+    const system = asReference(systemOf(plan, subject));
     await system.model.prepare?.(system.config.options);
-    return measureInSim(system, plan.loads);
+    return measureInSim(system, plan.loads, plan.effort);
   } catch (error) {
     throw new HarnessError(`${subject.name} could not be simulated: ${stackOf(error)}`);
   }

@@ -2,25 +2,30 @@
 import type { FailureResults } from '../../contract/bench.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
+import { longEffort } from '../plan/effort.ts';
 import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulateLoad.ts';
 
-const perSecond = 500;
 const atMs = 1000;
 /** Elections take less. */
 const failsMs = 3000;
 
-export function failuresOf(system: SimulatedSystem, mix: Mix): readonly FailureResults[] {
-  return possibleFailures(system).map((failure) => failureOf(system, mix, failure));
+export function failuresOf(
+  system: SimulatedSystem,
+  mix: Mix,
+  effort = longEffort,
+): readonly FailureResults[] {
+  return possibleFailures(system).map((failure) => failureOf(system, mix, failure, effort));
 }
 
 export function failureOf(
   system: SimulatedSystem,
   mix: Mix,
   failure: FailureResults['failure'],
+  effort = longEffort,
 ): FailureResults {
   const availability = new Availability();
   const plan = {
-    ...loadOf(mix, { kind: 'open', perSecond, openMax: 10_000 }, atMs + failsMs),
+    ...loadOf(mix, { kind: 'open', perSecond: effort.sim.failureRate, openMax: 10_000 }, atMs + failsMs),
     failure: { failure, atMs, lastsMs: failsMs },
   };
   simulateLoad(system, plan, failure, availability);

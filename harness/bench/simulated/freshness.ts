@@ -1,21 +1,20 @@
 /** How fresh reads are that begin some time after the acknowledgement of a write: by probes, beside what is predicted. */
 import type { Staleness } from '../../contract/bench.ts';
-import { probedAfterMs } from '../load/loadPlan.ts';
 import { predictSystem } from '../staleness/predictSystem.ts';
-import { freshnessFrom, type Probed } from '../staleness/results.ts';
+import { freshnessFrom, nearlyAll, type Probed } from '../staleness/results.ts';
 import { clientUs, simulateLoad, syncUs, type SimulatedSystem } from './simulateLoad.ts';
 
-export interface Effort {
+export interface Probing {
   /** How long after the acknowledgement of their writes reads begin. */
   readonly afterMs: readonly number[];
   /** So many reads for each of these times in one run. */
   readonly readsOnce: number;
   /** More are made until the standard error of a share is below this. */
   readonly errorMax: number;
+  /** Up to this many, more are also made while the share and its prediction disagree on whether it reaches 99.9 %. */
+  readonly readsMax?: number;
 }
 
-/** If 4000 reads were fresh, 99.9 % are, with a confidence of 95 %. */
-const usual: Effort = { afterMs: probedAfterMs, readsOnce: 4000, errorMax: 0.006 };
 const perSecond = 4000;
 const disk = { kind: 'constant', ms: syncUs / 1000 } as const;
 const client = { kind: 'constant', ms: clientUs / 1000 } as const;
@@ -24,20 +23,20 @@ type Count = { -readonly [Name in keyof Probed]: Probed[Name] };
 
 export function freshnessOf(
   system: SimulatedSystem,
-  { afterMs, readsOnce, errorMax }: Effort = usual,
+  { afterMs, readsOnce, errorMax, readsMax = 0 }: Probing,
 ): Pick<Staleness, 'fresh' | 'freshAfterMs'> {
   const counts = afterMs.map((time): Count => ({ afterMs: time, reads: 0, fresh: 0 }));
+  const prediction = predictSystem({ ...system, target: { isSimulatable: true } }, { disk, client });
   for (let run = 0, vague = counts; vague.length > 0; run++) {
     probe(system, vague, readsOnce, `probes/${run}`);
-    vague = counts.filter(({ fresh, reads }) => {
+    vague = counts.filter(({ afterMs: time, fresh, reads }) => {
       const seen = fresh / reads;
-      return reads > 0 && Math.sqrt((seen * (1 - seen)) / reads) >= errorMax;
+      const isDisputed =
+        reads < readsMax && seen >= nearlyAll && (prediction?.freshAt(time) ?? 1) < nearlyAll;
+      return reads > 0 && (isDisputed || Math.sqrt((seen * (1 - seen)) / reads) >= errorMax);
     });
   }
-  return freshnessFrom(
-    counts,
-    predictSystem({ ...system, target: { isSimulatable: true } }, { disk, client }),
-  );
+  return freshnessFrom(counts, prediction);
 }
 
 /** Adds a run's probes to the counts. */

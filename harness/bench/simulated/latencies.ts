@@ -2,27 +2,31 @@
 import type { LoadResults } from '../../contract/bench.ts';
 import { History } from '../../history/columns/history.ts';
 import { loadResultsOf, RunTimes } from '../load/operationTimes.ts';
+import { longEffort } from '../plan/effort.ts';
 import type { VersionsBehind } from '../staleness/versions.ts';
 import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulateLoad.ts';
 
 /** Nothing queues in virtual time, so the rate matters little. */
 const perSecond = 1000;
-const runCount = 4;
-const lastsUsualMs = 2500;
 /** Of reads and of writes, in all runs together: some more than their 99th percentile needs, since chance decides. */
 const ofEachKind = 2200;
 
 /** How long a run is, so that the rarer kind of operations has a 99th percentile, too. */
-export function lastingMs({ readShare }: Pick<Mix, 'readShare'>): number {
+export function lastingMs({ readShare }: Pick<Mix, 'readShare'>, { sim } = longEffort): number {
   const rarerPerSecond = perSecond * Math.min(readShare, 1 - readShare);
-  return Math.max(lastsUsualMs, Math.ceil((1000 * ofEachKind) / runCount / rarerPerSecond));
+  return Math.max(sim.runMs, Math.ceil((1000 * ofEachKind) / sim.latencyRuns / rarerPerSecond));
 }
 
 /** Every run has a fresh cluster; all reads are added to `versions`. */
-export function latenciesOf(system: SimulatedSystem, mix: Mix, versions: VersionsBehind): LoadResults {
-  const lastsMs = lastingMs(mix);
+export function latenciesOf(
+  system: SimulatedSystem,
+  mix: Mix,
+  versions: VersionsBehind,
+  effort = longEffort,
+): LoadResults {
+  const lastsMs = lastingMs(mix, effort);
   const plan = loadOf(mix, { kind: 'open', perSecond, openMax: 10_000 }, lastsMs);
-  const runs = Array.from({ length: runCount }, (_, block) => {
+  const runs = Array.from({ length: effort.sim.latencyRuns }, (_, block) => {
     const times = new RunTimes();
     const history = simulateLoad(system, plan, `latencies/${mix.readShare}/${mix.keys}/${block}`, {
       onOperation: (operation) => times.add(operation),

@@ -3,7 +3,9 @@
  * machine, so that those of two systems differ by their protocols alone.
  */
 import type { Measured } from '../../contract/bench.ts';
-import type { System } from '../system.ts';
+import { probedAfterMs } from '../load/loadPlan.ts';
+import { longEffort, type Effort } from '../plan/effort.ts';
+import type { ReferenceSystem } from '../system.ts';
 import { emptyResults, Unresponsive } from '../unresponsive.ts';
 import { VersionsBehind } from '../staleness/versions.ts';
 import { failuresOf } from './failures.ts';
@@ -14,25 +16,29 @@ import { throughputOf } from './throughput.ts';
 import { verdictOf } from './verdict.ts';
 
 /** `mixes`: what the load consists of, the headline first; the others are for latencies only. */
-export function measureInSim(system: System, mixes: readonly Mix[]): Measured {
+export function measureInSim(system: ReferenceSystem, mixes: readonly Mix[], effort = longEffort): Measured {
   try {
-    return measuredWith(system, mixes);
+    return measuredWith(system, mixes, effort);
   } catch (error) {
     if (error instanceof Unresponsive) return emptyResults(error);
     throw error;
   }
 }
 
-function measuredWith(system: System, mixes: readonly Mix[]): Measured {
+function measuredWith(system: ReferenceSystem, mixes: readonly Mix[], effort: Effort): Measured {
   const [headline, ...others] = mixes;
   if (headline === undefined) throw new RangeError('there is no load to measure');
   const versions = new VersionsBehind();
-  const first = latenciesOf(system, headline, versions);
+  const first = latenciesOf(system, headline, versions, effort);
   return {
-    loads: [first, ...others.map((mix) => latenciesOf(system, mix, new VersionsBehind()))],
-    capacity: throughputOf(system, headline, first),
-    staleness: { ...freshnessOf(system), versions: versions.shares, excluded: versions.excluded },
-    failures: failuresOf(system, headline),
-    verdict: verdictOf(system),
+    loads: [first, ...others.map((mix) => latenciesOf(system, mix, new VersionsBehind(), effort))],
+    capacity: throughputOf(system, headline, first, effort),
+    staleness: {
+      ...freshnessOf(system, { afterMs: probedAfterMs, ...effort.sim.probes }),
+      versions: versions.shares,
+      excluded: versions.excluded,
+    },
+    failures: failuresOf(system, headline, effort),
+    verdict: verdictOf(system, effort),
   };
 }

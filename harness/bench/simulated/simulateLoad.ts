@@ -12,17 +12,17 @@ import type { Personality } from '../../runtime/sim/personality.ts';
 import { simulate } from '../../runtime/sim/simulation.ts';
 import type { LoadObserver, LoadPlan, Pace } from '../load/loadPlan.ts';
 import { LoadRun } from '../load/loadRun.ts';
-import type { System } from '../system.ts';
+import type { ReferenceSystem } from '../system.ts';
 
-export type SimulatedSystem = Pick<System, 'model' | 'network'> & {
-  readonly config: Pick<System['config'], 'options' | 'nodes' | 'seed'>;
+export type SimulatedSystem = Pick<ReferenceSystem, 'model' | 'network'> & {
+  readonly config: Pick<ReferenceSystem['config'], 'options' | 'nodes' | 'seed'>;
 };
 
 export type Mix = Pick<LoadResults, 'readShare' | 'keys'>;
 
 /** In virtual time nothing has to get warm, but a leader may still have to be found. */
-export function loadOf({ readShare, keys }: Mix, pace: Pace, lastsMs: number): LoadPlan {
-  const warmUp = { atLeastMs: 300, atMostMs: 300 };
+export function loadOf({ readShare, keys }: Mix, pace: Pace, lastsMs: number, warmUpMs = 300): LoadPlan {
+  const warmUp = { atLeastMs: warmUpMs, atMostMs: warmUpMs };
   return { keys: 200, keyChoice: keys, readShare, pace, warmUp, lastsMs, timeoutMs: 2000 };
 }
 

@@ -1,20 +1,26 @@
 /** What 16 clients get done that each ask again as soon as they are answered. */
 import type { Capacity, LoadResults } from '../../contract/bench.ts';
 import { OperationTimes } from '../load/operationTimes.ts';
+import { longEffort } from '../plan/effort.ts';
 import { percentilesAt } from '../statistics/percentiles.ts';
 import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulateLoad.ts';
 
 const clients = 16;
-const operations = 4000;
 
 /** `known`: latencies in an open loop; they say how long so many operations will take. */
-export function throughputOf(system: SimulatedSystem, mix: Mix, known: LoadResults): Capacity {
+export function throughputOf(
+  system: SimulatedSystem,
+  mix: Mix,
+  known: LoadResults,
+  effort = longEffort,
+): Capacity {
+  const { operations, warmUpMs } = effort.sim.throughput;
   const meanMs = known.all.service.meanMs ?? 1;
   const lastsMs = Math.ceil((operations * meanMs) / clients);
   const times = new OperationTimes();
   const lastsNs = lastsMs * 1e6;
   let startNs = Infinity;
-  simulateLoad(system, loadOf(mix, { kind: 'closed', clients }, lastsMs), 'throughput', {
+  simulateLoad(system, loadOf(mix, { kind: 'closed', clients }, lastsMs, warmUpMs), 'throughput', {
     onMeasured: (what, nowNs) => {
       if (what === 'begin') startNs = nowNs;
     },

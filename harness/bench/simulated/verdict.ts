@@ -3,18 +3,25 @@ import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
 import { simReproLine } from '../../engine/sim/campaign.ts';
 import { runTrial, type Campaign, type Trial } from '../../runtime/sim/trial.ts';
-import type { System } from '../system.ts';
+import { longEffort } from '../plan/effort.ts';
+import type { ReferenceSystem } from '../system.ts';
 import { verdictBy, type LevelVerdict } from '../verdicts.ts';
 
-const seeds = 20;
 const timeLimitSeconds = 8;
 
-export function verdictOf(system: System): BenchVerdict {
-  return verdictBy(system, (level) => judged(system, level));
+export function verdictOf(system: ReferenceSystem, effort = longEffort): BenchVerdict {
+  // The search for a violation of an unclaimed level stops at the first one, so it can always afford all seeds.
+  return verdictBy(system, (level) =>
+    judged(system, level, (level === null ? effort : longEffort).sim.seeds),
+  );
 }
 
 /** Up to the first violation. */
-function judged({ subject, model, workload, config }: System, guarantee: Guarantee | null): LevelVerdict {
+function judged(
+  { subject, model, workload, config }: ReferenceSystem,
+  guarantee: Guarantee | null,
+  seeds: number,
+): LevelVerdict {
   const campaign: Campaign = {
     model,
     workload,

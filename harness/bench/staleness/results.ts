@@ -12,7 +12,7 @@ export interface Probed {
   readonly fresh: number;
 }
 
-const nearlyAll = 0.999;
+export const nearlyAll = 0.999;
 /** Fewer reads cannot tell nearly all from all. */
 const readsMin = 1000;
 

@@ -23,18 +23,19 @@ import { assessmentLines, benchSummary } from './summary.ts';
 
 const epilogue = `
 Examples:
-  npm run bench                  every r and w for three replicas
+  npm run bench                  every r and w, with one round and with ABD
   npm run bench -- --sim --sweep n=3,5 --sweep r=1..n --sweep w=1..n
   npm run bench -- --model raft --sweep reads=read-index,lease --latency wan
   npm run bench -- --compare raft,leader-follower,quorum,eventual
   npm run bench -- --submission my-program --model eventual
+  npm run bench -- --system etcd --sweep reads=linearizable,serializable
   npm run bench -- --sim --fail-if 'p99>50ms' --fail-if 'fresh@10ms<99.9%'
 
 Exit codes:
   0  passed                              99   a threshold failed, or a regression
   1  a claimed guarantee was violated    130  interrupted
   2  no data for a threshold             254  usage error
-  3  the submission cannot be measured   255  Ordeal failed
+  3  the program cannot be measured      255  Ordeal failed
 
 Results: runs/latest-bench/bench.html
 Manual: harness/docs/benchmarks.md`;
@@ -49,6 +50,7 @@ export function benchCommand(): Command {
       '--submission <dir>',
       'your program; add --model or --compare to compare it with reference models',
     )
+    .option('--system <name>', 'a database, or a file with a test or a system definition')
     .option('--nodes <n>', 'cluster size (default: depends on the model)', wholeNumber(...benchLimits.nodes))
     .option('--set <option=value>', 'set a model option; repeatable (see npm run jepsen -- list)', repeated)
     .option(
@@ -65,7 +67,7 @@ export function benchCommand(): Command {
     )
     .option('--mix <name>', `share of reads: ${namesOf(mixes)} (default: half)`)
     .option('--keys <name>', `key distribution: ${namesOf(keyChoices)} (default: uniform)`)
-    .option('--full', 'all mixes and key distributions, and 12 rounds instead of 8')
+    .option('--full', 'the long form, with all mixes and key distributions and 12 rounds')
     .option('--seed <n>', 'random seed (default: random)', wholeNumber(...benchLimits.seed))
     .option('--jobs <n>', 'simulator processes (default: one per core)', wholeNumber(...benchLimits.jobs))
     .optionsGroup('Pass or fail:')
@@ -92,6 +94,10 @@ async function bench({
   const onProgress = (event: BenchProgress): void => {
     if (event.type === 'step-started') return progress?.begin(event.description);
     if (event.type === 'step-finished') return progress?.end(event.estimatedSeconds);
+    if (event.type === 'simulated')
+      return progress?.note(
+        `simulated report  ${reportUrl(event.folder)}\nreload it when the real runs have finished`,
+      );
     const lines = [event.repro, ...event.skipped.map(({ name, why }) => `skipping ${name}: ${why}`)];
     if (event.estimatedSeconds > 0) lines.push(`estimated time: ${lasting(event.estimatedSeconds)}`);
     process.stderr.write(`${lines.join('\n')}\n`);
@@ -113,13 +119,17 @@ async function bench({
   process.exitCode = stop.signal.aborted ? exitCodes.interrupted : outcome.assessment.exitCode;
 }
 
+function reportUrl(folder: string): string {
+  return pathToFileURL(join(folder, 'bench.html')).href;
+}
+
 function printOutcome({ results, folder, assessment }: BenchOutcome, json: boolean): void {
   const lines = [
     ...(json ? [] : [benchSummary(results)]),
     ...assessmentLines(assessment, results.subjects.length),
     ...(results.isPartial ? [`resume  ${spelled(resumeCommand(folder))}`] : []),
     `repeat  ${results.repro}`,
-    `report  ${pathToFileURL(join(folder, 'bench.html')).href}`,
+    `report  ${reportUrl(folder)}`,
   ];
   (json ? process.stderr : process.stdout).write(`${lines.join('\n')}\n`);
 }

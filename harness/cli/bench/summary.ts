@@ -1,13 +1,17 @@
 /** Formats the results of a benchmark for the terminal: recommendations, a compact table, thresholds and regressions. */
 import { styleText } from 'node:util';
-import { at, planesOf } from '../../../reports/bench/planes.ts';
-import { modeNames, viewOf, type SubjectView } from '../../../reports/bench/view.ts';
-import { listed, percent, aligned } from '../../../reports/data/format.ts';
+import { predictionColumns, predictionRows } from '../../../reports/bench/predictions.ts';
+import {
+  alsoFresh,
+  modeNames,
+  repeatedAnswer,
+  viewOf,
+  type SubjectView,
+} from '../../../reports/bench/view.ts';
+import { listed, share, aligned } from '../../../reports/data/format.ts';
 import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
-
-/** The table shows the share of fresh reads this long after a write. */
-const freshAfterMs = 10;
+import { stoppedBy, worstNodeDown } from '../../contract/benchFindings.ts';
 
 /** Several lines, without a trailing newline. */
 export function benchSummary(results: BenchResults): string {
@@ -33,11 +37,14 @@ export function benchSummary(results: BenchResults): string {
     return styleText('yellow', 'stopped early, before anything was measured');
   return [
     ...(isPartial ? [styleText('yellow', 'stopped early: these results are partial')] : []),
-    ...answers.map(({ sentence }) => styleText('bold', sentence)),
+    ...answers.map((answer) =>
+      styleText('bold', answer === repeatedAnswer(answers) ? alsoFresh : answer.sentence),
+    ),
     ...broken,
     ...silent,
     ...tableLines(views, 'sim'),
     ...tableLines(views, 'real'),
+    ...predictionLines(views),
     ...disturbance(subjects),
   ].join('\n');
 }
@@ -77,35 +84,53 @@ function disturbance(subjects: readonly SubjectResults[]): readonly string[] {
   return [styleText('yellow', `${what}, so their latencies are unreliable`)];
 }
 
-function tableLines(all: readonly SubjectView[], mode: 'sim' | 'real'): readonly string[] {
-  const subjects = all.filter(({ results }) => results[mode] !== undefined);
-  if (subjects.length === 0) return [];
-  const cellOf = (subject: SubjectView | undefined): string => (subject ? cell(subject.results[mode]) : '');
-  const planes = mode === 'sim' ? planesOf(subjects) : null;
-  const rows =
-    planes?.flatMap((plane) => [
-      [plane.name || (subjects[0]?.results.subject.model ?? ''), ...plane.ws.map((w) => `w=${w}`)],
-      ...plane.rs.map((r) => [`r=${r}`, ...plane.ws.map((w) => cellOf(at(plane, r, w)))]),
-    ]) ?? subjects.map((subject) => [subject.results.subject.name, cellOf(subject)]);
+function tableLines(subjects: readonly SubjectView[], mode: 'sim' | 'real'): readonly string[] {
+  const rows = subjects.flatMap(({ name, results: { [mode]: measured } }) =>
+    measured ? [[name, ...cellsOf(measured)]] : [],
+  );
+  const head = ['', 'read ms', 'write ms', 'fresh', 'after 10 ms', 'one node down', 'linearizable'];
+  return table(`${modeNames[mode]}: p50/p99 latency, and reads that see the last write`, head, rows);
+}
+
+function predictionLines(subjects: readonly SubjectView[]): readonly string[] {
+  const rows = subjects.flatMap(({ name, results }) =>
+    predictionRows(results).map((cells) => [name].concat(cells)),
+  );
+  return table('real processes against the prediction from virtual time', ['', ...predictionColumns], rows);
+}
+
+function table(
+  title: string,
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+): readonly string[] {
+  return rows.length === 0 ? [] : ['', title, ...aligned([head, ...rows], '  ').map((line) => `  ${line}`)];
+}
+
+function cellsOf(measured: Measured): readonly string[] {
+  const {
+    loads: [load],
+    staleness,
+    verdict,
+  } = measured;
+  if (load === undefined) return ['no response'];
+  const down = worstNodeDown(measured);
+  const [stopped, alsoStopped] = down ? stoppedBy(down) : [];
   return [
-    '',
-    `${modeNames[mode]}: p50/p99 latency, fresh reads ${freshAfterMs} ms after a write, ✓ if linearizable`,
-    ...aligned(rows, '   ').map((line) => `  ${line}`),
+    ...[load.read, load.write].map(({ response: { at } }) => `${rounded(at.p50)}/${rounded(at.p99)}`),
+    ...[0, 10].map((ms) => share(staleness?.fresh.find(({ afterMs }) => afterMs === ms)?.fresh)),
+    !down ? '–' : alsoStopped ? 'both fail' : stopped ? `${stopped} fail` : 'survives',
+    verdict.valid === false
+      ? '✗'
+      : verdict.linearizable === 'unknown'
+        ? '–'
+        : verdict.linearizable
+          ? 'yes'
+          : 'no',
   ];
 }
 
-/** One subject in about twenty characters. */
-function cell(measured: Measured | undefined): string {
-  if (measured?.loads.length === 0) return 'no response';
-  const { p50, p99 } = measured?.loads[0]?.all.response.at ?? {};
-  const { fresh } = measured?.staleness?.fresh.find(({ afterMs }) => afterMs === freshAfterMs) ?? {};
-  const verdict = measured?.verdict;
-  const mark = verdict?.valid === false ? '✗' : verdict?.linearizable === true ? '✓' : '';
-  const share = fresh === undefined ? '' : percent(fresh, 1);
-  return [`${rounded(p50)}/${rounded(p99)} ms`, share, mark].filter((part) => part !== '').join(' ');
-}
-
-function rounded(ms: number | null | undefined): string {
-  if (ms === null || ms === undefined) return '–';
+function rounded(ms: number | null): string {
+  if (ms === null) return '–';
   return ms < 10 ? ms.toFixed(1) : String(Math.round(ms));
 }

@@ -31,9 +31,11 @@ export function customWorkload(test: CustomTest, name: string): Workload {
   const spec = test.spec === undefined ? undefined : specOf(test.spec, name);
   const { generate } = guarded(test, ['generate'], asUsageError);
   const final = test.final && invocationOf(test, test.final, 'final');
+  const next = (prng: Prng, index: number): Invocation =>
+    invocationOf(test, generate(randomOf(prng), index), 'the result of generate');
   const onOneKey = fromState(0, {
     next: (index, { prng }) => ({
-      op: invocationOf(test, generate(randomOf(prng), index), 'the result of generate'),
+      op: next(prng, index),
       state: index + 1,
     }),
   });
@@ -49,7 +51,7 @@ export function customWorkload(test: CustomTest, name: string): Workload {
     meaning: `the operations of ${name}`,
     needs: [['call']],
     spec: spec?.name ?? '',
-    custom: { spec },
+    custom: { spec, generate: next },
     generator: (options) => onKeys(work, options),
     finalGenerator: (options, keys) =>
       final ? finalReads(keys, options, { f: final.f, value: () => final.value }) : exhausted,

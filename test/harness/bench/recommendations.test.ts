@@ -94,7 +94,7 @@ describe('the answers of a benchmark', () => {
       question: 'linearizable',
       subject: 'cheap',
       sentence:
-        'cheap is the best linearizable configuration: reads take 2 ms (p99 4 ms), writes 4 ms (p99 8 ms).',
+        'cheap is the best linearizable configuration that survives one node failure: reads take 2 ms (p99 4 ms), writes 4 ms (p99 8 ms).',
       details: ['The fastest overall is fast: reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms).'],
     }));
 
@@ -153,6 +153,7 @@ describe('the answers of a benchmark', () => {
     assert.match(unknown?.details.join(' ') ?? '', /Its availability with one node down was not measured/);
     const alone = linearizable(fragile);
     assert.equal(alone?.subject, 'fragile');
+    for (const { sentence = '' } of [{ ...alone }, { ...unknown }]) assert.doesNotMatch(sentence, /survives/);
     assert.match(
       alone?.details.join(' ') ?? '',
       /Its writes fail while one node is down, as in every configuration that qualifies/,
@@ -291,7 +292,7 @@ describe('the answers of a benchmark', () => {
     assert.equal(linearizable(silent, fast)?.sentence, 'No configuration that responded is linearizable.');
     assert.match(
       linearizable(silent, cheap)?.sentence ?? '',
-      /^cheap is the best linearizable configuration:/,
+      /^cheap is the best linearizable configuration that survives one node failure:/,
     );
     const unclaimed = subject('unclaimed', {
       readMs: 1,

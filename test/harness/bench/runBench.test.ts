@@ -1,10 +1,12 @@
 /** `runBench` as a library call. test/e2e/bench.test.ts covers complete benchmarks. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { BenchFolder } from '../../../harness/bench/folder.ts';
 import { runBench, type BenchOptions, type BenchProgress } from '../../../harness/bench/runBench.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
+import { measured } from './plan/measured.ts';
 
 describe('runBench', () => {
   let out = '';
@@ -24,6 +26,37 @@ describe('runBench', () => {
     ];
     for (const options of invalid) await assert.rejects(runBench({ ...options, out }), UsageError);
     assert.deepEqual(readdirSync(out), []);
+  });
+
+  it('keeps the settings of a journal or baseline from before the two grids', async () => {
+    const signal = AbortSignal.abort();
+    const question = { sim: true, set: [], sweep: [], seed: 1 };
+    writeFileSync(join(out, 'journal.jsonl'), `${JSON.stringify({ version: 1, question })}\n`);
+    const { results } = await runBench({ resume: true, out, signal });
+    assert.deepEqual(
+      [results.subjects.length, results.effort, results.repro],
+      [9, 'long', 'npm run bench -- --sim --sweep r=1..n --sweep w=1..n --seed 1'],
+    );
+    const baseline = join(out, 'earlier.json');
+    const subjects = results.subjects.map((subject) => ({ ...subject, sim: measured({ loads: [] }) }));
+    writeFileSync(baseline, JSON.stringify({ ...results, subjects, effort: undefined }));
+    assert.equal((await runBench({ ...question, baseline, out, signal })).results.repro, results.repro);
+  });
+
+  it('writes the simulated report before it starts real processes', async () => {
+    const controller = new AbortController();
+    const config = { model: 'raft', set: [], sweep: [], seed: 1 };
+    const folder = BenchFolder.create('raft', config, out);
+    folder.store('sim raft', measured());
+    let page = '';
+    const onProgress = (event: BenchProgress): void => {
+      if (event.type !== 'simulated') return;
+      page = readFileSync(join(event.folder, 'bench.html'), 'utf8');
+      controller.abort();
+    };
+    await runBench({ resume: true, out, signal: controller.signal, onProgress });
+    assert.match(page, /Real processes are still being measured/);
+    assert.match(readFileSync(folder.file('bench.html'), 'utf8'), /This benchmark was interrupted/);
   });
 
   it('reports progress, and returns partial results when the signal aborts', async () => {

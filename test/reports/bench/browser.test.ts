@@ -1,13 +1,29 @@
 import assert from 'node:assert/strict';
 import { renderBench } from '../../../reports/bench/report.tsx';
 import { pageOpener } from '../chromium.ts';
+import { bothGrids } from './bothGrids.ts';
 import { quorumBench } from './syntheticBench.ts';
 
 /** Chooses one figure after the other, and notes what the first cell shows large. */
-const choose = `[...document.querySelectorAll('input[type=radio]')].map((choice) => {
+const choose = `[...document.querySelectorAll('input[name=figure]')].map((choice) => {
   document.querySelector('label[for=' + choice.id + ']').click();
-  return document.querySelector('td.cell').innerText.split('\\n')[0];
+  return [...document.querySelectorAll('td.cell .shown b')].find((value) => value.checkVisibility()).innerText;
 }).join('|')`;
+
+/** The texts in each chart that overlap, and the lines that look the same as another. */
+const clashes = `[...document.querySelectorAll('svg.chart')].flatMap((chart) => {
+  const texts = [...chart.querySelectorAll('.line-name')].map((text) => [text.textContent, text.getBBox()]);
+  const overlap = (a, b) =>
+    a.x < b.x + b.width && b.x < a.x + a.width && a.y + 1 < b.y + b.height && b.y + 1 < a.y + a.height;
+  const looks = [...chart.querySelectorAll('path.line:has(title)')].map((line) => {
+    const { stroke, strokeDasharray } = getComputedStyle(line);
+    return stroke + strokeDasharray;
+  });
+  return [
+    ...texts.filter(([, box], at) => texts.slice(0, at).some(([, other]) => overlap(box, other))).map(([text]) => text),
+    ...looks.filter((look, at) => looks.indexOf(look) < at),
+  ];
+})`;
 
 describe('the page of a benchmark in a browser', () => {
   const open = pageOpener();
@@ -18,6 +34,28 @@ describe('the page of a benchmark in a browser', () => {
   it('shows the figure that is chosen, by its style alone', async () => {
     const { page } = await open(html);
     const seen = await page.evaluate<string>(choose);
-    assert.match(seen, /^\d+ µs\|\d+ µs\|\d+ µs\|[\d,]+\/s\|\d\d\.\d %\|.* %\|.* %\|100 %\|100 %$/);
+    assert.match(seen, /^\d+ µs\|\d+ µs\|\d+ µs\|\d+ µs\|[\d,]+\/s\|\d\d\.\d %\|.* %\|.* %\|100 %\|100 %$/);
+  });
+
+  it('recommends by the share of reads, the failures to survive and the tolerated staleness', async () => {
+    const { page, complaints } = await open(renderBench(bothGrids(), {}));
+    const after = async (control: string, label: string): Promise<string> => {
+      await page.getByRole('radiogroup', { name: control }).getByText(label, { exact: true }).click();
+      return (await page.locator('.result:visible .sentence').allInnerTexts()).join('|');
+    };
+    const best = (name: string, mean: string): string =>
+      `${name} is the best choice, with a mean latency of ${mean}.`;
+    assert.equal(await after('Share of reads', '50 %'), best('ABD r=2 w=2', '1.6 ms'));
+    assert.equal(await after('Tolerated staleness', '0 ms'), best('one-round r=2 w=2', '1.35 ms'));
+    assert.equal(await after('Node failures to survive', '0'), best('one-round r=3 w=1', '525 µs'));
+    assert.equal(await after('Share of reads', '99 %'), best('one-round r=1 w=3', '258 µs'));
+    assert.equal(await after('Tolerated staleness', '100 ms'), best('one-round r=1 w=1', '201 µs'));
+    assert.deepEqual(complaints, []);
+  });
+
+  it('draws lines that differ, with labels that do not overlap', async () => {
+    const { page } = await open(renderBench(bothGrids(), {}));
+    assert.equal(await page.locator('svg.chart').count(), 7);
+    assert.deepEqual(await page.evaluate(clashes), []);
   });
 });

@@ -3,8 +3,10 @@ import { recommend } from '../../../harness/bench/recommendations.ts';
 import type { BenchResults, SubjectResults } from '../../../harness/contract/bench.ts';
 import { networkNamed } from '../../../harness/latency/networks.ts';
 import { renderBench } from '../../../reports/bench/report.tsx';
+import { alsoFresh, repeatedAnswer } from '../../../reports/bench/view.ts';
 import { attacks } from '../hostileRun.ts';
 import { decoded } from '../outline.ts';
+import { bothGrids } from './bothGrids.ts';
 import { modelsBench, partialBench, quorumBench, raftBench } from './syntheticBench.ts';
 
 const environment = { processor: 'a fast one', cores: 2 };
@@ -30,7 +32,9 @@ function changed(
 describe('the report of a benchmark', () => {
   it('begins with the answers', () => {
     const text = textOf(page);
-    const places = quorum.answers.map(({ sentence }) => text.indexOf(sentence.slice(20)));
+    const places = quorum.answers.map((answer) =>
+      text.indexOf(answer === repeatedAnswer(quorum.answers) ? alsoFresh : answer.sentence.slice(20)),
+    );
     assert.ok(
       places.every((place) => place > 0 && place < 1500),
       places.join(' '),
@@ -59,6 +63,19 @@ describe('the report of a benchmark', () => {
     const text = textOf(renderBench({ ...quorum, subjects, answers: recommend(subjects) }, environment));
     assert.match(text, /queries 1.of.3 replicas, a write is stored on all.3; both need all.3 to be up/);
     assert.match(textOf(page), /A read waits for 2.of.3 replicas, a write for 2.of.3\./);
+  });
+
+  it('explains both default grids, the one-round grid first', () => {
+    const text = textOf(renderBench(bothGrids(), environment));
+    assert.match(
+      text,
+      /One round, .* r=1 w=3 buys fresh reads in 200 µs, against 700 µs .* It costs writes of 6 ms, against 2 ms, which fail when one node is down\. .* Two rounds \(ABD\)/,
+    );
+    assert.match(
+      text,
+      /r \+ w > n alone is not linearizable.* writes take 2\.5 ms instead of 2 ms.* reads take 800 µs instead of 200 µs, and fail/,
+    );
+    assert.doesNotMatch(text, /with readRepair=off/);
   });
 
   it('is the same for the same results', () => assert.equal(renderBench(quorum, environment), page));

@@ -44,9 +44,14 @@ describe('the baseline of a benchmark', () => {
 
   it('knows a configuration again, whether its defaults were typed or not', () => {
     const earlier = fileWith(JSON.stringify(resultsFor(plan('n=3,5', 'r=1..n', 'w=1..n').subjects)));
-    const now = plan();
+    const now = plan('r=1..n', 'w=1..n');
     assert.equal(now.subjects.length, 9);
     assert.deepEqual(newSince(baselineFor(now, earlier), resultsFor(now.subjects)), []);
+    const added = newSince(baselineFor(plan(), earlier), resultsFor(plan().subjects));
+    assert.deepEqual(
+      added.map(({ subject }) => subject.split(' ')[1]),
+      Array(9).fill('one-round'),
+    );
     assert.throws(
       () => baselineFor(plan('timestamps=wall'), earlier),
       /it compared quorum n=3 r=1 w=1, .* and 31 more; this benchmark has quorum timestamps=wall/,

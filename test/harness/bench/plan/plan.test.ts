@@ -2,24 +2,75 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { planBench } from '../../../../harness/bench/plan/plan.ts';
+import type { BenchConfig } from '../../../../harness/bench/config.ts';
+import { planBench, systemOf, type BenchPlan } from '../../../../harness/bench/plan/plan.ts';
+import { loadTarget } from '../../../../harness/bench/plan/targets.ts';
+
+async function planOf(flags: Partial<BenchConfig>): Promise<BenchPlan> {
+  const config = { set: [], sweep: [], seed: 1, ...flags };
+  return planBench(config, await loadTarget(config));
+}
 
 describe('the plan of a benchmark', () => {
-  it('refuses a submission that has the name of a model beside it', () => {
+  it('refuses a submission that has the name of a model beside it', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
     try {
       cpSync('test/submissions/eventual-node', folder, { recursive: true });
       const file = join(folder, 'submission.json');
       const manifest = JSON.parse(readFileSync(file, 'utf8')) as object;
       writeFileSync(file, JSON.stringify({ ...manifest, name: 'eventual' }));
-      const plan = (compare?: string) =>
-        planBench({ submission: folder, ...(compare && { compare }), set: [], sweep: [], seed: 1 });
-      assert.equal(plan().subjects.length, 1);
-      assert.equal(plan('quorum').subjects.length, 2);
-      assert.throws(() => plan('quorum,eventual'), /the submission has the same name as the model eventual/);
+      const plan = (compare?: string) => planOf({ submission: folder, ...(compare && { compare }) });
+      assert.equal((await plan()).subjects.length, 1);
+      assert.equal((await plan('quorum')).subjects.length, 2);
+      await assert.rejects(plan('quorum,eventual'), /the submission has the same name as the model eventual/);
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
+  });
+
+  it('has the one-round grid and then the ABD grid by default, in the short form', async () => {
+    const { subjects, effort } = await planOf({});
+    assert.deepEqual([subjects.length, effort.name], [18, 'short']);
+    assert.deepEqual(
+      [subjects[2], subjects[11]].map((subject) => [subject?.name, subject?.options]),
+      [
+        ['quorum one-round r=1 w=3', { readRepair: 'off', timestamps: 'wall', r: 1, w: 3 }],
+        ['quorum r=1 w=3', { r: 1, w: 3 }],
+      ],
+    );
+  });
+
+  it('keeps the long form for sweeps, --full and legacy results, and one grid for a chosen protocol', async () => {
+    const cases: readonly (readonly [Partial<BenchConfig>, number, string])[] = [
+      [{ sweep: ['r=1..n', 'w=1..n'] }, 9, 'long'],
+      [{ full: true }, 18, 'long'],
+      [{ isLegacy: true }, 9, 'long'],
+      [{ isLegacy: true, real: true }, 3, 'long'],
+      [{ set: ['readRepair=async'] }, 9, 'short'],
+    ];
+    for (const [flags, ...expected] of cases) {
+      const { subjects, effort } = await planOf(flags);
+      assert.deepEqual([subjects.length, effort.name], expected, JSON.stringify(flags));
+    }
+  });
+
+  it('sweeps the options of a database, and checks only what it claims', async () => {
+    const plan = await planOf({ system: 'redis', sweep: ['wait=0..3'] });
+    assert.deepEqual(
+      plan.subjects.map(({ name }) => name),
+      ['redis wait=0', 'redis wait=1', 'redis wait=2'],
+    );
+    assert.match(plan.skipped[0]?.why ?? '', /need 3 replicas/);
+    assert.deepEqual(plan.modes, { sim: false, real: true });
+    for (const subject of plan.subjects) assert.equal(systemOf(plan, subject).config.guarantee, null);
+  });
+
+  it('rejects flags that do not apply to --system', async () => {
+    await assert.rejects(
+      planOf({ system: 'redis', latency: '5ms' }),
+      /--system cannot be used with --latency/,
+    );
+    await assert.rejects(planOf({ system: 'redis', sim: true }), /redis cannot run in virtual time/);
   });
 
   it('refuses a comma too many between models', () => {

@@ -28,7 +28,7 @@ describe('a closed loop', function () {
       request.on('data', (chunk: Buffer) => (body += chunk.toString()));
       request.on('end', () => {
         asked.push(`${request.method} ${request.url} ${body}`);
-        response.statusCode = body.includes('"bad"') ? 503 : 200;
+        response.statusCode = body.includes('"bad"') ? 503 : Number(/"status-(\d+)"/.exec(body)?.[1] ?? 200);
         setTimeout(() => response.end(JSON.stringify({ value: 1, seen: 7 })), 5);
       });
     });
@@ -73,6 +73,13 @@ describe('a closed loop', function () {
     });
     assert.ok(errors > 0);
     assert.deepEqual({ perSecond, p50 }, { perSecond: 0, p50: null });
+  });
+
+  it('counts as success whatever the client does', async () => {
+    let sent = 0;
+    const draw = (): Action => ({ kind: 'write', key: `status-${sent++ % 2 === 0 ? 201 : 204}`, value: 1 });
+    const { perSecond, errors } = await runClosedLoop({ ...loop, draw });
+    assert.deepEqual([perSecond > 0, errors], [true, 0]);
   });
 
   it('ends at once when it is interrupted', async () => {

@@ -23,6 +23,14 @@ describe('measured freshness', () => {
     });
   }
 
+  it('takes more probes while a lucky sample contradicts the prediction', () => {
+    const few = { afterMs: [10], readsOnce: 5, errorMax: 1 };
+    const [lucky] = freshnessOf(plainQuorums(2, 1, 'lnkd-disk'), few).fresh;
+    const [settled] = freshnessOf(plainQuorums(2, 1, 'lnkd-disk'), { ...few, readsMax: 6000 }).fresh;
+    assert.equal(lucky?.fresh, 1);
+    assert(settled && settled.fresh < 0.999, `${settled?.fresh}`);
+  });
+
   it('is 1 where quorums meet', () => {
     const { fresh, freshAfterMs } = freshnessOf(plainQuorums(2, 2, 'lnkd-disk'), effort);
     assert.deepEqual(

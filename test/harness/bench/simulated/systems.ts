@@ -1,17 +1,22 @@
 /** Systems to be measured in virtual time. */
-import type { System } from '../../../../harness/bench/system.ts';
+import { asReference, type ReferenceSystem } from '../../../../harness/bench/system.ts';
 import { planBench, systemOf } from '../../../../harness/bench/plan/plan.ts';
 
 /** `set` as on the command line: `r=1`. */
-export function systemNamed(model: string, latency: string, set: readonly string[] = [], nodes = 3): System {
+export function systemNamed(
+  model: string,
+  latency: string,
+  set: readonly string[] = [],
+  nodes = 3,
+): ReferenceSystem {
   const plan = planBench({ model, latency, nodes, set, sweep: [], seed: 1 });
   const [subject] = plan.subjects;
   if (subject === undefined) throw new RangeError(`${model} cannot be ${set.join(', ')}`);
-  return systemOf(plan, subject);
+  return asReference(systemOf(plan, subject));
 }
 
 /** Quorums whose writes spread by themselves alone, as the prediction of staleness has it. */
-export function plainQuorums(r: number, w: number, latency: string, nodes = 3): System {
+export function plainQuorums(r: number, w: number, latency: string, nodes = 3): ReferenceSystem {
   const alone = ['readRepair=off', 'handoff=off', 'antiEntropyInterval=0'];
   return systemNamed('quorum', latency, [`r=${r}`, `w=${w}`, ...alone], nodes);
 }

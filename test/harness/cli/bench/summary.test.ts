@@ -8,36 +8,61 @@ import { assess } from '../../../../harness/bench/assessment.ts';
 import type { SubjectResults } from '../../../../harness/contract/bench.ts';
 import { load, measured, results, subject, times } from '../../bench/plan/measured.ts';
 
-function quorum(r: number, w: number, p50: number): SubjectResults {
-  const at = { p50, p99: 10 * p50 };
-  const linearizable = r + w > 3;
-  const { subject: plain, ...rest } = subject(`quorum r=${r} w=${w}`, {
-    sim: measured({ loads: [load({ all: times(at) })], verdict: { valid: true, linearizable, runs: 1 } }),
-  });
-  return { ...rest, subject: { ...plain, swept: { r, w } } };
-}
-
 const linesOf = (...subjects: readonly SubjectResults[]): readonly string[] =>
   stripVTControlCharacters(benchSummary(results(...subjects))).split('\n');
 
 describe('the summary of a benchmark', () => {
-  it('shows quorum sizes as a plane', () => {
-    const lines = linesOf(quorum(1, 1, 0.5), quorum(1, 2, 2), quorum(2, 1, 3), quorum(2, 2, 40));
-    assert.deepEqual(lines.slice(-3), [
-      '  quorum   w=1          w=2',
-      '  r=1      0.5/5.0 ms   2.0/20 ms',
-      '  r=2      3.0/30 ms    40/400 ms ✓',
+  it('shows the latency and the availability of reads and writes separately', () => {
+    const available = { read: 1, write: 0, all: 0.5 };
+    const sim = measured({
+      loads: [load({ read: times({ p50: 0.2, p99: 0.3 }), write: times({ p50: 5, p99: 32 }) })],
+      failures: [{ failure: 'node-down', goodput: 0.5, available, recoveredMs: null }],
+      verdict: { valid: true, linearizable: false, runs: 1 },
+    });
+    assert.deepEqual(linesOf(subject('quorum r=1 w=3', { sim })).slice(-2), [
+      '           read ms  write ms  fresh  after 10 ms  one node down  linearizable',
+      '  r=1 w=3  0.2/0.3  5.0/32    –      –            writes fail    no',
     ]);
   });
 
-  it('shows anything else as a list, and what breaks its claim above it', () => {
+  it('names a configuration once if both recommendations agree', () => {
+    const answers = (['linearizable', 'fresh'] as const).map((question) => ({
+      ...{ question, subject: 'raft', sentence: `raft is ${question}.`, details: [] },
+    }));
+    const text = benchSummary({ ...results(subject('raft', { sim: measured() })), answers });
+    assert.match(
+      stripVTControlCharacters(text),
+      /^raft is linearizable\.\nIt is also the best choice if reads/,
+    );
+  });
+
+  it('shows prediction, overhead and measurement together', () => {
+    const real = measured({
+      loads: [load({ read: times({ p50: 7.7 }) })],
+      overhead: { readMs: 2, writeMs: 0 },
+    });
+    assert.deepEqual(
+      linesOf(subject('raft', { sim: measured(), real }))
+        .slice(-3, -1)
+        .map((line) => line.trim().split(/ {2,}/)),
+      [
+        ['metric', 'predicted', 'overhead', 'expected', 'measured', 'difference'],
+        ['raft', 'read median', '5 ms', '2 ms', '7 ms', '7.7 ms', '+10 %'],
+      ],
+    );
+  });
+
+  it('shows what breaks its claim above the table', () => {
     const verdict = { valid: false, linearizable: false, runs: 1, why: 'a write was lost' } as const;
     const lines = linesOf(
       subject('raft', { sim: measured() }),
       subject('eventual', { sim: measured({ verdict }) }),
     );
     assert.equal(lines[0], '✗ eventual violates its guarantee: a write was lost');
-    assert.deepEqual(lines.slice(-2), ['  raft       5.0/20 ms ✓', '  eventual   5.0/20 ms ✗']);
+    assert.deepEqual(
+      lines.slice(-2).map((line) => line.replace(/5\.0.* /, '')),
+      ['  raft      yes', '  eventual  ✗'],
+    );
   });
 
   it('does not keep it quiet when the machine was busy', () => {

@@ -1,0 +1,20 @@
+/** The operations of a user's test, in place of reads and writes. Its spec's observers count as reads. */
+import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Workload } from '../../generator/workload.ts';
+import type { LoadOperation } from './clients.ts';
+
+export type NextOperation = (key: string, prng: Prng) => LoadOperation;
+
+/** Undefined for a built-in workload. */
+export function customOperations({ custom }: Pick<Workload, 'custom'>): NextOperation | undefined {
+  if (custom === undefined) return undefined;
+  const { spec, generate } = custom;
+  const counts = new Map<string, number>();
+  return (drawn, prng) => {
+    const key = spec?.byKey === false ? 'k0' : drawn;
+    const index = counts.get(key) ?? 0;
+    counts.set(key, index + 1);
+    const { f, value } = generate(prng, index);
+    return { action: { kind: 'call', f, key, value }, isRead: spec?.observers.includes(f) ?? false };
+  };
+}

@@ -1,0 +1,81 @@
+/** How much a benchmark measures. The default quorum grids and `--system` use the short form, unless `--full` is given. */
+import type { BenchResults } from '../../contract/bench.ts';
+import type { LoadPlan } from '../load/loadPlan.ts';
+
+export interface Effort {
+  readonly name: NonNullable<BenchResults['effort']>;
+  readonly sim: {
+    readonly latencyRuns: number;
+    /** The minimum length of a latency run. */
+    readonly runMs: number;
+    readonly throughput: { readonly operations: number; readonly warmUpMs: number };
+    /** Probes per delay and run. Runs are added until the standard error is below `errorMax`. */
+    readonly probes: { readonly readsOnce: number; readonly errorMax: number; readonly readsMax?: number };
+    /** Operations per second during a failure. */
+    readonly failureRate: number;
+    /** Runs with faults that check the claimed guarantee. */
+    readonly seeds: number;
+  };
+  readonly real: {
+    /** Of the closed loop that finds the maximum throughput. */
+    readonly capacity: { readonly warmUpMs: number; readonly settleMs: number; readonly stepMs: number };
+    /** The highest rate of the latency runs, in operations per second. */
+    readonly rateMax: number;
+    readonly rounds: number;
+    readonly run: Pick<LoadPlan, 'warmUp' | 'lastsMs'>;
+    /** The rate of the staleness probes, as a multiple of that of the latency runs. */
+    readonly probeFactor: number;
+    readonly faultSeconds: number;
+  };
+  /** The estimated duration of each kind of step on two cores. */
+  readonly seconds: Readonly<
+    Record<'sim' | 'capacity' | 'run' | 'overhead' | 'freshness' | 'failures' | 'verdict', number>
+  >;
+}
+
+export const longEffort: Effort = {
+  name: 'long',
+  sim: {
+    latencyRuns: 4,
+    runMs: 2500,
+    throughput: { operations: 4000, warmUpMs: 300 },
+    // 4,000 fresh reads in a row show 99.9 % with a confidence of 95 %.
+    probes: { readsOnce: 4000, errorMax: 0.006 },
+    failureRate: 500,
+    seeds: 20,
+  },
+  real: {
+    capacity: { warmUpMs: 1500, settleMs: 200, stepMs: 700 },
+    // Each waiting operation needs a connection. At a higher rate, a stall of 400 ms overflows Node's accept queue of 511.
+    rateMax: 1000,
+    // The fewest with which six comparisons can all be significant.
+    rounds: 8,
+    run: { warmUp: { atLeastMs: 1500, atMostMs: 3500 }, lastsMs: 3500 },
+    probeFactor: 1,
+    faultSeconds: 8,
+  },
+  seconds: { sim: 5, capacity: 12, run: 7, overhead: 7, freshness: 6, failures: 10, verdict: 11 },
+};
+
+export const shortEffort: Effort = {
+  name: 'short',
+  sim: {
+    latencyRuns: 1,
+    runMs: 4400,
+    throughput: { operations: 1000, warmUpMs: 20 },
+    probes: { readsOnce: 1200, errorMax: 0.015, readsMax: 6000 },
+    failureRate: 200,
+    seeds: 6,
+  },
+  real: {
+    capacity: { warmUpMs: 600, settleMs: 100, stepMs: 250 },
+    // Low enough that requests do not queue for two cores, so the network dominates.
+    rateMax: 200,
+    // The fewest with which three comparisons can all be significant.
+    rounds: 7,
+    run: { warmUp: { atLeastMs: 500, atMostMs: 500 }, lastsMs: 1200 },
+    probeFactor: 2,
+    faultSeconds: 4,
+  },
+  seconds: { sim: 2, capacity: 5, run: 2.5, overhead: 2.5, freshness: 6, failures: 7, verdict: 7 },
+};

@@ -1,0 +1,66 @@
+/** The systems under test that a benchmark's flags select. Throws UsageError. */
+import { models } from '../../../nodes/index.ts';
+import { choose } from '../../contract/choice.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { flagWords } from '../../contract/flags.ts';
+import type { RunSettings } from '../../contract/runOptions.ts';
+import { referenceTarget } from '../../targets/reference/target.ts';
+import { readSubmission } from '../../targets/submission/manifest.ts';
+import { openSubmissionTarget } from '../../targets/submission/target.ts';
+import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
+import type { BenchConfig } from '../config.ts';
+
+/** A sweep makes several subjects of one target. Their `model` is this name. */
+export interface NamedTarget {
+  readonly name: string;
+  readonly open: (settings: RunSettings) => SystemUnderTest;
+}
+
+export const defaultModel = 'quorum';
+
+/** `loaded` is the target of `--system` or `--submission`. It comes before the reference models. */
+export function targetsOf(config: BenchConfig, loaded?: SystemUnderTest): readonly NamedTarget[] {
+  const references = modelNamesOf(config).map((name): NamedTarget => ({
+    name,
+    open: (settings) => referenceTarget({ ...settings, model: name }),
+  }));
+  if (loaded === undefined) return references;
+  const { name } =
+    config.submission === undefined ? loaded.model : readSubmission(config.submission, models).manifest;
+  if (references.some((reference) => reference.name === name))
+    throw new UsageError(
+      `the submission has the same name as the model ${name}: rename it in submission.json`,
+    );
+  const open = (settings: RunSettings): SystemUnderTest => ({
+    ...loaded,
+    settings: { ...loaded.settings, ...settings },
+    // A benchmark fails only on a broken claim. Redis, for example, does not claim to keep every write.
+    defaultGuarantee: () => null,
+  });
+  return [{ name, open }, ...references];
+}
+
+/** Runs the user's definition or adapter, if there is one. Undefined if only reference models are selected. */
+export async function loadTarget(config: BenchConfig): Promise<SystemUnderTest | undefined> {
+  const { system, submission } = config;
+  if (system !== undefined) {
+    const [other] = flagWords(config, ['model', 'compare', 'submission', 'latency']);
+    if (other !== undefined)
+      throw new UsageError(
+        `--system cannot be used with ${other}: its nodes connect directly, without added delay. Compare its options with --sweep`,
+      );
+    return (await import('../../targets/index.ts')).openTarget({ system, network: 'loopback' });
+  }
+  if (submission === undefined) return undefined;
+  return openSubmissionTarget(readSubmission(submission, models));
+}
+
+function modelNamesOf({ model, compare, submission, system }: BenchConfig): readonly string[] {
+  if (model !== undefined && compare !== undefined)
+    throw new UsageError('--model and --compare cannot be used together: list all models in --compare');
+  const list = compare ?? model ?? ((submission ?? system) === undefined ? defaultModel : undefined);
+  const names = list?.split(',').map((name) => name.trim()) ?? [];
+  if (names.length > 1 && names.includes(''))
+    throw new UsageError(`'${list}' has an extra comma. Example: raft,quorum`);
+  return [...new Set(names)].map((name) => choose('model', models, name).name);
+}

@@ -1,0 +1,57 @@
+/** What a benchmarked subject provides, and which of several is cheapest. The recommendations and the report's controls share it. */
+import type { Guarantee } from '../../nodes/kernel/model.ts';
+import type { SubjectResults } from '../contract/bench.ts';
+import { isBroken, measurementsOf, wasLinearizable } from '../contract/benchFindings.ts';
+import type { Validity } from '../contract/verdict.ts';
+import { implies } from './levels.ts';
+
+const freshShare = 0.999;
+const aboutAsCheap = 0.05;
+
+export interface Priced {
+  readonly results: SubjectResults;
+  readonly meanMs: number;
+}
+
+/** `ascending` is sorted by cost. Ties go to the smaller cluster, then to the linearizable subject. */
+export function cheapestOf<T extends Priced>(ascending: readonly T[]): T | undefined {
+  const [first] = ascending;
+  const weakness = ({ results }: T): number => (isLinearizable(results) === true ? 0 : 1);
+  return ascending
+    .filter(({ meanMs }) => first && isAboutAsCheap(meanMs, first))
+    .sort((a, b) => a.results.subject.nodes - b.results.subject.nodes || weakness(a) - weakness(b))[0];
+}
+
+export function isAboutAsCheap(meanMs: number, than: Priced): boolean {
+  return meanMs <= than.meanMs * (1 + aboutAsCheap);
+}
+
+function claims({ claim }: SubjectResults, level: Guarantee): boolean {
+  return claim.guarantees.some((claimed) => implies(claimed, level));
+}
+
+/** Runs without a violation prove nothing, so the subject must also claim it. */
+export function isLinearizable(results: SubjectResults): Validity {
+  return !isBroken(results) && claims(results, 'linearizable') && wasLinearizable(results);
+}
+
+/**
+ * Whether 99.9 % of reads are fresh this long after a write. A thousand fresh reads do not show that by themselves. They count
+ * if the prediction agrees, or the claim does: a regular register returns the last acknowledged write or a later one. Likewise,
+ * a lower share counts if the prediction is lower too.
+ */
+export function isFresh(results: SubjectResults, afterMs: number): Validity {
+  if (isBroken(results)) return false;
+  const isRegular =
+    claims(results, 'regular') && measurementsOf(results).some(({ verdict }) => verdict.valid === true);
+  const verdicts = measurementsOf(results).flatMap(({ staleness }): Validity[] => {
+    const point = staleness?.fresh.find((one) => one.afterMs === afterMs);
+    if (!point || point.reads === 0) return [];
+    const isDoubted = point.fresh < freshShare && (point.predicted ?? 1) < freshShare;
+    if (point.high < freshShare || isDoubted) return [false];
+    const isExpected = isRegular || (point.predicted ?? 0) >= freshShare;
+    return [point.low >= freshShare || (point.fresh >= freshShare && isExpected) || 'unknown'];
+  });
+  if (verdicts.includes(false)) return false;
+  return verdicts.includes(true) || (verdicts.length === 0 && isRegular) || 'unknown';
+}
