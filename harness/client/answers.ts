@@ -2,7 +2,14 @@
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { AnswerMeaning, ApiProfile } from '../contract/apiProfile.ts';
-import { flagsFailure, isFailureFlag, meaningOfDone, meaningOfFound, saysNothing } from './foreignAnswers.ts';
+import {
+  defersToLeader,
+  flagsFailure,
+  isFailureFlag,
+  meaningOfDone,
+  meaningOfFound,
+  saysNothing,
+} from './foreignAnswers.ts';
 import { at } from './profile.ts';
 
 /** These look something up, or take it out: where nothing is, that is what they find. */
@@ -32,7 +39,7 @@ export function meaningOf(
   );
   if (said !== undefined) return said === 'ok' && isMissing ? 'nothing' : said;
   if (answers?.ok !== undefined) return 'info';
-  if (isMissing) return flagsFailure(body) ? 'info' : 'nothing';
+  if (isMissing) return flagsFailure(body) || defersToLeader(body) ? 'info' : 'nothing';
   if (!isForeign || isOwnProto) return null;
   return finds.has(kind)
     ? meaningOfFound(kind, body, (result === undefined ? null : at(body, result)) ?? null)
@@ -49,7 +56,7 @@ function holds(body: Json, members: Readonly<Record<string, Json>> | undefined):
  * `wrongLeader`. After a failure the outcome is unknown: a leader that was deposed may have replicated the write.
  */
 function meaningOfMessage(kind: ActionKind, body: Json, result: string | undefined): AnswerMeaning | null {
-  if (flagsFailure(body)) return 'info';
+  if (flagsFailure(body) || defersToLeader(body)) return 'info';
   if (finds.has(kind)) return isEmptyResult(kind, body, result) ? 'nothing' : null;
   const [, first] =
     Object.entries(body ?? {}).find(([name, value]) => typeof value === 'boolean' && !isFailureFlag(name)) ??

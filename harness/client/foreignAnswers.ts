@@ -66,6 +66,11 @@ export function flagsFailure(body: Json): boolean {
   return Object.entries(fieldsOf(body)).some(([name, value]) => value === true && isFailureFlag(name));
 }
 
+/** Whether it reports a failure and has a field for the leader, as followers' rejections do: `{success: false, leader_id: 2}`. */
+export function defersToLeader(body: Json): boolean {
+  return saysNo(body, wentWell) && Object.keys(fieldsOf(body)).some((name) => /leader|l[ií]der/i.test(name));
+}
+
 function soundsFailed(body: Json): boolean {
   return Object.entries(fieldsOf(body)).some(([name, value]) => {
     if (typeof value !== 'string' || value === '') return value === true && isFailureFlag(name);

@@ -1,5 +1,6 @@
 /** Waits for a program's first election, so that a slow one does not use up the time of a short run. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { defersToLeader } from '../../client/foreignAnswers.ts';
 import { attemptOutcome } from '../../client/outcome.ts';
 import { toWire } from '../../client/profile.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
@@ -33,7 +34,8 @@ function lacksLeader(profile: ApiProfile, outcome: WireOutcome): boolean {
   if (outcome.kind !== 'answer' || outcome.status === 404) return false;
   if (attemptOutcome(profile, probe, outcome).kind === 'ok') return false;
   const { status, body = null, raw } = outcome;
-  // Field names are not evidence: a response in an unexpected format may always have one named "leader".
+  if (defersToLeader(body)) return true;
+  // Field names alone are not evidence: a response in an unexpected format may always have one named "leader".
   const text = body === null ? (raw?.text ?? '') : JSON.stringify(Object.values(body));
   return status === 421 || /leader|l[ií]der|election|elecci/i.test(`${text} ${raw?.location ?? ''}`);
 }

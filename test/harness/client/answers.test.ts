@@ -41,6 +41,15 @@ describe('what an answer means by its members', () => {
     }
   });
 
+  it('a follower that rejects a read has not found the key missing', () => {
+    const proto = { isOwnProto: true };
+    const rejection = { success: false, valor: '', leader_id: 2 };
+    assert.equal(meant(read, rejection, undefined, proto).kind, 'unclear');
+    assert.equal(meant(read, rejection, { fail: { busy: true } }, proto).kind, 'unclear');
+    assert.deepEqual(meant(read, { ...rejection, success: true }, undefined, proto), found(null));
+    assert.deepEqual(meant(read, rejection, { nothing: { success: false } }, proto), found(null));
+  });
+
   it('an empty field is still a missing key if the profile only names failures', () => {
     const proto = { isOwnProto: true };
     const answers = { fail: { refused: true } };

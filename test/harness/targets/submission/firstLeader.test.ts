@@ -28,6 +28,10 @@ describe('waiting for the first election', () => {
     assert.equal(await probes(response(200, { status: 'ERROR: no leader' }), redirect, response(404, {})), 3);
   });
 
+  it('lasts while nodes fail and have no leader to name', async () => {
+    assert.equal(await probes(response(200, { success: false, leader_id: -1 }), response(404, {})), 2);
+  });
+
   it('ends on any other trouble, which the run will report', async () => {
     for (const outcome of [
       response(500, { error: 'oops' }),
