@@ -148,6 +148,8 @@ export interface TcpSocket {
   readonly isListening: boolean;
   /** Only Linux reports it. */
   readonly inode?: string;
+  /** The local address, if it is IPv4. Only Linux reports it. */
+  readonly address?: string;
 }
 
 /** The TCP sockets of a network namespace, given as its equivalent of /proc/net. Null if they cannot be listed. */
@@ -160,6 +162,9 @@ export function tcpSockets(network = '/proc/net'): readonly TcpSocket[] | null {
   return rows.map(([, address = '', , state, , , , , , inode = '']) => ({
     port: Number.parseInt(address.slice(address.lastIndexOf(':') + 1), 16),
     isListening: state === '0A',
+    ...(address.indexOf(':') === 8 && {
+      address: Buffer.from(address.slice(0, 8), 'hex').reverse().join('.'),
+    }),
     inode,
   }));
 }

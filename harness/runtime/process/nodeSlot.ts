@@ -17,7 +17,7 @@ import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, NodeProgram, ProgramOf } from './program.ts';
 import { foundPortTaken, listeningPorts, portTrouble, WrongPort } from './portTrouble.ts';
-import { accepts, acceptsWithin, describeNeverReady, NotStarted } from './readiness.ts';
+import { accepts, describeNeverReady, listensUnprobed, listensWithin, NotStarted } from './readiness.ts';
 import { spawnHint } from './spawnHint.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
 import { nodeVariable } from './supervisor/marked.ts';
@@ -257,7 +257,7 @@ export class NodeSlot {
     const { handshake } = this.options;
     const isReady = handshake
       ? handshake(this.place, readyMs, isOver)
-      : acceptsWithin(readyMs, this.place, isOver, isHopeless);
+      : listensWithin(readyMs, () => this.isListening(program), isOver, isHopeless);
     if (await isReady) {
       this.wasReady = true;
       this.isUp = true;
@@ -265,6 +265,12 @@ export class NodeSlot {
       return null;
     }
     return this.neverReady(program);
+  }
+
+  private isListening({ watchedAddress: host, listens = this.place }: NodeProgram): Promise<boolean> {
+    const { place, options } = this;
+    if (host === undefined) return accepts(place);
+    return listensUnprobed(place, { host, port: listens.port }, options.network?.tablesOf(place.node));
   }
 
   private async neverReady(program: NodeProgram): Promise<HarnessError> {

@@ -24,6 +24,11 @@ export interface NodeProgram {
   readonly workingDirectory?: string;
   /** Where it listens inside its own network, if NAT makes that differ from its place. */
   readonly listens?: Pick<NodePlace, 'host' | 'port'>;
+  /**
+   * The IPv4 address that it should listen on, if readiness should be read from the socket table. Hand-written TCP servers
+   * often crash on a connection that closes without a request.
+   */
+  readonly watchedAddress?: string;
   /** Extra paths to expose in a sandbox, read-only. */
   readonly reads?: readonly string[];
   /** Written to its standard input. */

@@ -4,6 +4,7 @@
  */
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isLinux, tcpSockets } from '../platform.ts';
 import { startHint, type Unready } from './startHint.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { shellCommand } from '../../contract/shellQuote.ts';
@@ -16,21 +17,40 @@ export class NotStarted extends HarnessError {
 }
 
 const pollMs = 4;
+/** Reading the socket tables takes a few milliseconds. */
+const tablePollMs = 50;
 const attemptMs = 1_000;
 
-/** Polls until the port accepts a connection. Gives up at the deadline, or when `isOver` or `isHopeless` holds. */
-export async function acceptsWithin(
+/** Polls until `isListening` holds. Gives up at the deadline, or when `isOver` or `isHopeless` holds. */
+export async function listensWithin(
   deadlineMs: number,
-  place: Pick<NodePlace, 'host' | 'port'>,
+  isListening: () => Promise<boolean>,
   isOver: () => boolean,
   isHopeless: () => boolean,
 ): Promise<boolean> {
   const end = performance.now() + deadlineMs;
   while (performance.now() < end && !isOver()) {
-    if (await accepts(place)) return !isOver();
+    if (await isListening()) return !isOver();
     if (isHopeless()) return false;
     await sleep(pollMs);
   }
+  return false;
+}
+
+/**
+ * Like `accepts`, but connects only if the socket tables of the node's `network` leave it unclear. `inside` is the node's
+ * IPv4 address and port in that network.
+ */
+export async function listensUnprobed(
+  place: Pick<NodePlace, 'host' | 'port'>,
+  inside: Pick<NodePlace, 'host' | 'port'>,
+  network?: string,
+): Promise<boolean> {
+  const sockets = isLinux ? tcpSockets(network) : null;
+  const listeners = sockets?.filter(({ isListening, port }) => isListening && port === inside.port);
+  if (listeners?.some(({ address }) => address === inside.host || address === '0.0.0.0')) return true;
+  if (listeners?.length !== 0) return accepts(place);
+  await sleep(tablePollMs);
   return false;
 }
 

@@ -79,7 +79,16 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
       const program = programOf(manifest, inside, options.options);
       const workingDirectory = workingCopyOf(manifest, folder, place.node);
       const listens = { host: inside.host, port: inside.port };
-      return { ...program, env: { ...packages, ...program.env }, ...clock, workingDirectory, reads, listens };
+      const watchedAddress = addresses.get(place.node)?.address ?? place.host;
+      return {
+        ...program,
+        env: { ...packages, ...program.env },
+        ...clock,
+        workingDirectory,
+        reads,
+        listens,
+        ...(manifest.client !== undefined && { watchedAddress }),
+      };
     },
     readyMs: readyMsOf(manifest),
     ...(options.latency && { latency: options.latency }),

@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { freePort, listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
+import { isLinux } from '../../../../harness/runtime/platform.ts';
 import {
   accepts,
   errorLineIn,
   describeNeverReady,
   isSelfConnected,
+  listensUnprobed,
   type NeverReady,
 } from '../../../../harness/runtime/process/readiness.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
@@ -20,6 +23,21 @@ describe('whether a port accepts connections', () => {
     assert.equal(await accepts({ host, port }), true);
     await new Promise((resolve) => server.close(resolve));
     assert.equal(await accepts({ host, port }), false);
+  });
+
+  it('can be read from the socket table, without a connection', async function () {
+    if (!isLinux) this.skip();
+    const server = createServer();
+    const place = { host, port: await listenOnFreePort(server) };
+    const accepted = once(server, 'connection');
+    const isListening = await listensUnprobed(place, place);
+    const client = connect(place).end('first');
+    const [socket] = (await accepted) as [Socket];
+    const received = await text(socket);
+    client.destroy();
+    await new Promise((resolve) => server.close(resolve));
+    assert.deepEqual([isListening, received], [true, 'first']);
+    assert.equal(await listensUnprobed(place, place), false);
   });
 
   it('is not shown by a connection to itself', async () => {
