@@ -19,6 +19,8 @@ export interface Manifest {
   readonly durable?: boolean;
   readonly deduplicates?: boolean;
   readonly readySeconds?: number;
+  /** How long a client waits for one response. */
+  readonly timeoutMs?: number;
   readonly options?: OptionValues;
   readonly build?: Command;
   readonly run: Command;

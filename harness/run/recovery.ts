@@ -15,6 +15,7 @@ import type { Action, Service } from '../contract/action.ts';
 import type { NemesisEvent } from '../contract/event.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
+import { timingsDefault } from './runnerOptions.ts';
 
 export interface RecoveryOptions {
   /** Whom clients can ask now. */
@@ -25,6 +26,8 @@ export interface RecoveryOptions {
   /** What every node is asked; null where a service cannot be asked for anything. */
   readonly probe: Action | null;
   readonly requests: BackgroundRequests;
+  /** The clients' timeout. Probes use it too if it was raised above the default. */
+  readonly attemptTimeoutMs?: number;
 }
 
 const probeKey = 'recovery-probe';
@@ -87,10 +90,12 @@ export class Recovery {
     for (const [node, sinceNs] of this.refusingSinceNs)
       if (nowNs >= sinceNs + refusalMs * 1e6) this.ready.add(node);
     const request = toWire(profile, probe);
+    const { attemptTimeoutMs = 0 } = this.options;
+    const timeoutMs = attemptTimeoutMs > timingsDefault.attemptTimeoutMs ? attemptTimeoutMs : probeTimeoutMs;
     for (const node of this.awaited) {
       const onOutcome = (outcome: WireOutcome): void =>
         this.learn(node, attemptOutcome(profile, probe, outcome), outcome, nowNs);
-      requests.ask({ purpose: `probe ${node}`, node, request, timeoutMs: probeTimeoutMs, onOutcome }, nowNs);
+      requests.ask({ purpose: `probe ${node}`, node, request, timeoutMs, onOutcome }, nowNs);
     }
     return nextNs;
   }

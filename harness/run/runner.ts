@@ -108,6 +108,7 @@ export class Runner implements Run {
       profile,
       probe: probeOf(workload, serviceOf(profile)),
       requests,
+      attemptTimeoutMs,
     });
     const { clients, faults, settling } = this;
     const members = all.filter((node) => !fronts.includes(node));

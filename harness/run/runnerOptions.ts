@@ -57,3 +57,15 @@ export const timingsDefault: RunTimings = {
   recoveryTimeoutMs: 5000,
   finalReadsTimeoutMs: 10_000,
 };
+
+/** The clients' timings for a system that may take `timeoutMs` to respond. */
+export function clientTimings(
+  timeoutMs = timingsDefault.attemptTimeoutMs,
+): Pick<RunTimings, 'attemptTimeoutMs' | 'operationTimeoutMs' | 'finalReadsTimeoutMs'> {
+  const slowness = Math.max(1, timeoutMs / timingsDefault.attemptTimeoutMs);
+  return {
+    attemptTimeoutMs: timeoutMs,
+    operationTimeoutMs: slowness * timingsDefault.operationTimeoutMs,
+    finalReadsTimeoutMs: slowness * timingsDefault.finalReadsTimeoutMs,
+  };
+}

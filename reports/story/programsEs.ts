@@ -55,8 +55,8 @@ const starting: Catalog = [
     'el programa debe usar el puerto que recibe en sus argumentos, su entorno o stdin, no el {a}',
   ],
   [
-    'the program is running but not listening: check that it binds the given port on {a}. If it starts slowly, raise "readySeconds"',
-    'el programa se ejecuta, pero no escucha: comprueba que abre el puerto indicado en {a}. Si tarda en arrancar, aumenta "readySeconds"',
+    'the program is running but not listening: check that it binds the given TCP port (UDP is not supported) on {a}. If it starts slowly, raise "readySeconds"',
+    'el programa se ejecuta, pero no escucha: comprueba que abre el puerto TCP indicado (UDP no se admite) en {a}. Si tarda en arrancar, aumenta "readySeconds"',
   ],
   [
     '{a} does not exist in the working directory: check the file name in "run"',
@@ -165,8 +165,8 @@ const responses: Catalog = [
   ['{a} printed: {b}', '{a} escribió: {b}'],
   ['look for an uncaught error in the output above', 'busca un error no capturado en la salida anterior'],
   [
-    'check that every handler finishes its response. If nodes need longer to start, set "readySeconds" in submission.json',
-    'comprueba que cada manejador completa su respuesta. Si los nodos tardan más en arrancar, ajusta "readySeconds" en submission.json',
+    'check that every handler finishes its response. If nodes need longer to start or to respond, set "readySeconds" or "timeoutMs" in submission.json',
+    'comprueba que cada manejador completa su respuesta. Si los nodos tardan más en arrancar o en responder, ajusta "readySeconds" o "timeoutMs" en submission.json',
   ],
   [
     'send a request to a node with curl to see why it fails',

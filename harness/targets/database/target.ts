@@ -5,7 +5,7 @@ import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { faultNamed } from '../../faults/index.ts';
-import { timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
+import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
 import { requireFaketime, survivedHere } from '../clocks.ts';
 import { databaseNetwork } from '../networks.ts';
@@ -77,9 +77,7 @@ function timingsOf({ timeoutMs = timingsDefault.attemptTimeoutMs }: Database): R
   const slowness = Math.max(1, timeoutMs / timingsDefault.attemptTimeoutMs);
   return {
     ...timingsDefault,
-    attemptTimeoutMs: timeoutMs,
-    operationTimeoutMs: slowness * timingsDefault.operationTimeoutMs,
-    finalReadsTimeoutMs: slowness * timingsDefault.finalReadsTimeoutMs,
+    ...clientTimings(timeoutMs),
     performTimeoutMs: slowness * 15_000,
     recoveryTimeoutMs: slowness * 15_000,
   };

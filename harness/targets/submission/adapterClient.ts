@@ -11,7 +11,7 @@ import { guardedClient } from '../custom/guard.ts';
 export type AdapterClient = UserClient<unknown, AdapterNode>;
 
 /** Longer than any operation, whose own timeout applies first. */
-const callTimeoutMs = 10_000;
+const callTimeoutMs = 35_000;
 
 /** The client for the manifest's `proto`, and the methods that it declares. */
 export interface GrpcService {

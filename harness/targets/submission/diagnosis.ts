@@ -34,7 +34,7 @@ const symptoms: Readonly<
   },
   mute: {
     what: 'accepts connections, but never responded',
-    hint: 'check that every handler finishes its response. If nodes need longer to start, set "readySeconds" in submission.json',
+    hint: 'check that every handler finishes its response. If nodes need longer to start or to respond, set "readySeconds" or "timeoutMs" in submission.json',
   },
   rejecting: {
     what: 'returned an error for every request',

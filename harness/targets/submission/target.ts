@@ -10,7 +10,7 @@ import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { networkNamed } from '../../latency/networks.ts';
-import { timingsDefault } from '../../run/runnerOptions.ts';
+import { clientTimings, timingsDefault } from '../../run/runnerOptions.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
 import { movesClocks, requireFaketime, survivedHere } from '../clocks.ts';
 import { asProgramError } from '../database/start.ts';
@@ -74,6 +74,7 @@ export function submissionTarget(
     virtual: async () => (await import('./virtual.ts')).virtualSubmission(submission),
     runnerOptions: () => ({
       timings: {
+        ...(manifest.timeoutMs !== undefined && clientTimings(manifest.timeoutMs)),
         performTimeoutMs: timingsDefault.performTimeoutMs + startupMs,
         recoveryTimeoutMs: Math.max(timingsDefault.recoveryTimeoutMs, startupMs),
       },

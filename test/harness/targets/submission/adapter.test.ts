@@ -53,6 +53,12 @@ describe('a client adapter', () => {
     assert.equal(adapterFile(supplied), resolve('test/submissions/shape-log/adapter.ts'));
   });
 
+  it('gets as long to respond as the manifest allows', async () => {
+    writeManifest({ timeoutMs: 4000 });
+    const { timings } = (await openTarget({ submission: folder() })).runnerOptions?.({} as never) ?? {};
+    assert.deepEqual([timings?.attemptTimeoutMs, timings?.operationTimeoutMs], [4000, 12_000]);
+  });
+
   it('has its mistakes listed', () => {
     assert.deepEqual(adapterProblems({ setUp() {}, operations: { read: 1, wirte() {} } }), [
       'setUp is unknown; did you mean setup?',
