@@ -4,7 +4,7 @@
  * A kill loses nothing, as on a real machine. A power loss returns each file to its content at its last fsync. Creating,
  * renaming and deleting are durable at once: POSIX does not promise that, but a program is not blamed for relying on it.
  */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, sep } from 'node:path';
 import { orElse } from '../../contract/orElse.ts';
 
@@ -65,16 +65,24 @@ export class VirtualFiles {
   /** Null marks a path that does not exist, even if the real disk has it. */
   private readonly entries = new Map<string, Entry | null>();
   private readonly folder: string;
+  private readonly directories: readonly string[];
 
   /** `folder` holds the program. It and `directories` exist from the start. */
   constructor(folder: string, directories: readonly string[]) {
     this.folder = folder;
+    this.directories = directories;
     for (const directory of [folder, ...directories]) this.makeDirectories(directory);
   }
 
   get(path: string): Entry | null {
     if (!this.entries.has(path)) this.entries.set(path, this.isOwn(path) ? realEntry(path) : null);
     return this.entries.get(path) ?? null;
+  }
+
+  /** Whether a real run would find a file here that does not show through. The scratch directories start empty in any case. */
+  hides(path: string): boolean {
+    const isScratch = this.directories.some((directory) => path.startsWith(directory + sep));
+    return !isScratch && !this.isOwn(path) && existsSync(path);
   }
 
   set(path: string, entry: Entry | null): void {

@@ -112,6 +112,8 @@ export class HttpTransport implements Transport {
     const failLater = (result: HttpResult) => (): void => scheduler.after(this.clientUs(), end, result);
     const to = this.nodeAt(from, host, port);
     if (to === undefined) return failLater(loopback.test(host) ? 'ECONNREFUSED' : 'ENOTFOUND')();
+    // No fault comes between a node and itself.
+    if (to === from) return scheduler.after(this.clientUs(), () => this.serve(to, port, request, end));
     const reset = failLater('ECONNRESET');
     const respond: Done = (result) =>
       this.network.dispatch(to, from, new Packet(request, result, reset), () => end(result));

@@ -33,12 +33,14 @@ export type OutputStream = 'stdout' | 'stderr';
 export interface Machine extends Launch {
   readonly env: Readonly<Record<string, string>>;
   readonly hostname: string;
+  /** Unique in the run, as on one real machine. */
+  readonly pid: number;
   readonly workingDirectory: string;
   readonly prng: Prng;
   /** Throws once the process has ended. */
   files(): VirtualFiles;
-  /** Monotonic, since the process started. */
-  uptimeUs(): number;
+  /** Shared by all nodes, and not reset by a restart. */
+  monotonicUs(): number;
   /** The wall clock, since the Unix epoch. */
   wallMs(): number;
   /** Runs guest code later. */

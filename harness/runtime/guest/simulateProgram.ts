@@ -13,8 +13,11 @@ import type { Watchdog } from './watchdog.ts';
 
 const languages: readonly Language[] = [javascript];
 
-/** Per virtual second of the time limit: a hundred times what a busy five-node cluster does. */
-const stepsPerSecondMax = 25_000;
+/**
+ * Per virtual second of the time limit: fifty times what a busy five-node cluster schedules. Steps would not bound a flood, because
+ * one step reads every message that is waiting.
+ */
+const eventsPerSecondMax = 50_000;
 
 type LoadedNode = Pick<ProcessSetup, 'node' | 'script' | 'args' | 'env' | 'stdin' | 'create'>;
 
@@ -51,15 +54,15 @@ export class ProgramSimulator {
       );
       return clusterOf(processes, transport, own, { ...setup, readyMs, waves });
     });
-    const stepsMax = stepsPerSecondMax * Math.max(8, config.timeLimitSeconds);
+    const eventsMax = eventsPerSecondMax * Math.max(8, config.timeLimitSeconds);
     await turns.run(() => {
-      if (simulation.isOver || simulation.steps > stepsMax) return false;
+      if (simulation.isOver || simulation.scheduler.count > eventsMax) return false;
       simulation.step();
       return true;
     });
     const result = { ...simulation.result(), warnings: transport?.problems?.() ?? [] };
     if (simulation.isOver) return result;
-    const abandoned = `stopped after ${stepsMax} messages and timers. Check whether nodes forward what they have already seen, or retry without a delay`;
+    const abandoned = `stopped after ${eventsMax} events. Check whether nodes respond to responses, forward what they have already seen, or retry without a delay`;
     return { ...result, abandoned };
   }
 

@@ -38,18 +38,26 @@ export class Turns {
 
   /** Calls `step` until it returns false. Rejects if it throws, or if a guest uses something unsupported. */
   async run(step: () => boolean): Promise<void> {
+    // Node abandons its queues when a callback throws, and runs the next immediate first. That one must not be a step.
+    let isInterrupted = false;
     const handlers = (['uncaughtException', 'unhandledRejection'] as const).map((origin) => {
       const handle = (error: unknown): void => {
+        isInterrupted = true;
         if (this.guest === null) this.fatal ??= error as Error;
         else this.guest.uncaught(error, origin);
       };
       process.on(origin, handle);
       return () => process.off(origin, handle);
     });
+    this.watchdog?.startRun();
     await new Promise<void>((resolve) => {
       let isOver = false;
       const turn = (): void => {
         if (isOver) return;
+        if (isInterrupted) {
+          isInterrupted = false;
+          return void setImmediate(turn);
+        }
         this.guest = null;
         this.watchdog?.leave();
         try {

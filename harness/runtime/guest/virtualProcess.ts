@@ -102,9 +102,9 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const read = (): void => {
       const bytes = Buffer.from(life.unread);
       life.unread = '';
-      life.guest?.input(bytes.subarray(0, chunkBytesMax));
       for (let at = chunkBytesMax; at < bytes.length; at += chunkBytesMax)
         this.schedule(0, () => life.guest?.input(bytes.subarray(at, at + chunkBytesMax)));
+      life.guest?.input(bytes.subarray(0, chunkBytesMax));
     };
     if (life.unread === '') this.schedule(readDelayUs, read);
     life.unread += text;
@@ -135,7 +135,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   private machineOf(life: Life): Machine {
     const { node, script, args, env, workingDirectory, simulation, transport, turns, trace } = this.setup;
     const { scheduler } = simulation;
-    const startedUs = scheduler.nowUs;
+    const incarnation = ++this.incarnations;
     const whileAlive =
       <Arguments extends unknown[]>(act: (...given: Arguments) => void) =>
       (...given: Arguments): void => {
@@ -145,12 +145,13 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     return {
       ...{ script, args, env, workingDirectory },
       hostname: node,
-      prng: this.setup.prng.fork(`incarnation-${++this.incarnations}`),
+      pid: 1000 * incarnation + Number(node.slice(1)),
+      prng: this.setup.prng.fork(`incarnation-${incarnation}`),
       files: () => {
         if (this.life !== life) throw new Error('the process has exited');
         return this.files;
       },
-      uptimeUs: () => scheduler.nowUs - startedUs,
+      monotonicUs: () => scheduler.nowUs,
       wallMs: () => epochMs + this.clockOffsetMs + scheduler.nowUs / 1000,
       schedule: whileAlive((delayUs, run) => this.schedule(delayUs, run)),
       isRead: (stream) => trace !== undefined || isMessage(stream),

@@ -3,8 +3,17 @@ import { Worker } from 'node:worker_threads';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { projectFile } from '../../build/projectFile.ts';
 
-/** CPU time, so that a busy machine does not trigger it. The wall-clock limit is for a guest that blocks. */
-export const guestLimits = { stepCpuMs: 3_000, stepWallMs: 60_000, memoryBytes: 2 ** 30 } as const;
+/**
+ * CPU time, so that a busy machine does not trigger it. The wall-clock limit is for a guest that blocks. Memory is the growth
+ * during one run, so that a program is not blamed for the checkers or for the garbage of earlier seeds.
+ */
+export const guestLimits = {
+  stepCpuMs: 3_000,
+  stepWallMs: 60_000,
+  memoryBytes: 2 ** 30,
+  /** An endless step that has kept this much is runaway memory. Which limit it reaches first depends on the machine's speed. */
+  stepBytes: 2 ** 27,
+} as const;
 
 export interface WatchdogReport {
   readonly kind: 'endless-loop' | 'out-of-memory';
@@ -12,13 +21,17 @@ export interface WatchdogReport {
 }
 
 export class Watchdog {
-  /** The number of the current step, 0 outside guests; and the number of the node that ran last. */
-  private readonly shared = new Int32Array(new SharedArrayBuffer(8));
+  /** The number of the current step, 0 outside guests; the number of the node that ran last; and the KiB in use before the run. */
+  private readonly shared = new Int32Array(new SharedArrayBuffer(12));
   private steps = 0;
 
   constructor() {
     const workerData = { shared: this.shared, limits: guestLimits };
     new Worker(projectFile('harness/runtime/guest/watchdogThread.js'), { workerData, execArgv: [] }).unref();
+  }
+
+  startRun(): void {
+    this.shared[2] = process.memoryUsage.rss() / 1024;
   }
 
   enter(node: NodeId): void {
@@ -38,7 +51,7 @@ export function watchdogReportIn(stderr: string): WatchdogReport | undefined {
   if (kind === 'out-of-memory')
     return {
       kind,
-      explanation: `the nodes used more than ${guestLimits.memoryBytes / 2 ** 30} GiB of memory; ${node} ran last`,
+      explanation: `memory grew without bound (the limit is ${guestLimits.memoryBytes / 2 ** 30} GiB); ${node} ran last. Look for a loop or a retry that keeps adding to a collection`,
     };
   if (kind !== 'endless-loop') return undefined;
   const explanation = `${node} ran for ${guestLimits.stepCpuMs / 1000} s without returning to the event loop. Look for a loop that waits for a message or a timer without await`;

@@ -17,11 +17,12 @@ function end(kind) {
   }
 }
 
-let seen = { step: 0, cpuMs: 0, ticks: 0 };
+let seen = { step: 0, cpuMs: 0, ticks: 0, grownBytes: 0 };
 setInterval(() => {
-  if (process.memoryUsage.rss() > limits.memoryBytes) end('out-of-memory');
   const step = Atomics.load(shared, 0);
-  if (step === 0 || step !== seen.step) seen = { step, cpuMs: cpuMs(), ticks: 0 };
+  const grownBytes = process.memoryUsage.rss() - Atomics.load(shared, 2) * 1024;
+  if (step !== 0 && grownBytes > limits.memoryBytes) end('out-of-memory');
+  if (step === 0 || step !== seen.step) seen = { step, cpuMs: cpuMs(), ticks: 0, grownBytes };
   else if (cpuMs() - seen.cpuMs > limits.stepCpuMs || ++seen.ticks * intervalMs > limits.stepWallMs)
-    end('endless-loop');
+    end(grownBytes - seen.grownBytes > limits.stepBytes ? 'out-of-memory' : 'endless-loop');
 }, intervalMs);

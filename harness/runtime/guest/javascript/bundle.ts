@@ -1,12 +1,13 @@
 /** Compiles a program and its packages into one script, which runs in many contexts. */
 import { readFileSync } from 'node:fs';
 import { isBuiltin, SourceMap, type SourceMapPayload } from 'node:module';
-import { dirname, extname, relative } from 'node:path';
+import { dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import * as esbuild from 'esbuild';
 import type { BuildFailure, Loader, Plugin, PluginBuild } from 'esbuild';
 import { ProgramError } from '../../../contract/exit.ts';
+import { orElse } from '../../../contract/orElse.ts';
 import { Unsupported } from '../machine.ts';
 import { isSimulated } from './modules.ts';
 
@@ -35,10 +36,10 @@ export async function bundle(entry: string): Promise<Bundle> {
     },
     ...{ sourcemap: 'external', sourcesContent: false, outfile: 'program.js', logLevel: 'silent' },
     absWorkingDir: folder,
-    ignoreAnnotations: true,
+    ...{ ignoreAnnotations: true, keepNames: true, metafile: true },
     plugins: [builtIns(folder, rejected), fileIdentity(entry)],
   });
-  const { outputFiles = [] } = await built
+  const { outputFiles, metafile } = await built
     .catch((error: unknown) => {
       throw rejected[0] === undefined ? compileError(error as BuildFailure) : new Unsupported(rejected[0]);
     })
@@ -47,8 +48,14 @@ export async function bundle(entry: string): Promise<Bundle> {
   const [map = '', code = ''] = ['.map', '.js'].map(
     (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text,
   );
-  // Not strict, because CommonJS programs may assign to undeclared variables.
-  const source = `(async function (require) { const __builtIn = require;\n${code}\n})`;
+  // Modules share one scope, so they are strict only if every file is: CommonJS may assign to undeclared variables.
+  const isStrict = Object.entries(metafile.inputs).every(
+    ([path, { format }]) =>
+      format === 'esm' ||
+      /^node:|\.json$/.test(path) ||
+      /^(['"])use strict\1/m.test(orElse(() => readFileSync(resolve(folder, path), 'utf8'), '')),
+  );
+  const source = `(async function (require) { ${isStrict ? '"use strict";' : ''} const __builtIn = require;\n${code}\n})`;
   return {
     script: new Script(source, { filename, lineOffset: -1 }),
     framesIn: (stack) => framesIn(stack, map),
@@ -95,13 +102,12 @@ function fileIdentity(entry: string): Plugin {
         'import.meta': JSON.stringify(meta),
         'require.main': path === entry ? 'module' : 'null',
       };
-      const { code } = await build.esbuild.transform(text, {
-        loader,
-        define,
-        sourcefile: path,
-        sourcemap: 'inline',
+      // Unlike a transform, a build reads tsconfig.json, which decides what class fields and decorators mean.
+      const { outputFiles } = await build.esbuild.build({
+        ...{ entryPoints: [path], outfile: `${path}.js`, loader: { [extname(path)]: loader }, define },
+        ...{ write: false, sourcemap: 'inline', logLevel: 'silent' },
       });
-      return { contents: code, loader: 'js' };
+      return { contents: outputFiles?.[0]?.text ?? '', loader: 'js' };
     });
   return { name: 'file-identity', setup };
 }

@@ -2,6 +2,7 @@
 import { promisify } from 'node:util';
 import type { Machine } from '../machine.ts';
 import type { Global } from './realm.ts';
+import { rejectMissing } from './unsupported.ts';
 
 type Callback = (...args: unknown[]) => void;
 
@@ -10,6 +11,8 @@ const immediateUs = 20;
 /** After this many reads at one instant, the program is waiting for the clock in a loop, and each further read advances it. */
 const spinningReads = 10_000;
 const spinUs = 10;
+/** A real read takes about this long, so two reads never return the same time. Programs make unique ids from that. */
+const readNs = 40;
 
 export class Clocks {
   private readonly machine: Machine;
@@ -17,34 +20,41 @@ export class Clocks {
   private readonly lateUs: number;
   /** Timers that the program has converted to numbers. */
   private readonly numbered: Timer[] = [];
+  private readonly startedUs: number;
+  private lastNs = 0;
   private readAtUs = -1;
   private reads = 0;
   private spunUs = 0;
 
   constructor(machine: Machine) {
     this.machine = machine;
+    this.startedUs = machine.monotonicUs();
     this.lateUs = machine.prng.fork('timers').int(1, 500);
   }
 
-  uptimeUs(): number {
-    const nowUs = this.machine.uptimeUs();
+  uptimeMs(): number {
+    return this.readNs() / 1e6 - this.startedUs / 1000;
+  }
+
+  private readNs(): number {
+    const nowUs = this.machine.monotonicUs();
     this.reads = nowUs === this.readAtUs ? this.reads + 1 : 0;
     this.readAtUs = nowUs;
     if (this.reads > spinningReads) this.spunUs += spinUs;
-    return nowUs + this.spunUs;
+    return (this.lastNs = Math.max(this.lastNs + readNs, (nowUs + this.spunUs) * 1000));
   }
 
   readonly now = (): number => {
-    this.uptimeUs();
+    this.readNs();
     return Math.floor(this.machine.wallMs() + this.spunUs / 1000);
   };
 
   readonly hrtime = Object.assign(
     ([seconds, nanoseconds] = [0, 0]): number[] => {
-      const ns = this.uptimeUs() * 1000 - seconds * 1e9 - nanoseconds;
+      const ns = this.readNs() - seconds * 1e9 - nanoseconds;
       return [Math.floor(ns / 1e9), ns % 1e9];
     },
-    { bigint: (): bigint => BigInt(this.uptimeUs()) * 1000n },
+    { bigint: (): bigint => BigInt(this.readNs()) },
   );
 
   readonly clear = (timer: unknown): void =>
@@ -85,6 +95,7 @@ export class Clocks {
         Reflect.construct(target, args.length > 0 ? args : [now()], subclass) as Date,
       apply: () => String(new date()),
     });
+    date.prototype.constructor = date;
     const timeout = (ms: number): AbortSignal => {
       const controller = new AbortController();
       const message = 'The operation was aborted due to timeout';
@@ -96,8 +107,14 @@ export class Clocks {
       AbortSignal: new Proxy(AbortSignal, {
         get: (target, name): unknown => (name === 'timeout' ? timeout : Reflect.get(target, name)),
       }),
-      performance: { now: () => this.uptimeUs() / 1000, timeOrigin: this.machine.wallMs() },
+      performance: rejectMissing(
+        { now: () => this.uptimeMs(), timeOrigin: this.machine.wallMs() },
+        performance,
+        (name) => this.machine.unsupported(`performance.${name}`),
+      ),
     });
+    for (const name of ['wait', 'waitAsync'])
+      Object.assign(global.Atomics, { [name]: () => this.machine.unsupported(`Atomics.${name}`) });
   }
 
   private start(run: Callback, args: unknown[], delayUs: number, repeats = false): Timer {

@@ -6,10 +6,12 @@ import { createFetch } from './fetch.ts';
 import { createModule, type ModuleParts } from './modules.ts';
 import { Realm } from './realm.ts';
 import { createStdio, type Stdio } from './stdio.ts';
-import { unsupportedValue } from './unsupported.ts';
+import { rejectMissing, unsupportedValue } from './unsupported.ts';
 
-/** Globals that do real I/O or finish in real time. */
-const unsupportedGlobals = ['WebSocket', 'Blob', 'MessageChannel', 'BroadcastChannel', 'Deno', 'Bun'];
+/** Node's globals that are classes. Those that a realm lacks do real I/O or finish in real time. */
+const globalClasses = Object.getOwnPropertyNames(globalThis).filter((name) => /^[A-Z]/.test(name));
+/** A worker has these because it is a child process. A guest is not one. */
+const ipc = { send: undefined, disconnect: undefined };
 
 export class Environment implements ModuleParts {
   readonly machine: Machine;
@@ -32,7 +34,7 @@ export class Environment implements ModuleParts {
     Object.assign(global, { process: this.process, console: this.stdio.console });
     realm.defineLazily('crypto', () => (this.require('crypto') as { webcrypto: unknown }).webcrypto);
     realm.defineLazily('fetch', () => createFetch(machine, global));
-    for (const name of unsupportedGlobals.filter((one) => one in globalThis))
+    for (const name of globalClasses.filter((one) => !(one in global)))
       realm.defineLazily(name, () => unsupportedValue(machine, name));
   }
 
@@ -47,32 +49,34 @@ export class Environment implements ModuleParts {
     const { stdin, stdout, stderr } = this.stdio;
     const { platform, arch, version, versions, release, execPath } = process;
     const own = new EventEmitter();
-    const exit = (code: unknown = 0): never => {
-      own.emit('exit', code);
+    let isExiting = false;
+    const exit = (code: unknown = Reflect.get(own, 'exitCode') ?? 0): never => {
+      if (!isExiting) {
+        isExiting = true;
+        own.emit('exit', code);
+      }
       machine.exit(`exited with code ${String(code)}`);
       // Unwinds the guest's stack. Whatever still runs has no effect.
       throw new Error('the process has exited');
     };
     const memory = { rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 };
-    return Object.assign(own, {
+    Object.assign(own, ipc, {
       ...{ stdin, stdout, stderr, platform, arch, version, versions, release, execPath, exit },
+      ...{ title: 'node', argv0: 'node', ppid: 1, config: process.config, features: process.features },
       argv: [execPath, machine.script, ...machine.args],
+      // Packages such as axios recognise Node by this.
+      [Symbol.toStringTag]: 'process',
       execArgv: [],
       env: { ...machine.env },
-      pid: machine.prng.fork('pid').int(2, 32_768),
+      pid: machine.pid,
       cwd: () => machine.workingDirectory,
       hrtime: clocks.hrtime,
-      uptime: () => clocks.uptimeUs() / 1e6,
+      uptime: () => clocks.uptimeMs() / 1000,
       nextTick: process.nextTick.bind(process),
-      memoryUsage: () => memory,
+      memoryUsage: Object.assign(() => memory, { rss: () => 0 }),
       emitWarning: (warning: unknown) => machine.write('stderr', `Warning: ${String(warning)}\n`),
       getBuiltinModule: this.require,
-      ...Object.fromEntries(
-        ['kill', 'chdir', 'abort', 'cpuUsage', 'loadEnvFile'].map((name) => [
-          name,
-          unsupportedValue(machine, `process.${name}`),
-        ]),
-      ),
     });
+    return rejectMissing(own, process, (name) => machine.unsupported(`process.${name}`));
   }
 }

@@ -14,14 +14,16 @@ class FetchResponse {
   bodyUsed = false;
   readonly #response: HttpResponse;
   readonly #global: Global;
+  readonly #machine: Machine;
 
-  constructor(response: HttpResponse, url: string, redirected: boolean, global: Global) {
+  constructor(response: HttpResponse, url: string, redirected: boolean, global: Global, machine: Machine) {
     this.status = response.status;
     this.ok = response.status >= 200 && response.status < 300;
     this.url = url;
     this.redirected = redirected;
     this.#response = response;
     this.#global = global;
+    this.#machine = machine;
   }
 
   get statusText(): string {
@@ -48,8 +50,20 @@ class FetchResponse {
     return this.#read((body) => new Uint8Array(body).buffer);
   }
 
+  bytes(): Promise<Uint8Array> {
+    return this.#read((body) => new Uint8Array(body));
+  }
+
+  blob(): never {
+    return this.#machine.unsupported('Response.blob');
+  }
+
+  formData(): never {
+    return this.#machine.unsupported('Response.formData');
+  }
+
   clone(): FetchResponse {
-    return new FetchResponse(this.#response, this.url, this.redirected, this.#global);
+    return new FetchResponse(this.#response, this.url, this.redirected, this.#global, this.#machine);
   }
 
   #read<Value>(convert: (body: Buffer) => Value): Promise<Value> {
@@ -98,7 +112,7 @@ export function createFetch(
       const { status, headers } = response;
       const location = [301, 302, 303, 307, 308].includes(status) ? headers['location'] : undefined;
       if (location === undefined || init.redirect === 'manual')
-        return new FetchResponse(response, url.href, redirects > 0, global);
+        return new FetchResponse(response, url.href, redirects > 0, global, machine);
       if (redirects === redirectsMax || init.redirect === 'error') throw new TypeError('fetch failed');
       url = new URL(location, url);
       const becomesGet = status === 303 || (status < 303 && request.method === 'POST');

@@ -61,6 +61,8 @@ export class SyncFs {
     let entry = this.#machine.files().get(path);
     if (entry !== null && flags & O_EXCL) fail('EEXIST', 'open', path);
     if (entry === null && flags & O_CREAT) this.#create(path, (entry = new VirtualFile()), 'open');
+    if (entry === null && this.#machine.files().hides(path))
+      this.#machine.unsupported(`reading ${path}, which is outside the program's folder`);
     if (entry === null) fail('ENOENT', 'open', path);
     if (entry === 'directory' && flags & (O_WRONLY | O_RDWR)) fail('EISDIR', 'open', path);
     if (entry !== 'directory' && flags & O_TRUNC) entry.truncate(0);
@@ -116,7 +118,7 @@ export class SyncFs {
   }
 
   fstat(fd: number): object {
-    return statsOf(this.#open.get(fd)?.entry ?? fail('EBADF', 'fstat'));
+    return statsOf(this.#open.get(fd)?.entry ?? fail('EBADF', 'fstat'), this.#machine);
   }
 
   readFile(target: Path | number, options?: Options): Buffer | string {
@@ -154,7 +156,7 @@ export class SyncFs {
   }
 
   exists(path: Path): boolean {
-    return this.#machine.files().get(this.#resolve(path)) !== null;
+    return Boolean(path) && this.#machine.files().get(this.#resolve(path)) !== null;
   }
 
   realpath(path: Path): string {
@@ -162,7 +164,9 @@ export class SyncFs {
   }
 
   stat(path: Path, { throwIfNoEntry = true } = {}): object | undefined {
-    return throwIfNoEntry || this.exists(path) ? statsOf(this.#existing(path, 'stat')[1]) : undefined;
+    return throwIfNoEntry || this.exists(path)
+      ? statsOf(this.#existing(path, 'stat')[1], this.#machine)
+      : undefined;
   }
 
   lstat(path: Path, options?: { throwIfNoEntry?: boolean }): object | undefined {
@@ -267,12 +271,15 @@ function rangeOf(
   return { buffer, position: Number(position ?? -1) < 0 ? null : Number(position) };
 }
 
-function statsOf(entry: Entry): object {
+function statsOf(entry: Entry, machine: Machine): object {
   const isFile = entry !== 'directory';
-  return {
+  const stats = {
     size: isFile ? entry.size : 0,
     isFile: () => isFile,
     isDirectory: () => !isFile,
     isSymbolicLink: () => false,
   };
+  for (const name of ['atime', 'mtime', 'ctime', 'birthtime'].flatMap((time) => [time, `${time}Ms`]))
+    Object.defineProperty(stats, name, { get: () => machine.unsupported(`the ${name} of a file`) });
+  return stats;
 }

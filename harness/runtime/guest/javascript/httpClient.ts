@@ -1,6 +1,12 @@
 /** The client side of `node:http`. Every request has its own connection. */
 import { EventEmitter } from 'node:events';
-import { STATUS_CODES, validateHeaderName, validateHeaderValue, type RequestOptions } from 'node:http';
+import {
+  ClientRequest as RealRequest,
+  STATUS_CODES,
+  validateHeaderName,
+  validateHeaderValue,
+  type RequestOptions,
+} from 'node:http';
 import { urlToHttpOptions } from 'node:url';
 import type { HttpMessage, HttpResult, Machine } from '../machine.ts';
 import { abortError, type Clocks } from './clocks.ts';
@@ -12,6 +18,7 @@ import {
   type Callback,
   type HeaderValue,
 } from './httpMessages.ts';
+import { rejectMissing } from './unsupported.ts';
 
 export function connectionError(code: Extract<HttpResult, string>, host: string, port: number): Error {
   const messages = {
@@ -30,7 +37,10 @@ class ClientRequest extends OutgoingMessage {
   readonly #port: number;
   readonly #machine: Machine;
   readonly #clocks: Clocks;
+  readonly #agent: Agent;
   #timer: unknown;
+  /** Frees its connection, if it has one. */
+  #disconnect: (() => void) | undefined;
   /** Releases what waits for the response; null once there is one, or the request has failed. */
   #release: (() => void) | null;
 
@@ -40,15 +50,18 @@ class ClientRequest extends OutgoingMessage {
       machine.unsupported('an HTTP request over a custom socket');
     this.#machine = machine;
     this.#clocks = clocks;
+    this.#agent = options.agent instanceof Agent ? options.agent : new Agent();
     this.method = (options.method ?? 'GET').toUpperCase();
     this.path = options.path ?? '/';
     this.host = options.hostname ?? options.host ?? 'localhost';
-    this.#port = Number(options.port ?? 80);
-    this.socket = new Socket(this.destroy.bind(this), this.setTimeout.bind(this));
+    this.#port = Number(options.port || 80);
+    this.socket = new Socket(machine, this.destroy.bind(this), this.setTimeout.bind(this));
     this.setHeader('host', `${this.host}:${this.#port}`);
+    if (options.auth)
+      this.setHeader('authorization', `Basic ${Buffer.from(options.auth).toString('base64')}`);
     for (const [name, value] of Object.entries(options.headers ?? {}))
       this.setHeader(name, value as HeaderValue);
-    const { signal, timeout = (options.agent as Agent | undefined)?.options?.timeout } = options;
+    const { signal, timeout = this.#agent.options.timeout } = options;
     const abort = (): void => void this.destroy(abortError(signal));
     signal?.addEventListener('abort', abort);
     this.#release = () => signal?.removeEventListener('abort', abort);
@@ -68,6 +81,10 @@ class ClientRequest extends OutgoingMessage {
     // There are no packets to combine.
   }
 
+  setSocketKeepAlive(): void {
+    // A dead peer is noticed at once.
+  }
+
   abort(): void {
     this.destroy();
   }
@@ -83,11 +100,19 @@ class ClientRequest extends OutgoingMessage {
   }
 
   protected transmit(message: HttpMessage): void {
+    this.#agent.connect(`${this.host}:${this.#port}`, (disconnect) => {
+      if (this.destroyed) return disconnect();
+      this.#disconnect = disconnect;
+      this.#send(message);
+    });
+  }
+
+  #send(message: HttpMessage): void {
     const { method, path, host } = this;
     this.#machine.request(host, this.#port, { method, path, ...message }, (result) => {
       if (typeof result === 'string') return void this.destroy(connectionError(result, host, this.#port));
       if (!this.#finish()) return;
-      const response = new IncomingMessage(result, this.socket);
+      const response = Object.assign(new IncomingMessage(result, this.socket), { req: this });
       response.statusCode = result.status;
       response.statusMessage = STATUS_CODES[result.status];
       response.once('close', () => this.emit('close'));
@@ -101,17 +126,38 @@ class ClientRequest extends OutgoingMessage {
     this.#release = null;
     this.#clocks.clear(this.#timer);
     release?.();
+    if (release !== null) this.#disconnect?.();
     return release !== null;
   }
 }
 
-/** Only its timeout matters: connections are not pooled or limited. */
+rejectMissing(ClientRequest.prototype, RealRequest.prototype, (name, { socket }) =>
+  socket.unsupported(`request.${name}`),
+);
+
+/** Connections are not reused, but they are limited: with `maxSockets: 1`, a program may rely on the order of its requests. */
 class Agent extends EventEmitter {
-  readonly options: { readonly timeout?: number } | undefined;
+  readonly options: { readonly timeout?: number; readonly maxSockets?: number };
+  maxSockets: number;
+  readonly #pools = new Map<string, { open: number; readonly waiting: (() => void)[] }>();
 
   constructor(options?: Agent['options']) {
     super();
-    this.options = options;
+    this.options = options ?? {};
+    this.maxSockets = options?.maxSockets || Infinity;
+  }
+
+  connect(address: string, use: (disconnect: () => void) => void): void {
+    const pool = this.#pools.get(address) ?? { open: 0, waiting: [] };
+    this.#pools.set(address, pool);
+    const disconnect = (): void => {
+      const next = pool.waiting.shift();
+      if (next === undefined) pool.open--;
+      else process.nextTick(next);
+    };
+    if (pool.open >= this.maxSockets) return void pool.waiting.push(() => use(disconnect));
+    pool.open++;
+    use(disconnect);
   }
 
   destroy(): void {
@@ -120,12 +166,17 @@ class Agent extends EventEmitter {
 }
 
 export function createHttpClient(machine: Machine, clocks: Clocks): Record<string, unknown> {
+  const globalAgent = new Agent();
   function request(...args: unknown[]): ClientRequest {
     const callback = typeof args.at(-1) === 'function' ? (args.pop() as Callback) : undefined;
     const parts = args.map((one) =>
       typeof one === 'string' || one instanceof URL ? urlToHttpOptions(new URL(one)) : one,
     );
-    const created = new ClientRequest(machine, clocks, Object.assign({}, ...parts) as RequestOptions);
+    const options = Object.assign({}, ...parts) as RequestOptions;
+    const created = new ClientRequest(machine, clocks, {
+      ...options,
+      agent: options.agent ?? (globalAgent as never),
+    });
     return callback === undefined ? created : created.once('response', callback);
   }
   const get = (...args: unknown[]): ClientRequest => request(...args).end();
@@ -134,7 +185,7 @@ export function createHttpClient(machine: Machine, clocks: Clocks): Record<strin
     get,
     ClientRequest,
     Agent,
-    globalAgent: new Agent(),
+    globalAgent,
     validateHeaderName,
     validateHeaderValue,
   };

@@ -1,8 +1,10 @@
 /** The message classes of `node:http`, shared by its server and its client. A message is sent whole, when it ends. */
 import { EventEmitter } from 'node:events';
 import { validateHeaderName, validateHeaderValue } from 'node:http';
+import { Socket as RealSocket } from 'node:net';
 import { Readable, Stream } from 'node:stream';
-import type { HttpMessage } from '../machine.ts';
+import type { HttpMessage, Machine } from '../machine.ts';
+import { rejectMissing } from './unsupported.ts';
 
 export type Callback = (...args: unknown[]) => void;
 export type HeaderValue = string | number | readonly string[];
@@ -17,11 +19,18 @@ export class Socket extends EventEmitter {
   readable = true;
   writable = true;
   readonly remoteAddress = '127.0.0.1';
+  readonly localAddress = '127.0.0.1';
+  readonly unsupported: Machine['unsupported'];
   readonly destroy: (error?: Error) => void;
   readonly setTimeout: (ms: number, callback?: Callback) => void;
 
-  constructor(destroy: Socket['destroy'], setTimeout: Socket['setTimeout'] = () => undefined) {
+  constructor(
+    machine: Machine,
+    destroy: Socket['destroy'],
+    setTimeout: Socket['setTimeout'] = () => undefined,
+  ) {
     super();
+    this.unsupported = (feature) => machine.unsupported(feature);
     this.destroy = destroy;
     this.setTimeout = setTimeout;
   }
@@ -34,6 +43,8 @@ export class Socket extends EventEmitter {
     return this;
   }
 }
+
+rejectMissing(Socket.prototype, RealSocket.prototype, (name, socket) => socket.unsupported(`socket.${name}`));
 
 export class IncomingMessage extends Readable {
   readonly httpVersion = '1.1';
@@ -81,6 +92,7 @@ export abstract class OutgoingMessage extends Stream {
   writableEnded = false;
   headersSent = false;
   destroyed = false;
+  abstract readonly socket: Socket;
   readonly #headers = new Map<string, HeaderValue>();
   readonly #chunks: Uint8Array[] = [];
 
@@ -122,15 +134,22 @@ export abstract class OutgoingMessage extends Stream {
   }
 
   flushHeaders(): void {
+    if (!this.headersSent) this._implicitHeader();
+  }
+
+  /** Node's name for it, which middleware calls. */
+  _implicitHeader(): void {
     this.headersSent = true;
   }
 
   write(chunk: Chunk, ...rest: unknown[]): boolean {
     if (this.writableEnded) {
-      process.nextTick(() => this.emit('error', errorWith('ERR_STREAM_WRITE_AFTER_END', 'write after end')));
+      // Once the message is closed, Node ignores the write. A response that comes after its own timeout relies on that.
+      const error = errorWith('ERR_STREAM_WRITE_AFTER_END', 'write after end');
+      if (!this.destroyed) process.nextTick(() => this.emit('error', error));
       return false;
     }
-    this.headersSent = true;
+    this.flushHeaders();
     const encoding = rest.find((one): one is BufferEncoding => typeof one === 'string');
     if (typeof chunk !== 'string' && !ArrayBuffer.isView(chunk))
       throw errorWith(
@@ -146,7 +165,8 @@ export abstract class OutgoingMessage extends Stream {
     const callback = typeof args.at(-1) === 'function' ? (args.pop() as Callback) : undefined;
     if (args[0]) this.write(args[0] as Chunk, args[1]);
     if (this.writableEnded) return this;
-    this.writableEnded = this.headersSent = true;
+    this.flushHeaders();
+    this.writableEnded = true;
     const body = Buffer.concat(this.#chunks);
     const headers: Record<string, string> = { 'content-length': String(body.length) };
     for (const [name, value] of this.#headers) headers[name] = [value].flat().join(', ');

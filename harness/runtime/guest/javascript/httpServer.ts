@@ -1,5 +1,6 @@
 /** The server side of `node:http`. */
 import { EventEmitter } from 'node:events';
+import { ServerResponse as RealResponse } from 'node:http';
 import type { HttpHandler, HttpMessage, HttpResult, Machine } from '../machine.ts';
 import {
   errorWith,
@@ -9,6 +10,7 @@ import {
   type Callback,
   type HeaderValue,
 } from './httpMessages.ts';
+import { rejectMissing } from './unsupported.ts';
 
 class ServerResponse extends OutgoingMessage {
   statusCode = 200;
@@ -27,12 +29,23 @@ class ServerResponse extends OutgoingMessage {
   writeHead(status: number, ...rest: unknown[]): this {
     if (this.headersSent)
       throw errorWith('ERR_HTTP_HEADERS_SENT', 'Cannot write headers after they are sent to the client');
-    this.statusCode = status;
+    if (!(Math.trunc(status) >= 100 && Math.trunc(status) <= 999))
+      throw Object.assign(new RangeError(`Invalid status code: ${status}`), {
+        code: 'ERR_HTTP_INVALID_STATUS_CODE',
+      });
+    this.statusCode = Math.trunc(status);
     const headers = (rest.find((one) => typeof one === 'object') ?? {}) as Record<string, HeaderValue>;
     const flat = (Array.isArray(headers) ? headers.flat() : Object.entries(headers).flat()) as HeaderValue[];
     for (let at = 0; at < flat.length; at += 2) this.setHeader(String(flat[at]), flat[at + 1] as HeaderValue);
-    this.flushHeaders();
+    if (String(this.getHeader('content-type')).startsWith('text/event-stream'))
+      this.socket.unsupported('server-sent events');
+    this.headersSent = true;
     return this;
+  }
+
+  /** Middleware replaces `writeHead` to add headers at the last moment. */
+  override _implicitHeader(): void {
+    this.writeHead(this.statusCode);
   }
 
   setTimeout(): this {
@@ -48,9 +61,16 @@ class ServerResponse extends OutgoingMessage {
   protected transmit({ headers, body }: HttpMessage): void {
     const hasBody = this.req.method !== 'HEAD' && this.statusCode !== 204 && this.statusCode !== 304;
     this.#respond({ status: this.statusCode, headers, body: hasBody ? body : Buffer.alloc(0) });
-    process.nextTick(() => this.emit('close'));
+    process.nextTick(() => {
+      this.destroyed = true;
+      this.emit('close');
+    });
   }
 }
+
+rejectMissing(ServerResponse.prototype, RealResponse.prototype, (name, { socket }) =>
+  socket.unsupported(`response.${name}`),
+);
 
 export function createHttpServer(machine: Machine): Record<string, unknown> {
   class Server extends EventEmitter {
@@ -88,7 +108,7 @@ export function createHttpServer(machine: Machine): Record<string, unknown> {
     }
 
     readonly #serve: HttpHandler = (request, respond) => {
-      const incoming = new IncomingMessage(request, new Socket(() => respond('ECONNRESET')));
+      const incoming = new IncomingMessage(request, new Socket(machine, () => respond('ECONNRESET')));
       incoming.method = request.method;
       incoming.url = request.path;
       this.emit('request', incoming, new ServerResponse(incoming, respond));

@@ -4,6 +4,7 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import type { EventEmitter } from 'node:events';
+import { createRequire } from 'node:module';
 import { isIP, isIPv4, isIPv6 } from 'node:net';
 import path from 'node:path';
 import util from 'node:util';
@@ -70,8 +71,17 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
 };
 
 /** What web frameworks use of modules that programs themselves may not import. */
-const forPackages: Readonly<Record<string, () => Members>> = {
+const forPackages: typeof simulated = {
   async_hooks: () => ({ AsyncResource }),
+  // Publishing does nothing without a subscriber.
+  diagnostics_channel({ machine }) {
+    const subscribe = unsupportedValue(machine, 'diagnostics_channel.subscribe');
+    const channel = { hasSubscribers: false, publish: () => undefined, subscribe };
+    const phases = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map(
+      (phase) => [phase, channel] as const,
+    );
+    return { channel: () => channel, tracingChannel: () => ({ ...channel, ...Object.fromEntries(phases) }) };
+  },
   net: () => ({ isIP, isIPv4, isIPv6 }),
 };
 
@@ -84,7 +94,7 @@ export function createModule(name: string, parts: ModuleParts): unknown {
   if (name === 'console') return parts.stdio.console;
   if (pure.has(name)) return real(name);
   const members = realMembers(name);
-  if (members === null) return parts.machine.unsupported(`require('${name}') with a computed name`);
+  if (members === null) return requireUnbundled(name, parts.machine);
   const own = { ...(simulated[name] ?? forPackages[name])?.(parts) };
   for (const [member, descriptor] of members)
     if (!(member in own))
@@ -92,6 +102,12 @@ export function createModule(name: string, parts: ModuleParts): unknown {
         ? descriptor.value
         : unsupportedValue(parts.machine, `${name}.${member}`);
   return own;
+}
+
+/** The bundler could not follow this call. Packages probe for optional ones, and expect Node's error if they are not installed. */
+function requireUnbundled(name: string, machine: Machine): never {
+  if (!/^[./]/.test(name)) createRequire(machine.script).resolve(name);
+  return machine.unsupported(`require('${name}') with a computed name or through createRequire`);
 }
 
 function isData(member: string, descriptor: PropertyDescriptor): boolean {

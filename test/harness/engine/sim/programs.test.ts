@@ -65,6 +65,11 @@ describe('simulating a program', function () {
     assert.match(failures[0]?.explanation ?? '', /^n0 ran for 3 s without returning to the event loop/);
   });
 
+  it('ends a seed that allocates forever', async () => {
+    const { failures } = await simulate(echo('memory', 'const all = []; while (busy) all.push({ body });'));
+    assert.equal(failures[0]?.kind, 'out-of-memory');
+  });
+
   it('reports a failure that cannot be repeated as nondeterminism', async () => {
     // Node's own modules are shared by all runs of a worker.
     const { failures } = await simulate(
@@ -76,6 +81,7 @@ describe('simulating a program', function () {
   for (const [name, onEcho, imports, named] of [
     ['module', 'void connect;', `import { connect } from 'node:net';`, /node:net, which module\.ts imports/],
     ['function', `try { watch('.'); } catch {}`, `import { watch } from 'node:fs';`, /fs\.watch/],
+    ['method', `performance.mark('echo');`, '', /performance\.mark/],
   ] as const)
     it(`names an unsupported ${name}, and the command to use instead`, async () => {
       await assert.rejects(simulate(echo(name, onEcho, imports)), (error: Error) => {

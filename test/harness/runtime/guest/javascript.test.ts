@@ -45,7 +45,7 @@ async function printedByNode(script: string): Promise<string> {
 }
 
 describe('a JavaScript guest', () => {
-  for (const script of ['eventLoop.cjs', 'files.mjs', 'web.mjs'])
+  for (const script of ['eventLoop.cjs', 'files.mjs', 'modules.mjs', 'web.mjs'])
     it(`prints what Node prints: ${script}`, async () => {
       const expected = await printedByNode(script);
       assert.match(expected, /\ndone\n$/);

@@ -43,6 +43,15 @@ async function main() {
     Buffer.alloc(1) instanceof Uint8Array,
   );
 
+  console.log('two reads of the clock differ', process.hrtime.bigint() < process.hrtime.bigint());
+  console.log(Object.prototype.toString.call(process));
+  console.log('dates', new Date().constructor === Date);
+  try {
+    require(['an', 'optional', 'package'].join('-'));
+  } catch (error) {
+    console.log(/** @type {NodeJS.ErrnoException} */ (error).code);
+  }
+
   const before = Date.now();
   while (Date.now() === before);
   console.log('a loop that waits for the clock ends');

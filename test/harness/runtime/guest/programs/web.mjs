@@ -8,6 +8,14 @@ const url = `http://127.0.0.1:${port}`;
 
 const server = http.createServer((request, response) => {
   if (request.url === '/hang') return;
+  if (request.url === '/twice') return void setTimeout(() => response.end('late'), 10, response.end('first'));
+  if (request.url === '/hook') {
+    const writeHead = response.writeHead.bind(response);
+    response.writeHead = (status) => writeHead(status, { 'X-Hook': 'called' });
+    return void response.end();
+  }
+  if (request.url?.startsWith('/sleep/'))
+    return void setTimeout(() => response.end(request.url), Number(request.url.slice(7)));
   if (request.url === '/reset') return void request.socket.destroy();
   if (request.url === '/moved') return void response.writeHead(307, { Location: '/echo' }).end();
   void text(request).then((body) => {
@@ -38,7 +46,18 @@ const posted = http.request(`${url}/echo?a=1`, {
 });
 posted.write('a');
 const [response] = await once(posted.end('b'), 'response');
+console.log(response.req === posted);
 console.log(response.statusCode, response.statusMessage, response.headers['x-seen'], await text(response));
+
+console.log(await (await fetch(`${url}/twice`)).text(), (await fetch(`${url}/hook`)).headers.get('x-hook'));
+
+const agent = new http.Agent({ maxSockets: 1 });
+await Promise.all(
+  [40, 1].map(async (ms) => {
+    const [inOrder] = await once(http.get(`${url}/sleep/${ms}`, { agent }), 'response');
+    console.log(await text(inOrder));
+  }),
+);
 
 const hanging = http.get({ host: '127.0.0.1', port, path: '/hang', timeout: 20, agent: false });
 await once(hanging, 'timeout');

@@ -1,0 +1,14 @@
+/** Prints what bundling could change. */
+import { basename } from 'node:path';
+
+class Vote {
+  static empty = () => new Vote();
+}
+console.log(Vote.empty().constructor.name, basename(import.meta.filename));
+
+try {
+  /** @type {{ term: number }} */ (Object.freeze({ term: 1 })).term = 2;
+} catch (error) {
+  console.log('a module is strict', error instanceof TypeError);
+}
+console.log('done');
