@@ -3,6 +3,7 @@ import { writeSync } from 'node:fs';
 import { workerData } from 'node:worker_threads';
 
 /** @type {{ shared: Int32Array, limits: typeof import('./watchdog.ts').guestLimits }} */
+// oxlint-disable-next-line typescript/no-unsafe-assignment -- The comment above gives its type.
 const { shared, limits } = workerData;
 const intervalMs = 50;
 

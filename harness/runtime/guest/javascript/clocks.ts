@@ -61,13 +61,16 @@ export class Clocks {
     void (timer instanceof Timer ? timer : this.numbered[Number(timer) - 1])?.close();
 
   readonly promises = {
-    setTimeout: (ms?: number, value?: unknown, options?: Abortable) =>
+    setTimeout: (ms?: number, value?: unknown, options?: Abortable): Promise<unknown> =>
       this.sleep(this.usOf(ms), value, options),
-    setImmediate: (value?: unknown, options?: Abortable) => this.sleep(immediateUs, value, options),
-    setInterval: (ms?: number, value?: unknown, options?: Abortable) => this.every(ms, value, options),
+    setImmediate: (value?: unknown, options?: Abortable): Promise<unknown> =>
+      this.sleep(immediateUs, value, options),
+    setInterval: (ms?: number, value?: unknown, options?: Abortable): AsyncGenerator =>
+      this.every(ms, value, options),
     scheduler: {
-      wait: (ms: number, options?: Abortable) => this.sleep(this.usOf(ms), undefined, options),
-      yield: () => this.sleep(immediateUs),
+      wait: (ms: number, options?: Abortable): Promise<unknown> =>
+        this.sleep(this.usOf(ms), undefined, options),
+      yield: (): Promise<unknown> => this.sleep(immediateUs),
     },
   };
 
@@ -81,7 +84,7 @@ export class Clocks {
     setImmediate: Object.assign((run: Callback, ...args: unknown[]) => this.start(run, args, immediateUs), {
       [promisify.custom]: this.promises.setImmediate,
     }),
-    setInterval: (run: Callback, ms?: number, ...args: unknown[]) =>
+    setInterval: (run: Callback, ms?: number, ...args: unknown[]): Timer =>
       this.start(run, args, this.usOf(ms), true),
     clearTimeout: this.clear,
     clearInterval: this.clear,

@@ -85,7 +85,9 @@ export function createHttpServer(machine: Machine): Record<string, unknown> {
 
     listen(...args: unknown[]): this {
       const [first] = args;
-      this.#port = Number(typeof first === 'object' ? (first as { port?: unknown } | null)?.port : first);
+      this.#port = Number(
+        typeof first === 'object' && first !== null && 'port' in first ? first.port : first,
+      );
       if (!(this.#port > 0)) machine.unsupported('listening without a port number');
       for (const listener of args)
         if (typeof listener === 'function') this.once('listening', listener as Callback);
