@@ -11,6 +11,7 @@ import { unsupportedValue } from './unsupported.ts';
 import type { Stdio } from './stdio.ts';
 
 type Call = (...args: unknown[]) => unknown;
+type Done = (error: Error | null, result?: unknown) => void;
 
 const latency: Latency = { minUs: 50, meanUs: 100, tailRatio: 0 };
 const syncLatency: Latency = { minUs: 200, meanUs: 800, tailRatio: 0.01 };
@@ -40,17 +41,13 @@ export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown
   const prng = machine.prng.fork('files');
   const fs: Record<string, unknown> = {};
 
-  const later = (
-    name: string,
-    args: readonly unknown[],
-    done: (error: unknown, result?: unknown) => void,
-  ): void =>
+  const later = (name: string, args: readonly unknown[], done: Done): void =>
     machine.schedule(drawUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
       let result: unknown;
       try {
         result = core[name]?.(...args);
       } catch (error) {
-        return done(error);
+        return done(error as Error);
       }
       done(null, result);
     });
@@ -60,7 +57,7 @@ export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown
       later(name, args, (error, result) => {
         const field = transfers[name];
         if (error === null) resolve(field === undefined ? result : { [field]: result, buffer: args[1] });
-        else reject(error as Error);
+        else reject(error);
       }),
     );
 
