@@ -77,5 +77,5 @@ export const shortEffort: Effort = {
     probeFactor: 2,
     faultSeconds: 4,
   },
-  seconds: { sim: 2, capacity: 5, run: 2.5, overhead: 2.5, freshness: 6, failures: 7, verdict: 7 },
+  seconds: { sim: 2, capacity: 5, run: 2.5, overhead: 2.5, freshness: 6, failures: 9, verdict: 7 },
 };

@@ -16,7 +16,7 @@ export interface FailureSettings extends Workspace {
   readonly failures?: readonly Failure[];
 }
 
-const warmUpMs = 300;
+const warmUpMs = 700;
 /** How the system does without the failure. */
 const beforeMs = 800;
 const outageMs = 2500;

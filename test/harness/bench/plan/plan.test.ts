@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import type { BenchConfig } from '../../../../harness/bench/config.ts';
 import { planBench, systemOf, type BenchPlan } from '../../../../harness/bench/plan/plan.ts';
 import { loadTarget } from '../../../../harness/bench/plan/targets.ts';
+import { redis } from '../../../../harness/targets/database/redis/index.ts';
+import { databaseTarget } from '../../../../harness/targets/database/target.ts';
 
 async function planOf(flags: Partial<BenchConfig>): Promise<BenchPlan> {
   const config = { set: [], sweep: [], seed: 1, ...flags };
@@ -54,8 +56,9 @@ describe('the plan of a benchmark', () => {
     }
   });
 
-  it('sweeps the options of a database, and checks only what it claims', async () => {
-    const plan = await planOf({ system: 'redis', sweep: ['wait=0..3'] });
+  it('sweeps the options of a database, and checks only what it claims', () => {
+    const target = databaseTarget(redis, 'redis', { network: 'loopback' });
+    const plan = planBench({ system: 'redis', set: [], sweep: ['wait=0..3'], seed: 1 }, target);
     assert.deepEqual(
       plan.subjects.map(({ name }) => name),
       ['redis wait=0', 'redis wait=1', 'redis wait=2'],
