@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import type { BenchConfig } from '../../../../harness/bench/config.ts';
 import { planBench, systemOf, type BenchPlan } from '../../../../harness/bench/plan/plan.ts';
 import { loadTarget } from '../../../../harness/bench/plan/targets.ts';
-import { redis } from '../../../../harness/targets/database/redis/index.ts';
+import { choose } from '../../../../harness/contract/choice.ts';
+import { databases } from '../../../../harness/targets/database/index.ts';
 import { databaseTarget } from '../../../../harness/targets/database/target.ts';
 
 async function planOf(flags: Partial<BenchConfig>): Promise<BenchPlan> {
@@ -57,7 +58,7 @@ describe('the plan of a benchmark', () => {
   });
 
   it('sweeps the options of a database, and checks only what it claims', () => {
-    const target = databaseTarget(redis, 'redis', { network: 'loopback' });
+    const target = databaseTarget(choose('system', databases, 'redis'), 'redis', { network: 'loopback' });
     const plan = planBench({ system: 'redis', set: [], sweep: ['wait=0..3'], seed: 1 }, target);
     assert.deepEqual(
       plan.subjects.map(({ name }) => name),
