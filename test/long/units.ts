@@ -10,6 +10,7 @@ import { inventoryUnits } from './ownTests.ts';
 import { plantedUnits } from './planted.ts';
 import { processUnits } from './processes.ts';
 import { simulate } from './runs.ts';
+import { simulationUnits } from './simulation.ts';
 import { slurmUnit } from './slurm.ts';
 import { stalenessUnits } from './staleness.ts';
 import { tableUnits } from './tables.ts';
@@ -120,6 +121,7 @@ export const longUnits: readonly Unit[] = [
     ...modelUnits,
     ...plantedUnits,
     foundBySimulator,
+    simulationUnits,
     tableUnits,
   ]),
   harnessBenchmark,

@@ -1,5 +1,8 @@
 /** How many seeds the simulator runs and checks per minute. Times the whole command, start-up included. */
-import { HarnessError } from '../../contract/exit.ts';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { exitCodes, HarnessError } from '../../contract/exit.ts';
 import { median } from '../statistics/median.ts';
 import { timedProcess, type Times } from './timedProcess.ts';
 
@@ -10,6 +13,8 @@ export interface SimRound extends Times {
 export interface SimBenchSettings {
   /** The command that starts `sim`. */
   readonly sim: readonly string[];
+  /** Measure a user's program against real runs: the flags that select it, and the command that starts `jepsen`. */
+  readonly program?: { readonly flags: readonly string[]; readonly jepsen: readonly string[] };
   readonly seeds: number;
   readonly rounds: number;
   readonly signal: AbortSignal;
@@ -24,6 +29,8 @@ export interface SimBenchSummary {
   readonly seedsPerMinuteAim: number;
   readonly cpuMsPerSeed: number;
   readonly operationsPerSeed: number;
+  /** Of a user's program: checked runs on real processes. */
+  readonly realRunsPerMinute?: number;
 }
 
 /** The target for one idle core. */
@@ -32,19 +39,44 @@ const seedsPerMinuteAim = 4000;
 /** A fixed workload keeps results comparable over time; a single job makes them independent of the core count. */
 const work = '--model raft --nodes 5 --time-limit 8 --seed 1 --jobs 1 --json'.split(' ');
 
-/** Throws HarnessError if a seed fails. */
+/** Simulated and real runs of a program get the same load. */
+const programWork = '--rate 30 --time-limit 20 --seed 1 --json'.split(' ');
+/** Simulated seeds per real run. */
+export const speedUpAim = 100;
+
+/** Throws HarnessError if a seed of the reference model fails. A user's program may have violations. */
 export async function benchSim(settings: SimBenchSettings): Promise<SimBenchSummary> {
-  const { sim, seeds, signal, onRound } = settings;
+  const { sim, program, seeds, signal, onRound } = settings;
   const rounds: SimRound[] = [];
+  const realMs: number[] = [];
+  const ownFlags = program ? [...programWork, '--no-shrink', ...program.flags] : work;
   while (rounds.length < settings.rounds) {
-    const command = [...sim, ...work, '--seeds', String(seeds)];
+    const command = [...sim, '--seeds', String(seeds), ...ownFlags];
     const { code, stdout, stderr, wallMs, cpuMs } = await timedProcess(command, signal);
-    if (code !== 0) throw new HarnessError(`sim exited with code ${code}: ${stdout || stderr.trim()}`);
+    if (program ? stdout === '' : code !== 0)
+      throw new HarnessError(`sim exited with code ${code}: ${stdout || stderr.trim()}`);
     const { operations } = JSON.parse(stdout) as { readonly operations: number };
     rounds.push({ wallMs, cpuMs, operations });
     onRound(summaryOf(seeds, rounds.slice(-1)));
+    if (program) realMs.push(await realRunMs([...program.jepsen, ...programWork], program.flags, signal));
   }
-  return summaryOf(seeds, rounds);
+  return { ...summaryOf(seeds, rounds), ...(program && { realRunsPerMinute: 60_000 / median(realMs) }) };
+}
+
+async function realRunMs(
+  jepsen: readonly string[],
+  flags: readonly string[],
+  signal: AbortSignal,
+): Promise<number> {
+  const out = mkdtempSync(join(tmpdir(), 'ordeal-bench-'));
+  try {
+    const { code, stderr, wallMs } = await timedProcess([...jepsen, '--out', out, ...flags], signal);
+    if (code === null || code > exitCodes.unknown)
+      throw new HarnessError(`jepsen exited with code ${code}: ${stderr.trim()}`);
+    return wallMs;
+  } finally {
+    rmSync(out, { recursive: true, force: true });
+  }
 }
 
 export function summaryOf(seeds: number, rounds: readonly SimRound[]): SimBenchSummary {

@@ -201,17 +201,25 @@ export function benchSimCommand(): Command {
     'sim',
     'measure how many seeds the simulator runs and checks per minute on one core',
     '--seeds 100 --rounds 5',
+    '--seeds 200 -- --submission test/submissions/maelstrom-counter',
   )
+    .argument('[flags...]', 'after --: the flags of a program, to compare with its real runs')
     .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
     .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
-    .action(async ({ json, seeds, rounds }: Counts<'seeds' | 'rounds'>) => {
-      const { benchSim } = await import('../../bench/self/sim.ts');
+    .action(async (flags: readonly string[], { json, seeds, rounds }: Counts<'seeds' | 'rounds'>) => {
+      const { benchSim, speedUpAim } = await import('../../bench/self/sim.ts');
+      const program = flags.length > 0 && { program: { flags, jepsen: ownCommand('jepsen') } };
       const summary = await interruptibly((signal) =>
-        benchSim({ sim: ownCommand('sim'), seeds, rounds, signal, onRound }),
+        benchSim({ sim: ownCommand('sim'), ...program, seeds, rounds, signal, onRound }),
       );
+      const { seedsPerMinute, seedsPerMinuteAim, realRunsPerMinute: real } = summary;
+      const target =
+        real === undefined
+          ? `the target is ${seedsPerMinuteAim} per minute on an idle core`
+          : `${Math.round(seedsPerMinute / real)} times the ${real.toFixed(1)} real runs per minute; the target is ${speedUpAim} times`;
       print(json, summary, [
         describe(summary),
-        `median of ${plural(rounds, 'round')} of ${seeds} seeds; the target is ${summary.seedsPerMinuteAim} per minute on an idle core`,
+        `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${target}`,
       ]);
     });
 }
