@@ -158,7 +158,7 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
       if (lackingFor(system ?? '').length === 0)
         await planTest({ ...settingsIn(command), ...(system !== undefined && { network: 'netns' }) });
     }
-    if (name === 'sim' && !args.includes('--replay') && command.getOptionValue('submission') !== '.')
+    if (name === 'sim' && !args.includes('--replay') && (submission === undefined || existsSync(submission)))
       await Workers.open(command.opts<CampaignOptions>());
     return null;
   } catch (error) {

@@ -60,25 +60,13 @@ interface Moment {
 }
 
 export function layOut({ lanes, arrows, notes }: Picture): Layout {
-  const xs = new Map<string, number>();
+  const { xs, width } = columnsOf(lanes, notes !== undefined);
   const moments = arrows
     .flatMap((arrow): Moment[] => [
       { timeNs: arrow.startNs, arrow, edge: 'start' },
       { timeNs: arrow.endNs, arrow, edge: 'end' },
     ])
     .sort((a, b) => a.timeNs - b.timeNs);
-  const isWide = (at: number): boolean => lanes[at]?.kind === 'client' || lanes[at - 1]?.kind === 'client';
-  const wide = lanes.filter((_, at) => at > 0 && isWide(at)).length;
-  const room = pageWidth - timesRight - edge - (notes ? 1.5 : 1) * rightEdge - wide * clientGap;
-  const gap = Math.max(
-    laneGapMin,
-    Math.min(notes ? laneGapWithNotes : laneGap, Math.floor(room / (lanes.length - 1 - wide))),
-  );
-  let x = timesRight;
-  for (const [at, { id }] of lanes.entries()) {
-    x += at === 0 ? edge : isWide(at) ? clientGap : gap;
-    xs.set(id, x);
-  }
   const wholeNs = (moments.at(-1)?.timeNs ?? 0) - (moments[0]?.timeNs ?? 0);
   const skipNs = Math.max(skipLeastNs, skipShare * wholeNs);
   const ys = new Map<string, number>();
@@ -116,7 +104,7 @@ export function layOut({ lanes, arrows, notes }: Picture): Layout {
   placeNotes(Infinity);
   const height = y + bottom;
   return {
-    width: x + (notes ? 1.5 : 1) * rightEdge,
+    width,
     notes: placed,
     height,
     lanes: lanes.map((lane) => ({ lane, x: xs.get(lane.id) ?? 0 })),
@@ -133,7 +121,28 @@ export function layOut({ lanes, arrows, notes }: Picture): Layout {
   };
 }
 
-/** When clients ask and hear something, and when messages are lost; each time once. */
+function columnsOf(
+  lanes: readonly Lane[],
+  hasNotes: boolean,
+): { xs: ReadonlyMap<string, number>; width: number } {
+  const xs = new Map<string, number>();
+  const margin = (hasNotes ? 1.5 : 1) * rightEdge;
+  const isWide = (at: number): boolean => lanes[at]?.kind === 'client' || lanes[at - 1]?.kind === 'client';
+  const wide = lanes.filter((_, at) => at > 0 && isWide(at)).length;
+  const room = pageWidth - timesRight - edge - margin - wide * clientGap;
+  const gap = Math.max(
+    laneGapMin,
+    Math.min(hasNotes ? laneGapWithNotes : laneGap, Math.floor(room / (lanes.length - 1 - wide))),
+  );
+  let x = timesRight;
+  for (const [at, { id }] of lanes.entries()) {
+    x += at === 0 ? edge : isWide(at) ? clientGap : gap;
+    xs.set(id, x);
+  }
+  return { xs, width: x + margin };
+}
+
+/** The distinct times of requests, responses and lost messages. */
 function timesOf(
   moments: readonly Moment[],
   knots: readonly { readonly timeNs: number; readonly y: number }[],

@@ -104,9 +104,11 @@ function arrowOf({ from, to, sentNs, timeNs, hasArrived, content, label, repeats
 
 /** `cas key=1 from=2 to=3`. The fields of an HTTP body count as the message's own. */
 function labelOf(content: Json): string {
-  const { type = 'message', request: _request, body, ...own } = fieldsOf(content);
+  const { type = 'message', body, ...own } = fieldsOf(content);
   const fields = Object.entries({ ...own, ...fieldsOf(body) })
-    .filter(([name, value]) => !counters.test(name) && value !== false && value !== null)
+    .filter(
+      ([name, value]) => name !== 'request' && !counters.test(name) && value !== false && value !== null,
+    )
     .sort(([a], [b]) => Number(/^(key|value)$/.test(b)) - Number(/^(key|value)$/.test(a)))
     .map(([name, value]) => `${name}=${typeof value === 'string' ? value : visibleJson(value, 40)}`);
   return [typeof type === 'string' ? type : visibleJson(type), ...fields].join(' ');

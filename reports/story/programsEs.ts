@@ -227,8 +227,8 @@ const responses: Catalog = [
     'no se encontró otra ruta para <a>; su código nombra {b}. Si el programa la tiene, indícala en submission.json:',
   ],
   [
-    'otherwise add one: the program cannot be checked without it',
-    'si no, añádela: sin ella no se puede comprobar el programa',
+    'otherwise add one, or write a client adapter ("client")',
+    'si no, añádela o escribe un adaptador de cliente ("client")',
   ],
   [
     '{a} acknowledged {1} writes, but every read returned nothing',

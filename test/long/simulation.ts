@@ -11,7 +11,7 @@ const shrinking: Unit = {
   name: 'planted bugs shrink to a few steps',
   seconds: 240,
   run: async () => {
-    const shrunk = [];
+    const shrunk: Record<'faults' | 'operations' | 'seconds', number>[] = [];
     for (const { bug, options, seed, kind } of pins.filter(({ clientsOnly }) => !clientsOnly)) {
       const campaign = campaignOf({ ...options, bug });
       await campaign.model.prepare?.(campaign.options);

@@ -24,18 +24,25 @@ export interface ScenarioFile {
   readonly scenario: Scenario;
 }
 
+export interface Storage {
+  /** The parent of the run folder. */
+  readonly out: string | undefined;
+  /** Adapts a command to how the user started Ordeal. */
+  readonly spell: (command: string) => string;
+}
+
 const checkBudgetMs = 60_000;
 
 export function replayLine(folder: string): string {
   return `npm run sim -- --replay ${shellQuote(folder)}`;
 }
 
-/** Returns the folder. `spell` adapts a command to how the user started Ordeal. Throws HarnessError. */
+/** Returns the folder. Throws HarnessError. */
 export async function writeRunFolder(
   { model, workload }: Campaign<System>,
   options: CampaignOptions,
   run: RecordedRun,
-  { out, spell }: { readonly out: string | undefined; readonly spell: (command: string) => string },
+  { out, spell }: Storage,
 ): Promise<string> {
   const { config, history, scenario, failure, warnings } = run;
   const folder = createRunFolder(config, { ...(out !== undefined && { out }), startedAt: new Date() });

@@ -8,7 +8,7 @@ import type { Trial } from '../../runtime/sim/trial.ts';
 import { simDefaults, type CampaignOptions } from './campaign.ts';
 import { simResultOf, type SeedRange, type SimFailure, type SimResult } from './result.ts';
 import { seedsOfShard } from './shards.ts';
-import { readScenario, replayLine, writeRunFolder } from './failureFolder.ts';
+import { readScenario, replayLine, writeRunFolder, type Storage } from './failureFolder.ts';
 import type { RecordedRun } from './serve.ts';
 import { Workers } from './workers.ts';
 
@@ -68,8 +68,9 @@ const unshrinkable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']
 export async function simulate(options: SimOptions): Promise<SimResult> {
   validate(options);
   const { seeds = simDefaults.seeds, seed, jobs, shard, shrink, replay, ...rest } = options;
-  const { out: _out, spell: _spell, onShrink, onWarning, signal, onProgress, ...given } = rest;
-  if (replay !== undefined) return replayFolder(replay, options);
+  const { out, spell = (command) => command, onShrink, onWarning, signal, onProgress, ...given } = rest;
+  const storage: Storage = { out, spell };
+  if (replay !== undefined) return replayFolder(replay, storage, signal);
   const flags = { ...given, set: given.set ?? [], timeLimit: given.timeLimit ?? simDefaults.timeLimit };
   if (shard !== undefined && (seed === undefined || shard.of > seeds))
     throw new UsageError(
@@ -104,7 +105,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   onShrink?.(first.seed);
   try {
     const run = await workers.record({ kind: 'shrink', seed: first.seed });
-    return run ? { ...result, failures: [await stored(first, run, workers, options), ...others] } : result;
+    return run ? { ...result, failures: [await stored(first, run, workers, storage), ...others] } : result;
   } catch (error) {
     if (!(error instanceof HarnessError)) throw error;
     onWarning?.(`seed ${first.seed} was not shrunk: ${error.message}`);
@@ -113,9 +114,9 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
 }
 
 /** Runs today's code, so a fixed program passes. A run that still fails is stored again, with its new logs. */
-async function replayFolder(folder: string, options: SimOptions): Promise<SimResult> {
+async function replayFolder(folder: string, storage: Storage, signal?: AbortSignal): Promise<SimResult> {
   const { options: flags, scenario } = readScenario(folder);
-  const workers = await Workers.open(flags, options.signal);
+  const workers = await Workers.open(flags, signal);
   const startedMs = performance.now();
   const run = await workers.record({ kind: 'replay', scenario });
   const tally = new Tally();
@@ -125,7 +126,7 @@ async function replayFolder(folder: string, options: SimOptions): Promise<SimRes
   if (run === undefined || failure === undefined) return result;
   return {
     ...result,
-    failures: [await stored({ ...failure, repro: replayLine(folder) }, run, workers, options)],
+    failures: [await stored({ ...failure, repro: replayLine(folder) }, run, workers, storage)],
   };
 }
 
@@ -133,10 +134,9 @@ async function stored(
   failure: SimFailure,
   run: RecordedRun,
   workers: Workers,
-  options: SimOptions,
+  storage: Storage,
 ): Promise<SimFailure> {
-  const { out, spell = (command) => command } = options;
-  const folder = await writeRunFolder(workers.campaign, workers.options, run, { out, spell });
+  const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
   const { operations, explanation } = run.trial;
   const { nodes, schedule } = run.scenario;
   return {

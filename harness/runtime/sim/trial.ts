@@ -196,9 +196,10 @@ export function trialOf(campaign: Campaign<System>, plan: Plan, simulated: Simul
     const explanation = [`${first} (at ${Math.round(failure.timeNs / 1e6)} ms)`, ...more].join('\n');
     return { ...shared, kind: failure.kind, explanation, unknown: null, vacuous: false };
   }
-  if (abandoned !== undefined)
-    return { ...shared, kind: null, explanation: '', unknown: abandoned, vacuous: false };
-  return { ...shared, ...verdictOf(judgePlan(campaign, plan, history)) };
+  const verdict = verdictOf(judgePlan(campaign, plan, history));
+  // The beginning of a history can show a violation, but not that there is none.
+  const isUnknown = abandoned !== undefined && verdict.kind === null;
+  return { ...shared, ...verdict, ...(isUnknown && { unknown: abandoned, vacuous: false }) };
 }
 
 export function simulatePlan(campaign: Campaign, plan: Plan, trace?: Trace): Simulated {

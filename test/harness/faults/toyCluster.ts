@@ -26,6 +26,8 @@ export class ToyCluster {
 
   private one(action: ClusterAction): void {
     switch (action.kind) {
+      case 'custom':
+        throw new Error('this cluster has no custom faults');
       case 'kill':
       case 'stop':
         assert(!this.down.has(action.node));

@@ -90,6 +90,8 @@ export class ToyWorld {
 
   private carryOut(command: Command): void {
     switch (command.kind) {
+      case 'breakpoint':
+        throw new Error('this world has no breakpoints');
       case 'record':
         this.history.push(command.op);
         return;
@@ -206,6 +208,8 @@ export class ToyWorld {
   private perform(action: ClusterAction): void {
     this.performed.push(action);
     switch (action.kind) {
+      case 'custom':
+        throw new Error('this cluster has no custom faults');
       case 'kill':
       case 'stop':
         assert(!this.down.has(action.node), `${action.node} is ended twice`);

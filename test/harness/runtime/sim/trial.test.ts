@@ -6,6 +6,8 @@ import { simProfiles } from '../../../../harness/runtime/sim/profiles.ts';
 import { Tally } from '../../../../harness/runtime/sim/summary.ts';
 import {
   planTrial,
+  simulatePlan,
+  trialOf,
   profileOf,
   runTrial,
   type Campaign,
@@ -211,5 +213,18 @@ describe('the tally', () => {
     const { hash } = sum([trial(1), trial(2)]);
     assert.notEqual(sum([trial(1), trial(3)]).hash, hash);
     assert.notEqual(sum([trial(1), trial(2, { hash: 'another' })]).hash, hash);
+  });
+});
+
+describe('an abandoned run', () => {
+  function abandoned(bug?: string): ReturnType<typeof trialOf> {
+    const planted = campaignOf({ ...flags, ...(bug && { bug }), profile: 'partition', timeLimit: 8 });
+    const plan = planTrial(planted, 2);
+    return trialOf(planted, plan, { ...simulatePlan(planted, plan), abandoned: 'too many messages' });
+  }
+
+  it('is unknown, unless its history already shows a violation', () => {
+    assert.equal(abandoned().unknown, 'too many messages');
+    assert.equal(abandoned('ack-before-commit').kind, 'linearizable');
   });
 });
