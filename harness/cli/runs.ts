@@ -19,7 +19,7 @@ export function runsCommand(): Command {
       const page = runs.length === 0 ? null : writeRunIndex(folder, runs);
       if (json) process.stdout.write(`${JSON.stringify(runs)}\n`);
       else if (page === null)
-        process.stdout.write(`no runs in ${folder}; name the folder that you gave to --out\n`);
+        process.stdout.write(`no runs in ${folder}; specify the folder that you passed to --out\n`);
       else process.stdout.write(`${table(runs)}\nindex  ${pathToFileURL(page).href}\n`);
     });
 }

@@ -193,7 +193,7 @@ function refusalOfNames({ sql, params = [] }: SqlStatement): string | null {
   const known = parametersIn(sql);
   const unknown = Object.keys(params).find((name) => !known.has(name));
   if (unknown === undefined) return null;
-  return `it has no parameter ${JSON.stringify(unknown)}; include the prefix used in the statement, as in ":name"`;
+  return `the statement has no parameter ${JSON.stringify(unknown)}; names in params must include their prefix, as in ":name"`;
 }
 
 /** How many rows a statement passes over at most, where no other limit stands against it. */

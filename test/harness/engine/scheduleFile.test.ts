@@ -69,7 +69,7 @@ describe('a schedule in a file', () => {
     [
       'a target that there is not',
       JSON.stringify([{ ...kill, fault: 'partition', params: { shape: 'majorities-ring', mode: 'hold' } }]),
-      /a cluster of 3 cannot be cut/,
+      /a cluster of 3 cannot be partitioned/,
     ],
     [
       'two entries with one id',
