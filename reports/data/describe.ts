@@ -45,17 +45,17 @@ export function describeOperation(operation: DescribedOperation, lengthMax?: num
     const [from = null, to = null] = invocation.value as readonly Json[];
     return `cas ${show(from)} → ${show(to)}${failed}`;
   }
-  const argument = visible(
-    spelled(invocation.value, (value) => describeAsked({ f: invocation.f, value })),
-    lengthMax,
-  );
-  const request = invocation.value === null ? f : `${f} ${argument}`;
+  const asked = (value: Json): string => describeAsked({ f: invocation.f, value });
+  const request =
+    invocation.value === null ? f : `${f} ${visible(spelled(invocation.value, asked), lengthMax)}`;
   if (outcome !== 'ok' || completion === undefined) return `${request}${failed}`;
-  const micros = spelled(completion.value, (value) => describeMicros(value, true) ?? '');
-  if (f === 'txn' && micros !== '') return `${f} ${visible(micros, lengthMax)}`;
+  const micros = f === 'txn' ? spelled(completion.value, (value) => describeMicros(value, true) ?? '') : '';
+  if (micros !== '') return `${f} ${visible(micros, lengthMax)}`;
   // A write echoes its argument, which is not worth repeating.
-  const same = JSON.stringify(invocation.value) === JSON.stringify(completion.value);
-  const hasResult = invocation.value === null || (!same && completion.value !== null);
+  const isSame = (): boolean =>
+    invocation.value === completion.value ||
+    JSON.stringify(invocation.value) === JSON.stringify(completion.value);
+  const hasResult = invocation.value === null || (completion.value !== null && !isSame());
   return hasResult
     ? `${request} → ${visible(spelled(completion.value, describeAnswer), lengthMax)}`
     : request;

@@ -11,6 +11,9 @@ export const proseLengthMax = 4000;
 /** Controls, format characters (bidi marks, zero width), line and paragraph separators, lone surrogates, unassigned. */
 const hidden = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Cn}\p{Co}]/gu;
 
+/** Nearly all text matches this, which is several times faster to test. */
+const plain = /^[ -~→✕]*$/;
+
 function spellOut(character: string): string {
   return `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
 }
@@ -25,7 +28,7 @@ export function visible(text: string, lengthMax: number = valueLengthMax): strin
 
 /** The same without the count, for text that is shown in full elsewhere. */
 export function beginning(text: string, lengthMax: number): string {
-  if (text.length <= lengthMax) return text.replace(hidden, spellOut);
+  if (text.length <= lengthMax) return plain.test(text) ? text : text.replace(hidden, spellOut);
   return `${text.slice(0, cutAt(text, lengthMax)).replace(hidden, spellOut)}…`;
 }
 

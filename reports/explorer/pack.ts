@@ -48,8 +48,9 @@ function packed(
   const short = (text: string): string => shortened(text, lengthMax);
   const ids = new Map<string | undefined, number>([[undefined, 0]]);
   const idOf = (name: string | undefined): number => ids.get(name) ?? ids.set(name, ids.size).size - 1;
-  const rows = new Map(operations.map(({ index }, row) => [index, row]));
-  const rowOf = (index: number): number => rows.get(index) ?? 0;
+  const rows = new Int32Array((operations.at(-1)?.index ?? 0) + 1);
+  for (const [row, { index }] of operations.entries()) rows[index] = row;
+  const rowOf = (index: number): number => rows[index] ?? 0;
   const pairs = operations.map(({ operation }) => operation);
   // Microseconds halve the size of the times, and are exact enough unless events are closer than that.
   const tickNs = view.endNs > 10_000 * history.length ? 1_000 : 1;
