@@ -2,6 +2,8 @@
 const fs = require('node:fs');
 const { imitate, systemError } = require('./imitate.cjs');
 
+// Without it, os.tmpdir() on Windows is the relative path `undefined\temp`.
+process.env['TEMP'] ??= process.env['TMPDIR'] ?? '/tmp';
 imitate('win32', __filename);
 
 const { symlinkSync } = fs;
