@@ -78,7 +78,8 @@ export function relevantFaultOf(witness: Witness, bands: readonly Band[]): Relev
     }
     case 'sum':
       if (witness.side === 'more') return undefined;
-      return witness.isLocal ? restart(witness.earlier, witness.read, bands) : isolation(witness.read, bands);
+      if (witness.isLocal) return restart(witness.earlier, witness.read, bands);
+      return witness.isFinal ? crashInIsolation(witness.read, bands) : isolation(witness.read, bands);
     case 'garbage':
       return witness.rejected && activeDuring(witness.rejected, bands);
     case 'outcome': {
@@ -129,6 +130,14 @@ function restart(
   const { startNs, endNs } = later.operation;
   const gapNs = Math.max(0, (band.toNs < startNs ? startNs : endNs) - band.toNs);
   return { ...related(band, later.node, later), when: 'before', gapNs };
+}
+
+/** A node that crashes while it is partitioned has the only copy of what it acknowledged since. */
+function crashInIsolation(read: Observation, bands: readonly Band[]): RelevantFault | undefined {
+  return crashesBetween(undefined, read, bands).flatMap((crash) => {
+    const isolated = activeIn(bands, crash.fromNs, crash.fromNs).flatMap(({ cutOff }) => cutOff);
+    return isolated.filter((node) => hits(crash, node)).map((node) => related(crash, node, read));
+  })[0];
 }
 
 function activeDuring(subject: Observation, bands: readonly Band[]): RelevantFault | undefined {
