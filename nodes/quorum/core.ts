@@ -40,7 +40,7 @@ export class QuorumCore extends Core<QuorumProtocol, Replica> {
     replica.changes = [];
   }
 
-  /** A new life: the numbers of its operations follow those of all lives before, and it says so before anything else. */
+  /** A new incarnation numbers its operations above those of all earlier ones, and records that first. */
   protected onStart(): void {
     const replica = this.state;
     const { out, options, hints, trees } = replica;

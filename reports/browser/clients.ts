@@ -102,8 +102,8 @@ export class Clients {
   ): SVGElement {
     const [from, to] = [this.clipped(left), this.clipped(right)];
     const x = Math.max(from, 0) + 6;
-    const room = Math.floor((to - x - 3) / characterWidth);
-    const shown = text.length <= room ? text : room < 3 ? '' : `${text.slice(0, room - 1)}…`;
+    const lengthMax = Math.floor((to - x - 3) / characterWidth);
+    const shown = text.length <= lengthMax ? text : lengthMax < 3 ? '' : `${text.slice(0, lengthMax - 1)}…`;
     return svg(
       'g',
       { class: kind },

@@ -196,11 +196,11 @@ const responses: Catalog = [
   ],
   ['this route does not accept {a}', 'esta ruta no acepta {a}'],
   [
-    '{1} does not count as success unless submission.json says so',
+    '{1} does not count as success unless submission.json lists it',
     '{1} no cuenta como éxito, salvo que submission.json lo indique',
   ],
   [
-    'the status {a} does not count as success unless submission.json says so',
+    'the status {a} does not count as success unless submission.json lists it',
     'el estado {a} no cuenta como éxito, salvo que submission.json lo indique',
   ],
   ['the program rejected the request body', 'el programa rechazó el cuerpo de la solicitud'],

@@ -1,6 +1,6 @@
 /**
  * Histories in which clients talk to proxies, so that the node of an operation is not the replica that served it. An event
- * before the final reads says so:
+ * before the final reads marks this:
  *
  *   {"process": "nemesis", "f": "proxies", "value": {"nodes": ["n4"], "leaderless": true}}
  *

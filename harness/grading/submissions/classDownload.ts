@@ -9,7 +9,7 @@ import { BadArchive, pathsInZip, unpack } from './unpack.ts';
 
 /**
  * Replaces each class archive among the paths with what it contains, unpacked under `out`. Any other archive is a class only
- * if it is the only path and `isClass` says so of its contents. Throws UsageError.
+ * if it is the only path and `isClass` accepts its contents. Throws UsageError.
  */
 export async function openClassArchives(
   paths: readonly string[],

@@ -81,7 +81,7 @@ export function classify(
     return successReading(asked, body);
   if (operation?.statuses?.fail?.includes(status) === true) return nothing;
   if (status < 300)
-    return misfit(`${status} does not count as success unless submission.json says so`, {
+    return misfit(`${status} does not count as success unless submission.json lists it`, {
       statuses: { ok: [status] },
     });
   if (status < 400) return redirectReading(request, operation?.path ?? '', raw?.location);
@@ -175,7 +175,7 @@ function successReading({ request, written }: SentRequest, body: Json | undefine
     return misfit(`the response must be a JSON object, such as ${example}`);
   }
   if (status !== undefined && !isSuccess(status)) {
-    const why = `the status ${JSON.stringify(status)} does not count as success unless submission.json says so`;
+    const why = `the status ${JSON.stringify(status)} does not count as success unless submission.json lists it`;
     return typeof status === 'string' && !soundsBad.test(status) && !namesReason.test(status)
       ? misfit(why, { answers: { ok: { status } } })
       : { ...misfit(why), mayBeStarting: true };

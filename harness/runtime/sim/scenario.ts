@@ -24,7 +24,7 @@ export interface Scenario {
   readonly operations: readonly ScriptedOperation[] | null;
   readonly rate: number | null;
   readonly hasFinalReads: boolean;
-  /** The network loses, duplicates and reorders messages only when a fault says so. */
+  /** Only faults lose, duplicate or reorder messages. */
   readonly hasQuietNetwork: boolean;
 }
 

@@ -293,7 +293,7 @@ describe('the API preflight', () => {
     const done = store((asked) => (writes(asked) ? says(200, '{"status":"HECHO"}') : null));
     assert.match(
       look(done).found['write'] ?? '',
-      /"HECHO" does not count as success unless submission.json says so/,
+      /"HECHO" does not count as success unless submission.json lists it/,
     );
   });
 
