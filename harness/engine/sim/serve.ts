@@ -47,7 +47,7 @@ export interface RecordedRun extends Traced {
   readonly warnings: readonly string[];
 }
 
-/** About ten seconds of one core. A step of a user's program costs ten times as much as one of a reference model. */
+/** Limits on one shrink. A step of a user's program costs ten times as much as one of a reference model. */
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 const programStepCost = 10;
 
