@@ -1,4 +1,7 @@
-/** What the package exports: `defineTest`, `verify` and `runTest`, the checkers with their specs and guarantees, and the types of all of them. */
+/**
+ * The public API: `defineTest`, `verify` and `runTest`, the checkers with their specs and guarantees, and their
+ * types.
+ */
 export { guarantees, type Guarantee } from '../nodes/kernel/model.ts';
 export type { Json } from '../nodes/kernel/wire.ts';
 export { CheckError, type CheckOptions, type CheckResult, type FoundAnomaly } from './verdict/check.ts';

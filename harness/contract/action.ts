@@ -1,40 +1,47 @@
-/** What clients do to a service, and what a service can do. */
+/** The actions that clients perform on a service, and the capabilities of a service. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
-/** What a workload asks of the service that it is to run on. */
+/** The capabilities of a service, as a workload queries them. */
 export interface Service {
-  /** Whether it can do actions of this kind. */
+  /** Whether it supports actions of this kind. */
   knows(kind: ActionKind): boolean;
-  /** Whether it tells several objects of this kind apart; else there is one, whatever the key. */
+  /**
+   * Whether actions of this kind address objects by key. Otherwise there is a single object, and the key is ignored.
+   */
   hasKeys(kind: ActionKind): boolean;
-  /** Nothing may be taken from its counters, and it may not know how to refuse that. */
+  /** Its counters must not be decremented, and it may not reject an attempt to do so. */
   readonly onlyGrows?: boolean;
 }
 
-/** What a client does to a service, apart from how the service spells it (harness/client/profile.ts). */
+/** A client action, independent of its encoding in the service's API (harness/client/profile.ts). */
 export type Action =
   | { readonly kind: 'read'; readonly key: string }
   | { readonly kind: 'write'; readonly key: string; readonly value: Json }
   | { readonly kind: 'cas'; readonly key: string; readonly from: Json; readonly to: Json }
   | { readonly kind: 'delete'; readonly key: string }
   | { readonly kind: 'txn'; readonly txn: readonly Json[] }
-  /** Sets: the result of `elements` is a list, or null when there is none yet. */
+  /** Sets: `elements` returns a list, or null if the set does not exist yet. */
   | { readonly kind: 'add' | 'remove'; readonly key: string; readonly element: Json }
   | { readonly kind: 'elements'; readonly key: string }
-  /** Counters: an increment below 0 is a decrement; the result of `count` is a number, or null for one not there yet. */
+  /**
+   * Counters: a negative increment is a decrement. `count` returns a number, or null if the counter does not exist
+   * yet.
+   */
   | { readonly kind: 'increment'; readonly key: string; readonly amount: number }
   | { readonly kind: 'count'; readonly key: string }
   /** Queues: the result of `dequeue` is null when the queue is empty. */
   | { readonly kind: 'enqueue'; readonly key: string; readonly value: Json }
   | { readonly kind: 'dequeue'; readonly key: string }
-  /** Locks: the result of `acquire` is the fencing token; a lock that is taken, or not the owner's, refuses. */
+  /**
+   * Locks: `acquire` returns the fencing token. Acquiring a held lock or releasing another owner's lock is rejected.
+   */
   | { readonly kind: 'acquire' | 'release'; readonly key: string; readonly owner: Json }
-  /** Accounts get this much each, at one moment, whatever they had. */
+  /** Atomically sets every account to `balance`. */
   | { readonly kind: 'open'; readonly accounts: readonly string[]; readonly balance: number }
-  /** Accounts: money goes over whole or not at all, and none goes below 0; the result of `balances` is an object. */
+  /** Accounts: transfers are atomic and never make a balance negative. `balances` returns an object. */
   | { readonly kind: 'transfer'; readonly from: string; readonly to: string; readonly amount: number }
   | { readonly kind: 'balances'; readonly accounts: readonly string[] }
-  /** Stock of a product (`key`): a sale takes that many unless they are not there, which is the outcome `false`. */
+  /** Stock of a product (`key`): a sale removes `quantity` items, or returns `false` if there are too few. */
   | {
       readonly kind: 'restock' | 'sell';
       readonly key: string;
@@ -42,25 +49,25 @@ export type Action =
       readonly region: string;
     }
   | { readonly kind: 'stock'; readonly key: string }
-  /** The result is the value. */
+  /** Returns the value. */
   | { readonly kind: 'echo'; readonly value: Json }
-  /** The result is an id that nobody else gets. */
+  /** Returns a unique id. */
   | { readonly kind: 'generate' }
   /**
-   * Logs with offsets, as Kafka's partitions: `send` answers the offset, `poll` a list of [offset, message] that begins at
-   * `offset`, as long as the service likes, and `committed` the offset up to which messages were processed, null if none.
+   * Kafka-style logs: `send` returns the offset, `poll` returns any number of [offset, message] pairs starting at
+   * `offset`, and `committed` returns the offset up to which messages were processed, or null.
    */
   | { readonly kind: 'send'; readonly key: string; readonly message: Json }
   | { readonly kind: 'poll' | 'commit'; readonly key: string; readonly offset: Json }
   | { readonly kind: 'committed'; readonly key: string }
   /** An operation that a user's test defines. */
   | { readonly kind: 'call'; readonly f: string; readonly key: string; readonly value: Json }
-  /** Who leads, as the asked node says: `{leader, term}`. */
+  /** Returns the leader according to the queried node: `{leader, term}`. */
   | { readonly kind: 'leader' };
 
 export type ActionKind = Action['kind'];
 
-/** The members of each kind of action, apart from its kind: what a request can say. */
+/** The fields of each kind of action, other than `kind`. Requests can refer to them. */
 export const membersOf: Readonly<Record<ActionKind, readonly string[]>> = {
   read: ['key'],
   write: ['key', 'value'],
@@ -104,7 +111,7 @@ const observers: ReadonlySet<ActionKind> = new Set([
   'committed',
 ]);
 
-/** Whether actions of this kind change nothing. */
+/** Whether actions of this kind are read-only. */
 export function isObserver(kind: ActionKind): boolean {
   return observers.has(kind);
 }

@@ -8,7 +8,7 @@ export interface AdapterNode extends NodeAddress {
   readonly name: string;
   /** `http://address:port`. */
   readonly url: string;
-  /** The folder in which it runs. */
+  /** Its working directory. */
   readonly folder: string;
   /** Its `{dataDir}`. */
   readonly dataDir: string;

@@ -1,6 +1,6 @@
 /**
- * What the literature calls an anomaly, for headings and lines that people read. Checkers have several kinds for one
- * thing, and verdicts keep them, because programs read those.
+ * The names that the literature uses for anomalies, for human-readable output. Several checker kinds can map to one
+ * name. Verdicts keep the kinds, because programs parse them.
  */
 const names: Readonly<Record<string, string>> = {
   // A value that was never written (Elle; "thin air" in Bouajjani et al., POPL 2017).
@@ -10,13 +10,13 @@ const names: Readonly<Record<string, string>> = {
   'never-written': 'garbage read',
   phantom: 'garbage read',
   unexpected: 'garbage read',
-  // Values of transactions that failed, or had not ended (Adya 1999).
+  // Reads of values from aborted or unfinished transactions (Adya 1999).
   G1a: 'aborted read',
   'aborted-read': 'aborted read',
   G1b: 'intermediate read',
 };
 
-/** The name of a kind of anomaly; of most kinds the kind itself. */
+/** The display name of an anomaly kind. Defaults to the kind itself. */
 export function nameOfAnomaly(kind: string): string {
   return Object.hasOwn(names, kind) ? (names[kind] ?? kind) : kind;
 }

@@ -1,33 +1,42 @@
 /**
- * How a service spells its operations, as data: method, path, body, and where the result stands in the answer. Plain
- * JSON, so a service with an API of its own is tested without writing code.
+ * Describes a service's API as data: the method, path and body of each request, and the location of the result in the
+ * response. Profiles are plain JSON, so a service with a custom API can be tested without writing code.
  */
 import type { OptionValues } from '../../nodes/kernel/model.ts';
 import type { Json, WireMethod } from '../../nodes/kernel/wire.ts';
 import type { ActionKind } from './action.ts';
 
-/** How one kind of action travels. */
+/** The request and response for one kind of action. */
 export interface ApiOperation {
   readonly method: WireMethod;
   readonly path: string;
   readonly body?: Json;
-  /** Where the answer holds the result: a path (`value`, `data.0.value`), '' for all of it; absent when there is none. */
+  /**
+   * The path of the result in the response (`value`, `data.0.value`), or '' for the whole body. Absent if there is no
+   * result.
+   */
   readonly result?: string;
-  /** Where it holds a list instead, if replicas did not decide between values that were written concurrently. */
+  /** The path of the list that is returned instead when concurrent writes left conflicting values. */
   readonly siblings?: string;
-  /** What a status means that means something else in this API than in ours. */
+  /** Overrides the default meaning of status codes. */
   readonly statuses?: { readonly [type in 'ok' | 'fail' | 'info']?: readonly number[] };
-  /** What a successful answer means that holds these members, by their paths. With `ok`, any other is unclear. */
+  /**
+   * Classifies successful responses by the values at these paths. If `ok` is set, unmatched responses are
+   * indeterminate.
+   */
   readonly answers?: { readonly [meaning in AnswerMeaning]?: Readonly<Record<string, Json>> };
 }
 
-/** `nothing`: nothing is there, which is what was found. */
+/** `nothing`: the operation succeeded and found no value. */
 export type AnswerMeaning = 'ok' | 'fail' | 'info' | 'nothing';
 
-/** Something in answers that a client gives back with its next request, so that the service knows what it has seen. */
+/**
+ * A response field that a client sends back with its next request, so that the service knows what the client has
+ * seen.
+ */
 export interface ApiContext {
   readonly field: string;
-  /** What is given back where: with requests for the same key, or with all requests of the process. */
+  /** Whether it is sent with requests for the same key, or with all requests of the process. */
   readonly scope: 'key' | 'session';
   /** Sent until a response has the field. Without it, the request omits the field until then. */
   readonly initial?: Json;
@@ -36,22 +45,28 @@ export interface ApiContext {
 export interface ApiProfile {
   readonly name: string;
   readonly operations: { readonly [kind in ActionKind]?: ApiOperation };
-  /** By the name that templates call it. */
+  /** Keyed by the name used in templates. */
   readonly contexts?: Readonly<Record<string, ApiContext>>;
-  /** A program of others answers: it may say in words that it did nothing, and have texts where numbers were written. */
+  /** The service is a third-party program: it may report a failure in free text, and return numbers as strings. */
   readonly isForeign?: boolean;
-  /** Answers are messages of a program's own .proto: all fields are always there, and empty where nobody set them. */
+  /** Responses are messages from the program's own .proto, so unset fields are present with empty values. */
   readonly isOwnProto?: boolean;
-  /** A client translates requests into another protocol: a path is the name of what is asked, and nobody sees statuses. */
+  /**
+   * The client translates requests into another protocol. Paths name operations, and status codes are not shown to
+   * users.
+   */
   readonly isTranslated?: boolean;
   /** Written values are sent as JSON strings. */
   readonly hasStringValues?: boolean;
-  /** Nothing may be taken from counters. */
+  /** Counters must not be decremented. */
   readonly onlyGrows?: boolean;
   /** The model's options, for templates. */
   readonly options?: OptionValues;
-  /** Where a node tells who leads, if it does; the answer is `{leader, term}`. */
+  /** The route that returns `{leader, term}`, if there is one. */
   readonly leader?: { readonly method: 'GET' | 'POST'; readonly path: string };
-  /** Where a node tells with 200 that it has its place in the cluster again; else it is asked for a key. */
+  /**
+   * The route that returns 200 once a node has rejoined the cluster. Without it, readiness is probed by reading a
+   * key.
+   */
   readonly ready?: { readonly method: 'GET'; readonly path: string };
 }

@@ -1,6 +1,7 @@
 /**
- * What a benchmark of systems found: bench.json. Times are in milliseconds, shares between 0 and 1. What depends on the
- * machine and the hour stands in environment.json, so that in virtual time one seed gives one file.
+ * The results of a system benchmark: bench.json. Times are in milliseconds, and shares are between 0 and 1. Details
+ * of the machine and the time of day go in environment.json, so that in virtual time the same seed produces the same
+ * file.
  */
 import type { Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
 import type { NetworkLatency } from './latency.ts';
@@ -11,34 +12,34 @@ export interface BenchResults {
   /** Version of this format. */
   readonly version: 1;
   readonly seed: number;
-  /** The command that repeats it. */
+  /** The command that reproduces it. */
   readonly repro: string;
-  /** How much was measured. Absent in files from before the short form. */
+  /** How much was measured. Absent in files that predate the short form. */
   readonly effort?: 'short' | 'long';
   readonly network: NetworkLatency;
-  /** In the order in which they were asked for. */
+  /** In the requested order. */
   readonly subjects: readonly SubjectResults[];
-  /** On real processes, at most six. */
+  /** Measured on real processes. At most six. */
   readonly comparisons: readonly Comparison[];
   readonly answers: readonly Recommendation[];
-  /** It was interrupted: not all that was asked for is there. */
+  /** The benchmark was interrupted, so some measurements are missing. */
   readonly isPartial?: true;
-  /** Why the program of a submission could not be measured. */
+  /** Why a submission could not be measured. */
   readonly problem?: Problem;
 }
 
 /** Where a subject is measured: in virtual time, or on real processes. */
 export type Mode = 'sim' | 'real';
 
-/** A system with its options: one of those that are compared. */
+/** One of the systems being compared, with its options. */
 export interface Subject {
-  /** Unique among them: `quorum r=1 w=2`. */
+  /** Unique within the benchmark, such as `quorum r=1 w=2`. */
   readonly name: string;
   readonly model: string;
   readonly nodes: number;
-  /** All that were given or swept; the others have their defaults. */
+  /** The options that were set or swept. The others have their defaults. */
   readonly options: OptionValues;
-  /** What makes it differ from the others: `n`, `r`, `w` as numbers, or whatever was swept. */
+  /** The values that distinguish it from other subjects: `n`, `r` and `w` as numbers, or other swept options. */
   readonly swept: OptionValues;
 }
 
@@ -51,31 +52,31 @@ export interface SubjectResults {
   readonly real?: Measured;
 }
 
-/** What was measured of a subject in one mode. */
+/** The measurements of a subject in one mode. */
 export interface Measured {
-  /** The first one is the headline. */
+  /** The first is the primary load. */
   readonly loads: readonly LoadResults[];
   readonly capacity: Capacity | null;
-  /** Null where reads and writes of one key say nothing about staleness, or nothing was asked. */
+  /** Null if staleness was not requested, or cannot be measured with reads and writes of one key. */
   readonly staleness: Staleness | null;
   readonly failures: readonly FailureResults[];
   readonly verdict: BenchVerdict;
-  /** On real processes: the median latency that remains without network delay, and that virtual time leaves out. */
+  /** On real processes: the median latency without network delay. Virtual time does not model it. */
   readonly overhead?: { readonly readMs: number | null; readonly writeMs: number | null };
 }
 
-/** An open loop: operations begin when a Poisson process says so, whether earlier ones have ended or not. */
+/** An open-loop load: operations arrive as a Poisson process, whether or not earlier ones have completed. */
 export interface LoadResults {
   /** Share of reads. */
   readonly readShare: number;
   readonly keys: 'uniform' | 'zipfian';
   /** A user's test generated the operations, so `readShare` does not apply. Its spec's observers count as reads. */
   readonly isCustom?: true;
-  /** Operations per second that were to begin. */
+  /** Offered operations per second. */
   readonly perSecond: number;
-  /** What part of the lowest capacity among the subjects that is; null in virtual time. */
+  /** The offered rate as a fraction of the lowest capacity among the subjects. Null in virtual time. */
   readonly ofCapacity: number | null;
-  /** All runs together. */
+  /** Totals over all runs. */
   readonly read: Times;
   readonly write: Times;
   readonly all: Times;
@@ -85,21 +86,21 @@ export interface LoadResults {
 export interface Times {
   /** Operations that succeeded. */
   readonly count: number;
-  /** Operations that did not, or whose outcome nobody knows. */
+  /** Operations that failed or whose outcome is unknown. */
   readonly errors: number;
-  /** Operations that never began, since too many were open. */
+  /** Operations that were never sent, because too many were in flight. */
   readonly dropped: number;
-  /** From the intended start to the end. */
+  /** From the scheduled start to the response. */
   readonly response: Percentiles;
-  /** From the true start to the end. */
+  /** From the actual start to the response. */
   readonly service: Percentiles;
 }
 
 export interface Percentiles {
   readonly meanMs: number | null;
-  /** By name, p50, p90, p99, p99.9 …; one that the sample cannot carry is null. */
+  /** Null for a percentile that the sample is too small to estimate. */
   readonly at: Readonly<Record<'p50' | 'p90' | 'p99' | 'p99.9', number | null>>;
-  /** For the picture: pairs of percentile and milliseconds, ascending, up to where the sample carries it. */
+  /** For plotting: ascending pairs of percentile and milliseconds, as far as the sample size allows. */
   readonly curve: readonly (readonly [percentile: number, ms: number])[];
   /** The whole histogram in microseconds, as HdrHistogram encodes it (V2, compressed, base64). */
   readonly histogram: string;
@@ -108,28 +109,28 @@ export interface Percentiles {
 /** One run on a fresh cluster. */
 export interface LoadRunResults {
   readonly seed: number;
-  /** Runs of one block came one after the other, in drawn order: they are compared as pairs. */
+  /** The runs of a block execute back to back in random order, and are compared as pairs. */
   readonly block: number;
   readonly all: Readonly<Record<'p50' | 'p90' | 'p99', number | null>>;
   readonly read: Readonly<Record<'p50' | 'p90' | 'p99', number | null>>;
   readonly write: Readonly<Record<'p50' | 'p90' | 'p99', number | null>>;
   readonly perSecond: number;
-  /** How late operations began, 99th percentile; 0 in virtual time. */
+  /** The 99th percentile of the delay between scheduled and actual start. 0 in virtual time. */
   readonly lagMs: number;
-  /** How often it was repeated since the machine was disturbed. */
+  /** How many times the run was repeated because the machine was busy. */
   readonly repeated: number;
-  /** So it was to the end: its figures say more about the machine than about the system. */
+  /** The machine was busy in every attempt, so the measurements are unreliable. */
   readonly isDisturbed?: true;
 }
 
 /**
- * A closed loop: so many clients that each ask again as soon as they are answered. In virtual time there is one step, and no
- * limit: computing takes no time, so more clients would always do more.
+ * A closed-loop load: each client sends its next request as soon as it gets a response. Virtual time has a single
+ * step and no limit: computation takes no time, so more clients would always increase throughput.
  */
 export interface Capacity {
-  /** The most that was reached. */
+  /** Peak throughput. */
   readonly perSecond: number;
-  /** With so many clients; on real processes more did not bring more. */
+  /** The number of clients at the peak. On real processes, more clients did not increase throughput. */
   readonly clients: number;
   readonly steps: readonly {
     readonly clients: number;
@@ -142,71 +143,74 @@ export interface Capacity {
 
 /** How fresh reads are (Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012). */
 export interface Staleness {
-  /** By probes: a write, and a read that begins so long after its acknowledgement. */
+  /** Measured with probes: a write, then a read that starts `afterMs` after the write is acknowledged. */
   readonly fresh: readonly {
     readonly afterMs: number;
     readonly fresh: number;
     readonly reads: number;
-    /** 95 % interval of the share (Wilson). */
+    /** The 95% Wilson interval of the share. */
     readonly low: number;
     readonly high: number;
-    /** By the model of the paper, from the same latencies and topology; null where it does not apply. */
+    /** The paper's prediction for the same latencies and topology. Null if its model does not apply. */
     readonly predicted: number | null;
   }[];
-  /** From when on 99.9 % of reads are fresh. Measured: the first of the probed times; null when it is none of them. */
+  /**
+   * The delay after which 99.9% of reads are fresh. `measured` is the first such probe delay, or null if there is
+   * none.
+   */
   readonly freshAfterMs: { readonly measured: number | null; readonly predicted: number | null };
-  /** Over all reads of the load: how many versions behind at most, and their share. */
+  /** For all reads of the load: the share that was at most `behind` versions stale. */
   readonly versions: readonly { readonly behind: number; readonly share: number; readonly reads: number }[];
-  /** Reads that no version could be given to, since the outcome of a write was unclear. */
+  /** Reads that could not be assigned a version, because the outcome of a write is unknown. */
   readonly excluded: number;
 }
 
 export interface FailureResults {
   readonly failure: 'node-down' | 'minority-cut' | 'leader-killed';
-  /** Succeeded operations per second while it lasted, as a share of those before. */
+  /** Successful operations per second during the failure, as a fraction of the rate before it. */
   readonly goodput: number;
-  /** Share of operations that succeeded while it lasted. */
+  /** The share of operations that succeeded during the failure. */
   readonly available: { readonly read: number; readonly write: number; readonly all: number };
-  /** From the failure until operations succeed again as before; null: not while it lasted. */
+  /** Time until operations succeeded as they did before the failure. Null if they did not recover while it lasted. */
   readonly recoveredMs: number | null;
 }
 
 export interface BenchVerdict {
-  /** Whether the subject keeps what it claims. */
+  /** Whether the claimed guarantee held. */
   readonly valid: Validity;
   /** Whether reads and writes were linearizable, claimed or not. */
   readonly linearizable: Validity;
-  /** Runs that were judged, with faults. */
+  /** The number of runs with faults that were checked. */
   readonly runs: number;
-  /** The first violation, in a sentence; or why nothing was decided. */
+  /** One sentence: the first violation, or why the verdict is unknown. */
   readonly why?: string;
-  /** The command that shows it. */
+  /** The command that reproduces it. */
   readonly repro?: string;
 }
 
-/** Two subjects whose runs took turns on the same machine. */
+/** Two subjects whose runs were interleaved on the same machine. */
 export interface Comparison {
   readonly a: string;
   readonly b: string;
-  /** Of what: `p50`, `p99` of all operations. */
+  /** The percentile being compared, over all operations. */
   readonly figure: 'p50' | 'p99';
-  /** Median of the differences b − a of the pairs, with its 95 % interval. */
+  /** The median of the paired differences b − a, with its 95% interval. */
   readonly differenceMs: number;
   readonly low: number;
   readonly high: number;
   readonly pairs: number;
-  /** Of an exact sign-flip test, corrected for the number of comparisons (Holm). */
+  /** The p-value of an exact sign-flip test, with Holm's correction for multiple comparisons. */
   readonly p: number;
   readonly isSignificant: boolean;
 }
 
-/** The two sentences on top of the report. */
+/** One of the two recommendations at the top of the report. */
 export interface Recommendation {
   readonly question: 'linearizable' | 'fresh';
-  /** The cheapest subject that does; null when none does. */
+  /** The cheapest subject that meets the requirement, or null if none does. */
   readonly subject: string | null;
-  /** Begins with the name of the subject, if there is one. */
+  /** Starts with the name of the subject, if there is one. */
   readonly sentence: string;
-  /** What else a person must know who follows it, a sentence each. */
+  /** Caveats and alternatives, one sentence each. */
   readonly details: readonly string[];
 }

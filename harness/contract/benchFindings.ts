@@ -1,8 +1,11 @@
-/** What the results of a benchmark say of a subject, for all who tell it: answers, page, terminal and exit code. */
+/**
+ * Conclusions from a subject's benchmark results, shared by the recommendations, HTML report, terminal output and
+ * exit code.
+ */
 import type { FailureResults, Measured, Subject, SubjectResults, Times } from './bench.ts';
 import type { Validity } from './verdict.ts';
 
-/** The mode whose figures are compared first: virtual time, unless more subjects were measured on real processes. */
+/** The primary mode for comparisons: virtual time, unless more subjects were measured on real processes. */
 export function primaryMode(subjects: readonly SubjectResults[]): 'sim' | 'real' {
   const measured = (mode: 'sim' | 'real'): number => subjects.filter((subject) => subject[mode]).length;
   return measured('real') > measured('sim') ? 'real' : 'sim';
@@ -12,29 +15,31 @@ export function measurementsOf({ sim, real }: SubjectResults): readonly Measured
   return [sim, real].filter((measured) => measured !== undefined);
 }
 
-/** It was seen to violate what it claims, in whichever mode: its other figures are worth nothing. */
+/** Whether the subject violated its claim in either mode, which makes its other metrics meaningless. */
 export function isBroken(results: SubjectResults): boolean {
   return measurementsOf(results).some(({ verdict }) => verdict.valid === false);
 }
 
-/** One violation is enough in whichever mode, and so is one mode that decided it. */
+/** False if either mode found a violation, otherwise true if either mode reached a verdict. */
 export function wasLinearizable(results: SubjectResults): Validity {
   const judged = measurementsOf(results).map(({ verdict }) => verdict.linearizable);
   return !judged.includes(false) && (judged.includes(true) || 'unknown');
 }
 
-/** Of all operations that were to begin, those that did not succeed: no latency tells of them. Null where there were none. */
+/**
+ * The share of offered operations that did not succeed, which latencies do not reflect. Null if none were offered.
+ */
 export function failedShare({ count, errors, dropped }: Times): number | null {
   const all = count + errors + dropped;
   return all === 0 ? null : (errors + dropped) / all;
 }
 
-/** From this share on latencies must not be shown without it. */
+/** At or above this share of failures, latencies must be shown together with the share. */
 export const failedShareMax = 0.01;
 
 /**
- * While one node is down, whichever hurts most: `node-down` spares the leader, so where somebody leads its loss counts, too.
- * Undefined where it was not measured.
+ * The single-node failure with the lowest availability. `node-down` spares the leader, so `leader-killed` is
+ * considered too. Undefined if neither was measured.
  */
 export function worstNodeDown({ failures }: Pick<Measured, 'failures'>): FailureResults | undefined {
   return failures
@@ -61,7 +66,10 @@ export function protocolOf({ model, options }: Subject): 'one-round' | 'ABD' | n
   return readRepair === 'sync' ? null : 'one-round';
 }
 
-/** Some operations fail whenever a node is down, those that it had been sent: stopped is what fails more often than not. */
+/**
+ * Reads or writes count as stopped if most of them fail. Some always fail, because they were sent to the node that is
+ * down.
+ */
 export function stoppedBy({ available }: FailureResults): readonly ('reads' | 'writes')[] {
   return [
     ...(available.read < 0.5 ? (['reads'] as const) : []),

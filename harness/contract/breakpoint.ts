@@ -16,7 +16,7 @@ export interface Breakpoint {
   readonly after: Boundary | null;
 }
 
-/** What a link can say about a message without knowing the protocol. */
+/** A description of a message that a link can derive without knowing the protocol. */
 export interface MessageLabel {
   /** `POST /store`, or `57 bytes` if the framing is unknown. It comes from the program, so it is untrusted. */
   readonly name: string;

@@ -1,17 +1,20 @@
-/** A line of messages.jsonl: the fate of a message of a Maelstrom program, or of a simulated run. */
+/** A line of messages.jsonl: what happened to a message in a Maelstrom run or a simulated run. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
 export interface CarriedMessage {
-  /** When that was, in nanoseconds since the run began, by the clock of the history. */
+  /** The time of this event, in nanoseconds since the start of the run, on the history's clock. */
   readonly timeNs: number;
-  /** Who wrote it. */
+  /** The sender. */
   readonly from: string;
   readonly to: string;
-  /** When that was. Lines of one message agree in it, and in `from` and `to`: one that was held may arrive, or do so twice. */
+  /**
+   * The send time. All lines for a message share `sentNs`, `from` and `to`; a held message may arrive later, even
+   * twice.
+   */
   readonly sentNs: number;
   readonly fate: 'arrived' | 'held' | 'dropped';
-  /** As it was written; of a long one the text, without its middle. */
+  /** The message as sent. A long message is stored as text with its middle removed. */
   readonly message: Json;
-  /** In a few words, if a reference model can say it. */
+  /** A short summary, if the reference model provides one. */
   readonly label?: string;
 }

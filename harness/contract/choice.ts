@@ -2,7 +2,7 @@
 import { closest } from '../../nodes/kernel/options.ts';
 import { UsageError } from './exit.ts';
 
-/** `raft, quorum`: what there is, for help and errors. */
+/** The names as a list for help and error messages: `raft, quorum`. */
 export function namesOf(items: readonly { readonly name: string }[]): string {
   return items.map(({ name }) => name).join(', ');
 }
@@ -22,7 +22,7 @@ export function choose<T extends { readonly name: string }>(
   );
 }
 
-/** What to say of a name that is none of these. */
+/** The error for a name that is not in `names`. */
 export function unknownName(kind: string, names: readonly string[], name: string): UsageError {
   const nearest = closest(name, names);
   const hint = nearest === null ? '' : ` Did you mean '${nearest}'?`;

@@ -3,11 +3,11 @@ import type { Action, ActionKind } from './action.ts';
 
 export type Awaitable<T> = T | PromiseLike<T>;
 
-/** The least that a client knows about a node. */
+/** The minimum that a client knows about a node. */
 export interface NodeAddress {
   /** Its name in the history. Default: `n` and its number. */
   readonly name?: string;
-  /** From 1. */
+  /** Starts at 1. */
   readonly number: number;
   readonly address: string;
   readonly port: number;

@@ -1,20 +1,20 @@
-/** Everything needed to repeat a run; config.json of its folder. */
+/** Everything needed to reproduce a run, stored as config.json in its folder. */
 import type { Claim, Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
 import type { ScheduleEntry } from './schedule.ts';
 import type { Submission } from './submission.ts';
 
 /**
- * How nodes are connected: by links that can be cut. With `netns` there is no other way out for a node. Databases reach each
- * other by their addresses: with `netns` on a network that can be cut, with `loopback` on one that cannot.
+ * How nodes are connected. `links` can be cut, and `netns` also prevents nodes from bypassing them. Databases connect
+ * to each other directly by address, so their network can be cut with `netns` but not with `loopback`.
  */
 export const networkKinds = ['links', 'netns', 'loopback'] as const;
 export type NetworkKind = (typeof networkKinds)[number];
 
-/** What is known of a database beside its name, which stands in the place of the model. */
+/** Details of a database under test. Its name is stored in `model`. */
 export interface TestedSystem {
-  /** As `--system` takes it: the name, or the absolute folder where it is described. */
+  /** The argument of `--system`: a name, or the absolute path of the folder that defines it. */
   readonly given: string;
-  /** Of its servers; null where they do not say. */
+  /** The server version, or null if the servers do not report one. */
   readonly version: string | null;
   readonly claim: Claim;
   /** The verdict depends on a spec or checkers in the user's file. */
@@ -25,18 +25,18 @@ export interface TestedSystem {
 
 /** A program that was written for Maelstrom. */
 export interface MaelstromProgram {
-  /** A program; or the folder of a submission.json, which says how to run it. */
+  /** The program, or a folder whose submission.json describes how to run it. */
   readonly program: string;
   readonly isSubmission?: true;
   /** It was selected with `--bin`. */
   readonly isBin?: true;
   readonly args: readonly string[];
-  /** Maelstrom's name of the workload. */
+  /** Maelstrom's name for the workload. */
   readonly workload: string;
   readonly topology: string;
-  /** The name of the challenge that was set. */
+  /** The name of the selected challenge. */
   readonly challenge?: string;
-  /** Thresholds, as they were typed. */
+  /** Thresholds, as given on the command line. */
   readonly failIf?: readonly string[];
   readonly claim: Claim;
 }
@@ -48,31 +48,31 @@ export interface RunConfig {
   readonly workload: string;
   readonly nodes: number;
   readonly concurrency: number;
-  /** Operations invoked per second over all clients, at most; null is as fast as they go. */
+  /** Maximum invocations per second across all clients, or null for no limit. */
   readonly rate: number | null;
-  /** Warm-up and faults; recovery, check and report follow. */
+  /** Covers warm-up and faults. Recovery, checking and reporting follow. */
   readonly timeLimitSeconds: number;
   readonly faults: readonly string[];
   readonly faultIntervalSeconds: number;
   readonly seed: number;
-  /** `netns`: each node in a network namespace of its own. */
+  /** With `netns`, each node has its own network namespace. */
   readonly network: NetworkKind;
-  /** Each node sees only what it needs of this machine. Absent where it does not. */
+  /** Set if each node can access only the parts of the machine that it needs. */
   readonly sandbox?: true;
-  /** The name of a network (harness/latency): how long messages travel between nodes. As fast as they can when absent. */
+  /** The network profile (harness/latency) that delays messages between nodes. No delay is added if absent. */
   readonly latency?: string;
   readonly options: OptionValues;
-  /** The level to judge against instead of the claimed one. */
+  /** The guarantee to check instead of the claimed one. */
   readonly guarantee: Guarantee | null;
   readonly bug: string | null;
   readonly schedule: readonly ScheduleEntry[];
-  /** The file that it was read from; absent when it was drawn from the seed. */
+  /** The file that the schedule was loaded from. Absent if it was generated from the seed. */
   readonly scheduleFile?: string;
   /** The name of the directed test that was run, instead of random operations and faults. */
   readonly test?: string;
-  /** The program that was run, if it is not the model itself. */
+  /** The submission under test, if any. */
   readonly submission?: Submission;
-  /** The database that was run, if it was one. */
+  /** The database under test, if any. */
   readonly system?: TestedSystem;
   readonly maelstrom?: MaelstromProgram;
 }

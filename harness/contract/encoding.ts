@@ -1,15 +1,18 @@
 /**
- * Text that a person saved: which encoding its first bytes tell of, and the text itself. Editors and shells on Windows
- * write UTF-8 with a byte order mark, and UTF-16.
+ * Detects the encoding of user-supplied text files and decodes them. Editors and shells on Windows write UTF-16, or
+ * UTF-8 with a byte order mark.
  */
 
 export interface Encoding {
   readonly name: 'utf-8' | 'utf-16le' | 'utf-16be';
-  /** So many bytes at the beginning are a byte order mark. */
+  /** The length of the byte order mark. */
   readonly markBytes: number;
 }
 
-/** The encoding of bytes that begin with these; without a mark, UTF-16 shows by the zeros in its ASCII characters. */
+/**
+ * Detects the encoding from the first bytes. Without a byte order mark, UTF-16 is recognized by the zero bytes in
+ * ASCII characters.
+ */
 export function encodingOf([first, second, third, fourth]: Uint8Array): Encoding {
   if (first === 0xef && second === 0xbb && third === 0xbf) return { name: 'utf-8', markBytes: 3 };
   if (first === 0xff && second === 0xfe) return { name: 'utf-16le', markBytes: 2 };
@@ -19,7 +22,7 @@ export function encodingOf([first, second, third, fourth]: Uint8Array): Encoding
   return { name: 'utf-8', markBytes: 0 };
 }
 
-/** The text of a whole file, without its mark. What is no UTF-8 was saved by a program that knows only its own region. */
+/** Decodes a whole file and drops its byte order mark. Invalid UTF-8 is assumed to be Windows-1252. */
 export function textOf(bytes: Uint8Array): string {
   const { name, markBytes } = encodingOf(bytes);
   const text = bytes.subarray(markBytes);

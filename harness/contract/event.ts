@@ -1,6 +1,6 @@
 /**
- * A history: what clients asked, what they were answered, and what the nemesis did, in the order in which it happened.
- * Every verdict is decided from this alone.
+ * A history is the ordered record of client invocations, their completions, and nemesis actions. Every verdict
+ * depends on the history alone.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
@@ -9,36 +9,36 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 export type Process = number | 'nemesis';
 
 /**
- * `invoke`: asked. `ok`: took effect. `fail`: did not and never will. `info`: may take effect at any later time, or
- * never. The nemesis writes only `info`.
+ * `invoke`: started. `ok`: took effect. `fail`: did not and never will. `info`: may take effect at any later time, or
+ * never. The nemesis records only `info`.
  */
 export type OpType = 'invoke' | 'ok' | 'fail' | 'info';
 
-/** Times of a history are in nanoseconds; what people set and read is in milliseconds. */
+/** Histories use nanoseconds. Settings and output use milliseconds. */
 export const nsPerMs = 1e6;
 
 /** One event of a history; one line of history.jsonl. */
 export interface Op {
   /** Position in the history, from 0. The order of indices is authoritative, times are advisory. */
   readonly index: number;
-  /** Nanoseconds of one monotonic clock since the run began. */
+  /** Nanoseconds since the start of the run, on a single monotonic clock. */
   readonly timeNs: number;
   readonly process: Process;
   readonly type: OpType;
-  /** The operation: `read`, `write`, `cas` …; for the nemesis the fault's action. */
+  /** The operation, such as `read`, `write` or `cas`. For the nemesis, the fault action. */
   readonly f: string;
-  /** The object that it concerns; histories are checked key by key where the spec allows. */
+  /** The object operated on. Histories are checked per key where the spec allows. */
   readonly key?: string;
   readonly value: Json;
   readonly error?: string;
-  /** The node that was asked (at an invocation the first one, at a completion the last one). */
+  /** The node contacted: the first one in an invocation, the last one in a completion. */
   readonly node?: NodeId;
 }
 
 /** An invocation with its completion. */
 export interface Operation {
   readonly invocation: Op;
-  /** Absent when the history ends first; then it is as open as an `info`. */
+  /** Absent if the history ends first, which is equivalent to `info`. */
   readonly completion?: Op;
 }
 
@@ -81,7 +81,7 @@ export function operationsOf(history: readonly Op[]): Operation[] {
   return operations;
 }
 
-/** An event of the nemesis, to be recorded now. */
+/** A nemesis event that is about to be recorded. */
 export interface NemesisEvent {
   readonly f: string;
   readonly value: { readonly [name: string]: Json };

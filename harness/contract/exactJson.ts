@@ -9,65 +9,67 @@
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
-/** An object that names a member twice: readers disagree about which of the two counts (RFC 8259 §4). */
+/** An object has a duplicate field name. Parsers disagree about which value wins (RFC 8259 §4). */
 export class DuplicateName extends Error {
   override name = 'DuplicateName';
 }
 
 /**
- * The value of a JSON text. Throws SyntaxError for what is no JSON, and DuplicateName. Of an object with `exactMembers`,
- * only these members are read without loss, and all others as JSON.parse does. O(length).
+ * Parses JSON, or throws SyntaxError or DuplicateName. If `exactMembers` is given, only those top-level fields are
+ * parsed losslessly, and the rest as by JSON.parse. O(length).
  */
 export function parseExactly(text: string, exactMembers?: ReadonlySet<string>): Json {
   const reader = new Reader(text, exactMembers);
   try {
     return reader.whole();
   } catch (error) {
-    // Whoever keeps values refuses what is nested so deeply, in words of its own.
+    // Code that stores values rejects such deep nesting with its own error.
     if (error instanceof TooDeep) return JSON.parse(text) as Json;
     throw error;
   }
 }
 
-/** Only a text with such a number, or a string that looks like one, needs more than JSON.parse. */
+/** Text that does not match this pattern is safe to parse with JSON.parse. */
 export const mayBeRounded = /[\d.]{16}|\d[eE]/;
 
-/** The same for answers, of which there are many: at the speed of JSON.parse where no number can be rounded. */
+/**
+ * Like `parseExactly`, but as fast as JSON.parse if no number can be rounded. Used for responses, which are numerous.
+ */
 export function parseAnswer(text: string): Json {
   return mayBeRounded.test(text) ? parseExactly(text) : (JSON.parse(text) as Json);
 }
 
 /**
- * What JSON.stringify writes, but numbers that were kept as strings are numbers again: of an object with `exactMembers`
- * only in these.
+ * Like JSON.stringify, but numbers that were stored as strings are written as numbers. If `exactMembers` is given,
+ * this applies only to those top-level fields.
  */
 export function exactText(value: Json, exactMembers?: ReadonlySet<string>): string {
   const text = JSON.stringify(value);
   return /\d[NM]+"/.test(text) ? textOf(value, exactMembers) : text;
 }
 
-/** The value inside of a longer text: a string as it is, all else as JSON. */
+/** Formats a value for embedding in text: strings unquoted, everything else as JSON. */
 export function plainText(value: Json): string {
   if (typeof value !== 'string') return exactText(value);
   return isNumber(value) ? value.slice(0, -1) : value;
 }
 
-/** The number in these words of JSON: a double, or a string where that would be another number. */
+/** Parses a JSON number into a double, or into a string if a double would change its value. */
 export function exactNumber(text: string): number | string {
   const value = Number(text);
-  // So many characters are fewer digits than any double can lose.
+  // A double always preserves this many digits.
   if (text.length <= 15 && !/[eE]/.test(text)) return value;
   const written = decimalOf(text);
   const kept = Number.isFinite(value) ? decimalOf(String(value)) : undefined;
   return written.digits === kept?.digits && written.exponent === kept.exponent ? value : spelled(written);
 }
 
-/** A string of the outside as a value: as it stands, unless it looks like a number that was kept as a string. */
+/** Escapes an input string that looks like a number stored as a string. Other strings are unchanged. */
 export function exactString(text: string): string {
   return isNumber(text) ? `${text}${text.slice(-1)}` : text;
 }
 
-/** What a string stands for, as JSON text: a number, or the string itself. */
+/** The JSON text of a stored string: the number that it encodes, or the unescaped string. */
 function textOfString(text: string): string {
   if (!isNumber(text)) return JSON.stringify(text);
   const isString = /[NM]{2}$/.test(text);
@@ -88,13 +90,13 @@ function textOf(value: Json, exactMembers?: ReadonlySet<string>): string {
   return `{${members.join()}}`;
 }
 
-/** Whether this is how a number would be kept, or a string that looks like one. */
+/** Whether `text` is a number stored as a string, or an escaped string that looks like one. */
 function isNumber(text: string): boolean {
   const number = /^(-?\d[-\d.e]*)([NM])\2*$/.exec(text);
   return number !== null && exactNumber(number[1] ?? '') === `${number[1]}${number[2]}`;
 }
 
-/** A number other than 0 is `digits` times ten to the `exponent`; the digits, perhaps with a sign, neither begin nor end with 0. */
+/** A nonzero number is `digits` × 10^`exponent`. `digits` may be signed, and has no leading or trailing zeros. */
 interface Decimal {
   readonly digits: string;
   readonly exponent: bigint;
@@ -104,7 +106,7 @@ function decimalOf(text: string): Decimal {
   const [, sign = '', whole = '', fraction = '', exponent = '0'] =
     /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([-+]?\d+))?$/.exec(text) ?? [];
   const all = `${whole}${fraction}`.replace(/^0+/, '');
-  // The last one that is no zero.
+  // Just past the last nonzero digit.
   const end = all.search(/[1-9]0*$/) + 1;
   if (end === 0) return { digits: '0', exponent: 0n };
   return {
@@ -113,10 +115,10 @@ function decimalOf(text: string): Decimal {
   };
 }
 
-/** More zeros than these are counted, not written. */
+/** Numbers with more zeros than this use exponent notation. */
 const zerosMax = 30n;
 
-/** One text for each number, however it was written. */
+/** The canonical text of a number. */
 function spelled({ digits, exponent }: Decimal): string {
   if (exponent >= 0n && exponent <= zerosMax) return `${digits}${'0'.repeat(Number(exponent))}N`;
   if (exponent > 0n || exponent < -zerosMax) return `${digits}e${exponent}M`;
@@ -128,7 +130,7 @@ function spelled({ digits, exponent }: Decimal): string {
 
 class TooDeep extends Error {}
 
-/** Far from the end of the stack. */
+/** Well below the stack limit. */
 const depthMax = 1_000;
 
 const quote = 0x22;
@@ -180,7 +182,7 @@ class Reader {
     return found[1];
   }
 
-  /** Goes to the next character that is no space; answers its code, or NaN at the end. */
+  /** Skips whitespace and returns the next character code, or NaN at the end. */
   private peek(): number {
     for (;;) {
       const code = this.text.charCodeAt(this.at);
@@ -214,7 +216,7 @@ class Reader {
         if (depth === 1 && this.exactMembers !== undefined) this.isExact = this.exactMembers.has(name);
         const value = this.value(depth);
         if (Object.hasOwn(object, name)) throw new DuplicateName(`duplicate field ${JSON.stringify(name)}`);
-        // `__proto__` is a name like any other.
+        // Treat `__proto__` as an ordinary field.
         if (name === '__proto__')
           Object.defineProperty(object, name, {
             value,
@@ -227,7 +229,7 @@ class Reader {
     return object;
   }
 
-  /** Whether another item follows, and not the end. */
+  /** Consumes a comma or the closing delimiter, and returns whether another item follows. */
   private goesOn(end: number): boolean {
     const next = this.peek();
     if (next !== comma && next !== end) this.refuse();
@@ -251,7 +253,7 @@ class Reader {
   }
 
   private number(): Json {
-    // Nearly all are small integers, which need no other look.
+    // Fast path for small integers, which are by far the most common.
     const { text, at: from } = this;
     let natural = 0;
     let to = from;

@@ -1,4 +1,4 @@
-/** Exit codes, and the kinds of errors that a command may end with. */
+/** Exit codes, and the errors that can end a command. */
 import type { Problem } from './results.ts';
 
 export const exitCodes = {
@@ -12,17 +12,20 @@ export const exitCodes = {
   harness: 255,
 } as const;
 
-/** The person asked for something that cannot be: what was wrong, what was expected, what to do. Exit 254. */
+/** Invalid usage or input. The message says what was wrong, what was expected, and what to do. Exit 254. */
 export class UsageError extends Error {
   override name = 'UsageError';
 }
 
-/** The harness could not do its work (a port is taken, a node never got ready …): what, why, what to do. Exit 255. */
+/**
+ * The harness could not run, for example because a port is in use or a node never became ready. The message gives the
+ * cause and a remedy. Exit 255.
+ */
 export class HarnessError extends Error {
   override name = 'HarnessError';
 }
 
-/** The program under test could not be judged: it does not start, or does not answer as was said of it. Exit 3. */
+/** The program under test could not be checked: it does not start, or does not implement its declared API. Exit 3. */
 export class ProgramError extends HarnessError {
   override name = 'ProgramError';
   readonly problem: Problem;
@@ -33,12 +36,12 @@ export class ProgramError extends HarnessError {
   }
 }
 
-/** Somebody ended the work before it had anything to tell. Exit 130. */
+/** The command was interrupted before it had a result. Exit 130. */
 export class Interrupted extends HarnessError {
   override name = 'Interrupted';
 }
 
-/** What was thrown, in words; libraries may throw anything. */
+/** The message of a thrown value, which need not be an Error. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

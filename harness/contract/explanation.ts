@@ -1,4 +1,4 @@
-/** A violation in words, as the terminal, the report and CI reporters show it. */
+/** The human-readable description of a violation, as shown by the terminal, the report and CI reporters. */
 
 export interface Row {
   readonly label: string;
@@ -12,7 +12,7 @@ export interface Explanation {
   readonly checkers: readonly string[];
   /** How many other violations the run has. Checkers stop after a limit, so this is a lower bound. */
   readonly others: number;
-  /** What happened, and the fault that bears on it. */
+  /** What happened, and the related fault. */
   readonly what: string;
   /** The likely cause and the fix, if known; for a database, whether it promises the guarantee. */
   readonly rows: readonly Row[];

@@ -1,4 +1,4 @@
-/** Spells options as the command-line flags that set them. */
+/** Converts options to the command-line flags that set them. */
 
 type FlagValue = string | number | boolean | readonly string[] | undefined;
 

@@ -1,8 +1,8 @@
-/** Guarantees on the command line, by their own names and by those that people call them. */
+/** Resolves guarantee names and their common aliases on the command line. */
 import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
 import { choose } from './choice.ts';
 
-/** In lower case, without anything but letters. What has several forms is the one that the others include. */
+/** Aliases are lowercase letters only. An alias for a family of guarantees maps to its weakest member. */
 const otherNames: Readonly<Record<string, Guarantee>> = {
   linearizability: 'linearizable',
   strictserializability: 'strict-serializable',
@@ -18,7 +18,7 @@ const otherNames: Readonly<Record<string, Guarantee>> = {
   eventualconsistency: 'convergence',
 };
 
-/** The guarantee that is meant, or one of `others`. Throws UsageError, with the nearest name. */
+/** Resolves `name` to a guarantee or one of `others`. Throws a UsageError that suggests the nearest name. */
 export function guaranteeNamed<Other extends string = never>(
   name: string,
   ...others: readonly Other[]

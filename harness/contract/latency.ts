@@ -1,12 +1,14 @@
-/** How long messages travel between nodes, as data: what is put on the links of a cluster, simulated or real. */
+/**
+ * Describes message latency between nodes as data. It is applied to the links of both simulated and real clusters.
+ */
 
-/** One-way times. */
+/** One-way latency. */
 export type Distribution =
   | { readonly kind: 'constant'; readonly ms: number }
   | { readonly kind: 'uniform'; readonly minMs: number; readonly maxMs: number }
-  /** At least `minMs`, and an exponential part of this mean. */
+  /** `minMs` plus an exponential delay with mean `meanMs`. */
   | { readonly kind: 'exponential'; readonly minMs: number; readonly meanMs: number }
-  /** Pareto with probability `share`, otherwise exponential: the form in which measurements of real systems are published. */
+  /** Pareto with probability `share`, otherwise exponential. Published measurements of real systems use this form. */
   | {
       readonly kind: 'pareto-exponential';
       readonly share: number;
@@ -15,16 +17,16 @@ export type Distribution =
       readonly perMs: number;
     };
 
-/** What a message asks of its receiver: to store something, which takes longer in some published measurements, or not. */
+/** Whether a message is a write. Writes are slower in some published measurements. */
 export type Leg = 'write' | 'other';
 
 export type Legs = Readonly<Record<Leg, Distribution>>;
 
 export interface NetworkLatency {
-  /** As it is typed: `lan`, `5ms`, `lnkd-disk` … */
+  /** As given on the command line, such as `lan`, `5ms` or `lnkd-disk`. */
   readonly name: string;
-  /** Where the nodes are, in turn: n1 at the first, n2 at the second … and again from the start. */
+  /** Node locations, assigned round-robin: n1 gets the first, n2 the second, and so on. */
   readonly places: readonly string[];
-  /** Between the place of the sender and that of the receiver. */
+  /** Indexed by the sender's location, then the receiver's. */
   readonly between: Readonly<Record<string, Readonly<Record<string, Legs>>>>;
 }

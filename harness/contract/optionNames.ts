@@ -1,7 +1,10 @@
-/** Options of functions: a misspelled one would be left out, and another question answered. */
+/**
+ * Validates the option names passed to library functions. Ignoring a misspelled option would silently change the
+ * result.
+ */
 import { closest } from '../../nodes/kernel/options.ts';
 
-/** What is wrong with these options, in a sentence; undefined if there are only such as are known. */
+/** An error message for the first unknown option, or undefined if all are known. */
 export function unknownOption(options: object, names: readonly string[]): string | undefined {
   const unknown = Object.entries(options).find(
     ([name, value]) => value !== undefined && !names.includes(name),

@@ -1,4 +1,6 @@
-/** For lookups where every failure means the same, such as a file that has disappeared or text that does not parse. */
+/**
+ * For lookups whose failures are all handled alike, such as a file that has disappeared or text that does not parse.
+ */
 
 /** The result of `attempt`, or `fallback` if it throws. */
 export function orElse<T, Fallback>(attempt: () => T, fallback: Fallback): T | Fallback {

@@ -3,75 +3,77 @@ import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { JsonObject } from '../../nodes/kernel/wire.ts';
 import type { Validity, Verdict } from './verdict.ts';
 
-/** What a fault did in a run, and whether it bit. */
+/** How a fault was injected during a run, and whether it had an effect. */
 export interface FaultReport {
-  /** Entries that started. */
+  /** Schedule entries that started. */
   readonly injected: number;
   /** Entries whose target did not exist, or whose actions all failed. */
   readonly unavailable: number;
   readonly activeMs: number;
-  /** Entries that hit the node which led at that moment. */
+  /** Entries that hit the current leader. */
   readonly leaderHit: number;
   readonly effective: boolean;
 }
 
-/** What a person asks first, whatever was claimed. Null: the run does not show it. */
+/** Headline metrics, independent of the claimed guarantee. A metric is null if the run cannot measure it. */
 export interface Figures {
-  /** How long after the last fault was healed all nodes agreed, as soon as they were asked. */
+  /** Time from healing the last fault until all nodes were observed to agree. */
   readonly convergedMs: number | null;
-  /** Acknowledged writes that are missing in the end. */
+  /** Acknowledged writes that are missing at the end of the run. */
   readonly lost: number | null;
-  /** Reads that did not show the newest value, of so many. */
+  /** The number of reads that missed the latest value, and the total number of reads. */
   readonly staleReads: { readonly stale: number; readonly reads: number } | null;
-  /** Of each figure that is null: why the run does not show it. */
+  /** For each null metric, why it could not be measured. */
   readonly whyNot?: Readonly<Partial<Record<FigureName, string>>>;
 }
 
-/** What a run of a program for Maelstrom took. Null: the run does not show it. */
+/** Traffic metrics of a Maelstrom run. A metric is null if the run cannot measure it. */
 export interface Traffic {
-  /** Between nodes, and to services and back. */
+  /** Counts messages between nodes, and to and from services. */
   readonly messagesPerOperation: number | null;
-  /** From the moment that a value was acknowledged until every node that was read had it. */
+  /** Time from a value's acknowledgement until it was visible on every node that was read. */
   readonly spreadMs: { readonly median: number; readonly max: number } | null;
   /** The share of operations that succeeded. */
   readonly availability: number | null;
-  /** Thresholds that were missed, in words. */
+  /** A description of each threshold that was missed. */
   readonly missed?: readonly string[];
-  /** Which of Fly.io's challenges was set, and whether it is solved. */
+  /** The selected Fly.io challenge, and whether it is solved. */
   readonly challenge?: {
     readonly name: string;
     readonly title: string;
     readonly isSolved: boolean;
-    /** Its settings that the run did not meet, such as `--time-limit 20`. Then it is not solved. */
+    /**
+     * Challenge settings that the run did not meet, such as `--time-limit 20`. If there are any, it is not solved.
+     */
     readonly unmet?: readonly string[];
   };
 }
 
 export type FigureName = 'convergedMs' | 'lost' | 'staleReads';
 
-/** A request of a client, and how a node took it, for people. */
+/** A client request and the node's response, formatted for display. */
 export interface Exchange {
-  /** What the client wanted: `read`, `write` … */
+  /** The operation, such as `read` or `write`. */
   readonly operation: string;
   readonly node: string;
-  /** `GET /get/k1`, with its body behind it. */
+  /** `GET /get/k1`, followed by the body. */
   readonly request: string;
-  /** The same for a shell, where the request travels over HTTP. */
+  /** The equivalent shell command, for HTTP requests. */
   readonly curl?: string;
-  /** Status and beginning of the answer, or what came instead of one. */
+  /** The status and the start of the response, or the error if there was no response. */
   readonly answer: string;
-  /** What is wrong with that. */
+  /** What is wrong with the response. */
   readonly why: string;
 }
 
-/** Why there is nothing to judge: the program under test was not built, did not start, or is spoken to wrongly. */
+/** Why the program could not be checked: it failed to build, start or respond, or its API is not the expected one. */
 export interface Problem {
   readonly kind: 'build' | 'start' | 'no-answer' | 'api';
-  /** All of it in words, with the last lines that the program printed where these may help. */
+  /** The full description, with the program's last lines of output where they may help. */
   readonly explanation: string;
   /** One for each kind of operation that was not understood. */
   readonly exchanges?: readonly Exchange[];
-  /** Members of submission.json that would mend it, as far as the answers tell. */
+  /** Fields of submission.json that would fix the problem, inferred from the responses. */
   readonly suggestion?: JsonObject;
 }
 
@@ -85,44 +87,44 @@ export interface InternalFailure {
 }
 
 export interface Results {
-  /** Did the system hold what it claims (or what --guarantee asked)? */
+  /** Whether the system met its claim, or the level given with --guarantee. */
   readonly valid: Validity;
-  /** Why it is not `true`, a sentence each. */
+  /** Why `valid` is not true, one sentence each. */
   readonly reasons: readonly string[];
-  /** Only where the program under test could not be judged. */
+  /** Set only if the program under test could not be checked. */
   readonly problem?: Problem;
   readonly internalFailure?: InternalFailure;
   readonly model: string;
-  /** The name of the program, if it is not the model itself. */
+  /** The name of the submission under test, if any. */
   readonly submission?: string;
-  /** Of programs written for Maelstrom. */
+  /** Only for Maelstrom programs. */
   readonly traffic?: Traffic;
-  /** The database that was run, if it was one: what its makers promise with these options. */
+  /** The database under test, if any, and its vendor's guarantee for these options. */
   readonly system?: { readonly version: string | null; readonly promise: string };
   readonly workload: string;
   readonly seed: number;
   readonly guarantee: {
     readonly claimed: readonly Guarantee[];
-    /** Whether the whole claim held; null where nothing is claimed, or the run judges something else. */
+    /** Whether the whole claim held. Null if nothing is claimed, or if the run checks something else. */
     readonly claimHeld?: Validity | null;
     readonly judged: readonly Guarantee[];
-    /** Of claimed levels that the workload has no checker for: the names of the checkers that stand for them. */
+    /** For each claimed level that the workload cannot check directly, the checkers used instead. */
     readonly instead?: Readonly<Partial<Record<Guarantee, readonly string[]>>>;
     readonly held: readonly Guarantee[];
     readonly violated: readonly Guarantee[];
     readonly undecided: readonly Guarantee[];
-    /** The maximal ones of `held`. */
+    /** The maximal elements of `held`. */
     readonly strongestHeld: readonly Guarantee[];
-    /** Of the levels that no checker of their own decided: the level whose verdict decides them. */
+    /** For each level that was not decided by its own checker, the level that implies its verdict. */
     readonly impliedBy?: Readonly<Partial<Record<Guarantee, Guarantee>>>;
   };
   readonly checkers: Readonly<Record<string, Verdict>>;
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
   readonly figures?: Figures;
   readonly faults: Readonly<Record<string, FaultReport>>;
-  /** Things that the run reached, counted: leader changes, retries … */
+  /** Counts of notable events, such as leader changes and retries. */
   readonly probes: Readonly<Record<string, number>>;
-  /** What deserves a look but decides nothing: a fault without effect, a node that exited by itself … */
+  /** Findings that do not affect the verdict, such as a fault with no effect or an unexpected node exit. */
   readonly warnings: readonly string[];
   readonly repro: string;
 }

@@ -1,4 +1,4 @@
-/** What `runTest` takes, reports while it runs, and returns. */
+/** The options, progress events and result of `runTest`. */
 import type { RunConfig } from './config.ts';
 import type { Op } from './event.ts';
 import type { Explanation } from './explanation.ts';
@@ -30,7 +30,7 @@ export interface RunSettings extends ModelSettings {
   readonly system?: string;
   /** A program that speaks Maelstrom's protocol. */
   readonly maelstrom?: string;
-  /** The same with the faults of Maelstrom itself: none by default, and partitions that always drop messages. */
+  /** Like `maelstrom`, but with Maelstrom's own faults: none by default, and partitions that always drop messages. */
   readonly bin?: string;
   /** Command-line arguments of the Maelstrom program. */
   readonly args?: readonly string[];
@@ -57,7 +57,7 @@ export interface RunSettings extends ModelSettings {
   /** A file with a fault schedule. */
   readonly schedule?: string;
   readonly seed?: number;
-  /** How many runs to make, each with another seed: consecutive ones from `seed`, or else random ones. */
+  /** The number of runs. Their seeds are consecutive from `seed`, or random if it is not set. */
   readonly repeat?: number;
   /** `links`, `netns`, or `loopback` for databases. */
   readonly network?: string;
@@ -72,7 +72,7 @@ export interface RunSettings extends ModelSettings {
 
 type OrUndefined<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
 
-/** As `RunSettings`, but lists and records need not be spelled as on a command line. */
+/** Like `RunSettings`, but also accepts arrays and objects where the command line takes strings. */
 export interface RunTestOptions extends OrUndefined<Omit<RunSettings, 'set' | 'faults' | 'rules'>> {
   /** Options of the system under test: `{ reads: 'leader' }` or `['reads=leader']`. */
   readonly set?: Readonly<Record<string, string | number>> | readonly string[] | string | undefined;
@@ -85,12 +85,12 @@ export interface RunTestOptions extends OrUndefined<Omit<RunSettings, 'set' | 'f
   readonly onProgress?: ((progress: RunProgress) => void) | undefined;
 }
 
-/** What `ordeal jepsen --json` prints: results.json and the absolute path of the run folder. */
+/** The output of `ordeal jepsen --json`: results.json plus the absolute path of the run folder. */
 export interface RunResult extends Results {
   readonly folder: string;
 }
 
-/** Events in the order in which a run goes through them. `status` repeats about ten times a second. */
+/** Progress events, in the order in which they occur. `status` repeats about ten times a second. */
 export type RunProgress =
   | { readonly kind: 'planned'; readonly config: RunConfig; readonly folder: string }
   | { readonly kind: 'status'; readonly view: RunView }
@@ -102,7 +102,7 @@ export type RunProgress =
 export interface Checked {
   readonly kind: 'checked';
   readonly result: RunResult;
-  /** Of the violation, if one was found. */
+  /** Describes the violation, if one was found. */
   readonly explanation: Explanation | undefined;
   readonly interrupted: boolean;
 }
@@ -115,7 +115,7 @@ export const runLimits = {
   nodes: [1, 25],
   concurrency: [1, 1000],
   rate: [0, 1_000_000],
-  /** Seeds are printed and typed again, so nine digits are enough. */
+  /** Users retype seeds, so they are limited to nine digits. */
   seed: [0, 999_999_999],
   repeat: [1, 100_000],
   timeLimit: 86_400,

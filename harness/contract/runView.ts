@@ -1,9 +1,9 @@
-/** A run at a glance: what the live view shows. A plain snapshot, taken as often as anyone likes. */
+/** A snapshot of a run for the live view. It is plain data and can be taken at any time. */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 
 /**
- * `warm-up`: clients, no faults. `faults`: clients and nemesis. `heal`: everything is put right. `recovery`: waiting
- * until every node answers. `final-reads`, then `done`.
+ * `warm-up`: clients run without faults. `faults`: clients and the nemesis run. `heal`: all faults are undone.
+ * `recovery`: waiting for every node to respond. Then `final-reads` and `done`.
  */
 export type Phase = 'warm-up' | 'faults' | 'heal' | 'recovery' | 'final-reads' | 'done';
 
@@ -11,14 +11,14 @@ export type Phase = 'warm-up' | 'faults' | 'heal' | 'recovery' | 'final-reads' |
 export interface ActiveFault {
   readonly entry: number;
   readonly fault: string;
-  /** `partition isolate-leader n3`. */
+  /** Such as `partition isolate-leader n3`. */
   readonly description: string;
   readonly sinceMs: number;
 }
 
 export interface RunView {
   readonly phase: Phase;
-  /** Since the start of the run, and what is left until the time limit (0 afterwards). */
+  /** Time since the start of the run, and time left until the limit (0 once it has passed). */
   readonly elapsedMs: number;
   readonly remainingMs: number;
   /** Client operations so far, by outcome; `open` are in flight. */
@@ -28,13 +28,13 @@ export interface RunView {
     readonly info: number;
     readonly open: number;
   };
-  /** Of the `ok` operations of the last one to two seconds; null when there was none. */
+  /** Latency of `ok` operations in the last one to two seconds, or null if there were none. */
   readonly latencyMs: { readonly p50: number; readonly p99: number } | null;
   readonly activeFaults: readonly ActiveFault[];
   readonly leader: NodeId | null;
   readonly term: number | null;
-  /** Things that the run reached, counted: `leader-changes`, `retries`, `redirects`, `duplicates`, … */
+  /** Counts of notable events, such as `leader-changes`, `retries`, `redirects` and `duplicates`. */
   readonly probes: Readonly<Record<string, number>>;
-  /** What deserves a look: a node that exited by itself, an action that was not performed … */
+  /** Such as an unexpected node exit, or an action that was not performed. */
   readonly warnings: readonly string[];
 }

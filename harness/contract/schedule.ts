@@ -1,7 +1,9 @@
-/** The planned faults of a run: what config.json and files given with --schedule hold. */
+/** The fault schedule of a run, as stored in config.json and in files passed to --schedule. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
-/** One planned fault. JSON: a schedule can be saved, edited, shrunk, and executed in either world. */
+/**
+ * One planned fault. It is plain JSON, so a schedule can be saved, edited, shrunk, and executed by either runtime.
+ */
 export interface ScheduleEntry {
   readonly id: number;
   /** The name of the fault: `partition`, `kill` … */
@@ -9,8 +11,8 @@ export interface ScheduleEntry {
   /** Since the start of the run. */
   readonly atMs: number;
   readonly durationMs: number;
-  /** Drawn by the fault: shape, mode, target … */
+  /** Fault-specific parameters, such as shape, mode and target. */
   readonly params: { readonly [name: string]: Json };
-  /** Seed of the entry's own stream, for what is resolved only when it starts. */
+  /** Seeds the random choices that are made when the entry starts. */
   readonly seed: string;
 }

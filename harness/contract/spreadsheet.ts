@@ -1,11 +1,11 @@
-/** Cells for spreadsheets (RFC 4180), in which the text of others stays text. */
+/** Writes CSV (RFC 4180) that spreadsheets can open without evaluating untrusted text. */
 
-/** Spreadsheets calculate what begins like a formula; an apostrophe in front keeps it text. */
+/** Spreadsheets evaluate cells that look like formulas. A leading apostrophe prevents that. */
 export function plainText(text: string): string {
   return /^\s*[=+\-@]/.test(text) ? `'${text}` : text;
 }
 
-/** A row without its line end. */
+/** Formats a row, without a line terminator. */
 export function csvLine(cells: readonly string[], separator = ','): string {
   return cells
     .map((cell) =>

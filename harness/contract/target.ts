@@ -1,6 +1,7 @@
 /**
- * What a stored config.json says about the system under test. Reports, results and reproduce commands work from stored
- * runs, where no live `SystemUnderTest` exists, so this is the only place outside the targets that tells their kinds apart.
+ * Describes the system under test from a stored config.json. Reports, results and reproduce commands work from stored
+ * runs, where no live `SystemUnderTest` exists, so this is the only code outside the targets that distinguishes their
+ * kinds.
  */
 import type { NetworkKind, RunConfig } from './config.ts';
 import type { Results } from './results.ts';

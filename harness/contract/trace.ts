@@ -1,11 +1,11 @@
-/** What the simulator saw inside one run. Each list is in the order of time, on the clock of the history. */
+/** The simulator's trace of one run. Each list is sorted by time, on the history's clock. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { CarriedMessage } from './carriedMessage.ts';
 
 export interface Traced {
   readonly messages: readonly CarriedMessage[];
   readonly logs: readonly NodeLog[];
-  /** Only of reference models. */
+  /** Recorded only for reference models. */
   readonly states: readonly NodeState[];
 }
 
@@ -21,6 +21,6 @@ export interface NodeState {
   readonly timeNs: number;
   readonly node: string;
   readonly state: Json;
-  /** In a few words, if the model can say it. */
+  /** A short summary, if the model provides one. */
   readonly summary?: string;
 }

@@ -1,24 +1,24 @@
 /**
- * The border between a run and the world it runs in. A run (harness/run/runner.ts) is a state machine without I/O, exactly
- * like a protocol core: reports of the world go in, commands come out. Real processes (harness/runtime/process) and the
- * simulator (harness/runtime/sim) carry the same commands out.
+ * The interface between a run and its runtime. A run (harness/run/runner.ts) is a state machine without I/O, like a
+ * protocol core: it consumes reports from the runtime and emits commands. Real processes (harness/runtime/process)
+ * and the simulator (harness/runtime/sim) execute the same commands.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireAnswer, WireRequest } from '../../nodes/kernel/wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
 
-/** What a link does with the messages from one node to another. The default passes everything at once. */
+/** How a link treats messages from one node to another. The default delivers everything immediately. */
 export interface LinkRule {
   /**
-   * - `pass`: let through, after the delay;
-   * - `hold`: stall; everything held is delivered, late, when the link passes again;
-   * - `drop`: swallow whole messages, and reset the connection that they came on;
-   * - `reset`: reset the connection at once, and every new one;
-   * - `refuse`: refuse new connections and reset the old ones.
+   * - `pass`: deliver after the delay;
+   * - `hold`: buffer messages, and deliver them when the link passes again;
+   * - `drop`: discard whole messages, and reset the connection that carried them;
+   * - `reset`: reset existing connections immediately, and every new one;
+   * - `refuse`: refuse new connections and reset existing ones.
    */
   readonly mode: 'pass' | 'hold' | 'drop' | 'reset' | 'refuse';
-  /** Added to every message, in order. */
+  /** Added to every message. Order is preserved. */
   readonly delayMs: number;
   /** A uniform extra delay in [0, jitterMs). */
   readonly jitterMs: number;
@@ -26,7 +26,7 @@ export interface LinkRule {
   readonly resetRatio: number;
   /** Probability that a request is delivered twice. */
   readonly duplicateRatio: number;
-  /** Bandwidth limit; null is no limit. */
+  /** Bandwidth limit, or null for none. */
   readonly bytesPerSecond: number | null;
 }
 
@@ -40,26 +40,25 @@ export const openLink: LinkRule = {
 };
 
 /**
- * What becomes of bytes that no sync had covered: they end early; some were never written, though later ones were; some
- * are wrong.
+ * Damage to unsynced bytes. `cut` truncates them, `tear` loses some but keeps later ones, and `flip` corrupts some.
  */
 export type Damage = 'cut' | 'tear' | 'flip';
 
-/** A primitive that a cluster can perform. Faults are translated into these; a new primitive is one more variant. */
+/** A primitive action on a cluster. Faults are translated into these; to add a primitive, add a variant. */
 export type ClusterAction =
-  /** SIGKILL to the whole process group. With `damage`, power is lost: what no sync had covered is damaged. */
+  /** Sends SIGKILL to the whole process group. `damage` simulates power loss by damaging unsynced data. */
   | { readonly kind: 'kill'; readonly node: NodeId; readonly damage?: Damage }
-  /** SIGTERM, then SIGKILL to what is left. */
+  /** Sends SIGTERM, then SIGKILL to any remaining processes. */
   | { readonly kind: 'stop'; readonly node: NodeId }
-  /** Start again on the same data; performed when the node is ready. Nothing to do for one that is up. */
+  /** Restarts a node on its existing data, and completes when it is ready. Does nothing if the node is up. */
   | { readonly kind: 'start'; readonly node: NodeId }
-  /** Starts a new node on an empty disk, with links from and to all others; it belongs to no cluster yet. */
+  /** Starts a new node with an empty disk and links to and from all others. It is not yet a cluster member. */
   | { readonly kind: 'create'; readonly node: NodeId }
-  /** The node is gone for good, and its disk with it. */
+  /** Permanently removes the node and its disk. */
   | { readonly kind: 'discard'; readonly node: NodeId }
   | { readonly kind: 'pause'; readonly node: NodeId }
   | { readonly kind: 'resume'; readonly node: NodeId }
-  /** Makes the node's wall clock wrong by so much, also while it is down or paused, and over its restarts. */
+  /** Offsets the node's wall clock. Also works while the node is down or paused, and persists across restarts. */
   | { readonly kind: 'clock'; readonly node: NodeId; readonly offsetMs: number }
   /** Starts or stops a fault of a user's test. Its target performs this, not the runtime. */
   | {
@@ -68,38 +67,40 @@ export type ClusterAction =
       readonly node: NodeId;
       readonly step: 'start' | 'stop';
     }
-  /** Sets the rule of the directed link `from` → `to` (messages of `from` to `to`, answers included). */
+  /** Sets the rule for the directed link `from` → `to`, which carries both requests and responses. */
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId; readonly rule: LinkRule };
 
-/** What an answer said beside its status. */
+/** Details of a response other than its status. */
 export interface RawAnswer {
-  /** The beginning of the body. */
+  /** The start of the body. */
   readonly text: string;
-  /** The methods that the route takes. */
+  /** The methods that the route allows. */
   readonly allow?: string;
-  /** Where to ask instead. */
+  /** The redirect target. */
   readonly location?: string;
 }
 
-/** How one attempt to ask a node ended. */
+/** The outcome of one attempt to send a request to a node. */
 export type WireOutcome =
-  /** A whole answer. `body` is undefined when it was not JSON; `isEmpty`: because there was nothing but the status. */
+  /**
+   * A complete response. `body` is undefined if it was not JSON, and `isEmpty` is set if there was no body at all.
+   */
   | {
       readonly kind: 'answer';
       readonly status: number;
       readonly body: WireAnswer['body'] | undefined;
       readonly isEmpty?: true;
-      /** Of an answer over HTTP other than 200 with JSON: what people look for when it is not the expected one. */
+      /** Diagnostic details, for any HTTP response other than a 200 with JSON. */
       readonly raw?: RawAnswer;
     }
-  /** The fresh connection was refused: the request never left. */
+  /** A new connection was refused, so the request was never sent. */
   | { readonly kind: 'refused'; readonly why?: string }
-  /** The connection broke, or the answer was cut or malformed, after the request may have left. */
+  /** The connection broke, or the response was truncated or malformed. The request may have been delivered. */
   | { readonly kind: 'broken'; readonly why: string }
-  /** No answer in time. */
+  /** No response arrived in time. */
   | { readonly kind: 'timeout' };
 
-/** What a run asks of its world. `record` comes before the `send` of the same operation. */
+/** A command from a run to its runtime. An operation's `record` precedes its `send`. */
 export type Command =
   | { readonly kind: 'record'; readonly op: Op }
   | {
@@ -109,13 +110,16 @@ export type Command =
       readonly request: WireRequest;
       readonly timeoutMs: number;
     }
-  /** Carry out the actions; a report `performed` with this id follows when they have taken effect. */
+  /** Performs the actions. A `performed` report with this id follows once they have taken effect. */
   | { readonly kind: 'perform'; readonly id: number; readonly actions: readonly ClusterAction[] }
-  /** Replaces the breakpoint and releases what it held; null only does that. A new one is confirmed by `breakpoint-set`. */
+  /**
+   * Replaces the breakpoint and releases the messages that it held; null just clears it. A new breakpoint is
+   * confirmed by `breakpoint-set`.
+   */
   | { readonly kind: 'breakpoint'; readonly breakpoint: Breakpoint | null }
-  /** Report `wake` at this time; replaces the earlier wake. */
+  /** Schedules a `wake` report, replacing any earlier one. */
   | { readonly kind: 'wake'; readonly atNs: number }
-  /** The run is over: all is recorded, all is healed. */
+  /** The run is over: all events are recorded and all faults are healed. */
   | { readonly kind: 'finish' };
 
 /** A network that cannot observe messages confirms a breakpoint and reports none. */
@@ -123,7 +127,7 @@ export type BreakpointReport =
   | { readonly kind: 'breakpoint-set' }
   | { readonly kind: 'message'; readonly message: ObservedMessage };
 
-/** What the world tells a run. Every report is stamped with the time at which it is taken. */
+/** A report from the runtime to a run. Each is timestamped when the run receives it. */
 export type Report =
   | { readonly kind: 'start' }
   | { readonly kind: 'wake' }
@@ -132,18 +136,18 @@ export type Report =
       readonly kind: 'performed';
       readonly id: number;
       readonly problems: readonly string[];
-      /** Those of the nodes that should have started that are down. */
+      /** Nodes that should have started but are down. */
       readonly down?: readonly NodeId[];
     }
-  /** A kill found something unsynced, and did this to it. Comes before the `performed` of its batch. */
+  /** A kill damaged unsynced data, as `what` describes. Precedes the `performed` report of its batch. */
   | { readonly kind: 'damaged'; readonly node: NodeId; readonly what: string }
-  /** A node ended that nobody had killed or stopped. */
+  /** A node exited without being killed or stopped. */
   | { readonly kind: 'exited'; readonly node: NodeId; readonly why: string }
   | BreakpointReport
-  /** Stop early: heal, and end without the rest of the plan. */
+  /** Stop early: heal all faults and skip the rest of the schedule. */
   | { readonly kind: 'interrupt' };
 
-/** A run as its world sees it. */
+/** The interface that a runtime drives. */
 export interface Run {
   on(report: Report, nowNs: number): readonly Command[];
 }

@@ -1,8 +1,8 @@
-/** What a validator found wrong, as somebody who wrote the file by hand wants to read it: `nodes must be a whole number`. */
+/** Turns schema validation errors into messages for the author of a file, such as `nodes must be a whole number`. */
 import type { ErrorObject } from 'ajv';
 import { closest } from '../../../nodes/kernel/options.ts';
 
-/** What keywords tell of the schema and of the value. */
+/** The keyword-specific `params` of a validation error. */
 interface Details {
   readonly allowedValues?: unknown;
   readonly allowedValue?: unknown;
@@ -13,7 +13,10 @@ interface Details {
   readonly pattern?: string;
 }
 
-/** That none of several schemas fits says nothing beside what is wrong with each. All that an object lacks is one problem. */
+/**
+ * Drops `anyOf` errors, which add nothing to the errors of their branches. Merges an object's missing fields into one
+ * message.
+ */
 export function describeErrors(errors: readonly ErrorObject[]): string[] {
   const lacking = new Map<string, string[]>();
   const others: string[] = [];

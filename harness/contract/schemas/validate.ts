@@ -1,6 +1,6 @@
 /**
- * The formats of a run folder, and of what commands print with --json, as JSON schemas; and checks against them. A
- * schema is compiled when it is first used: commands that read no file pay nothing.
+ * JSON schemas for run folders and --json output, and validation against them. Schemas are compiled on first use, so
+ * commands that read no file pay nothing.
  */
 import { Ajv, type ValidateFunction } from 'ajv';
 import benchSchema from './bench.schema.json' with { type: 'json' };
@@ -49,7 +49,7 @@ export type SchemaName = keyof typeof schemas;
 
 const compiled = new Map<SchemaName, ValidateFunction>();
 
-/** What is wrong with the value, a phrase each; empty when it fits the schema. */
+/** One message per problem, or an empty list if the value matches the schema. */
 export function schemaProblems(name: SchemaName, value: unknown): string[] {
   let validate = compiled.get(name);
   if (validate === undefined) {
