@@ -1,16 +1,17 @@
 /**
- * What a run itself asks of nodes while its clients are at work: who leads, whether they answer again, to change their
- * members. One request of a purpose at a time, and an outcome that is long overdue is given up. Not part of the history.
+ * Requests that the run itself sends alongside client traffic: leader polls, recovery probes and membership changes.
+ * At most one request per purpose is in flight, and long-overdue requests are abandoned. They are not part of the
+ * history.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireRequest } from '../../nodes/kernel/wire.ts';
 import type { WireOutcome } from '../contract/world.ts';
 
-/** Sends a request; its outcome comes back under the answered id. */
+/** Sends a request and returns the id under which its outcome is reported. */
 export type Send = (node: NodeId, request: WireRequest, timeoutMs: number) => number;
 
 export interface BackgroundRequest {
-  /** No second request with the same purpose is sent meanwhile. */
+  /** No other request with the same purpose is sent while this one is in flight. */
   readonly purpose: string;
   readonly node: NodeId;
   readonly request: WireRequest;
@@ -21,7 +22,7 @@ export interface BackgroundRequest {
 export class BackgroundRequests {
   private readonly send: Send;
   private readonly open = new Map<number, BackgroundRequest>();
-  /** The open request of each purpose. */
+  /** The in-flight request for each purpose. */
   private readonly purposes = new Map<string, { readonly id: number; readonly overdueNs: number }>();
 
   constructor(send: Send) {
@@ -36,7 +37,7 @@ export class BackgroundRequests {
     return false;
   }
 
-  /** Sends the request, unless one with its purpose is open. */
+  /** Sends the request, unless one with the same purpose is in flight. */
   ask(asked: BackgroundRequest, nowNs: number): void {
     if (this.isOpen(asked.purpose, nowNs)) return;
     const id = this.send(asked.node, asked.request, asked.timeoutMs);
@@ -44,7 +45,7 @@ export class BackgroundRequests {
     this.purposes.set(asked.purpose, { id, overdueNs: nowNs + 2 * asked.timeoutMs * 1e6 });
   }
 
-  /** The outcome of a request; of one that was given up, or is none of these, it is ignored. */
+  /** Delivers an outcome. Outcomes of abandoned or unknown requests are ignored. */
   onOutcome(id: number, outcome: WireOutcome): void {
     this.close(id)?.onOutcome(outcome);
   }

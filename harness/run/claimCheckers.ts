@@ -1,7 +1,7 @@
 /**
- * Which checkers stand for a claim. A claimed level is judged by the workload's checker of it. Where the workload has
- * none (no history of locks shows a regular register), the strongest levels that follow from the claim and that it can
- * judge stand for it, and what the claim means for its objects in particular.
+ * Selects the checkers for a claim. Each claimed level uses the workload's checker for that level. If there is none
+ * (a lock history cannot test a regular register), it uses the strongest implied levels that the workload can check,
+ * plus the checks that the claim entails for the workload's objects.
  */
 import { type Claim, type Guarantee, guarantees } from '../../nodes/kernel/model.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -10,16 +10,16 @@ import type { Workload } from '../generator/workload.ts';
 
 export interface ClaimCheckers {
   readonly levels: readonly Guarantee[];
-  /** Further checkers that decide, too. */
+  /** Additional checkers that also affect the verdict. */
   readonly entailed: readonly Checker[];
-  /** For claimed levels without a checker of their own: the names of the checkers that stand for them. */
+  /** For each claimed level without its own checker, the names of the checkers used instead. */
   readonly instead: Readonly<Partial<Record<Guarantee, readonly string[]>>>;
 }
 
 type JudgingWorkload = Pick<Workload, 'checker' | 'always' | 'entails' | 'standIns'>;
 type Claimed = Pick<Claim, 'guarantees' | 'converges' | 'showsOwn' | 'siblings'>;
 
-/** What is judged of a claim, or, where somebody asked for one level, of that one alone. */
+/** The checkers for a claim, or only for the requested level if there is one. */
 export function claimCheckers(
   workload: JudgingWorkload,
   claim: Claimed,
@@ -28,7 +28,7 @@ export function claimCheckers(
   const wanted = asked === null ? claim.guarantees : [asked];
   const entailed = entailedBy(workload, wanted, claim);
   if (asked !== null) return { levels: [asked], entailed, instead: {} };
-  // One copy that answers by its leader alone converges, and no history can show it.
+  // A single-copy system that serves everything from its leader converges trivially, so no history can test that.
   const canSee = (level: Guarantee): boolean =>
     workload.checker(level) !== null && (level !== 'convergence' || claim.converges !== undefined);
   const judges = new Map<Guarantee, readonly Guarantee[]>(
@@ -43,7 +43,7 @@ export function claimCheckers(
     }),
   );
   const levels = [...new Set([...judges.values()].flat())];
-  // What holds in every model stands for a claim where nothing else does.
+  // If nothing else covers the claim, fall back to the checks that hold for every model.
   const always = levels.length + entailed.length === 0 ? workload.always : [];
   const instead = [...judges].flatMap(([level, weaker]) => {
     if (workload.checker(level) !== null) return [];
@@ -52,14 +52,14 @@ export function claimCheckers(
   });
   const isNothing = levels.length + entailed.length + always.length === 0;
   return {
-    // A claim of which nothing can be judged stays undecided.
+    // If no part of the claim can be checked, its verdict is unknown.
     levels: isNothing ? claim.guarantees : levels,
     entailed,
     instead: Object.fromEntries(instead),
   };
 }
 
-/** Whether something is claimed, and this workload shows nothing of it. */
+/** Whether there is a claim and this workload can check no part of it. */
 export function seesNothing(workload: JudgingWorkload, claim: Claimed): boolean {
   const { levels, entailed } = claimCheckers(workload, claim, null);
   const isBlind = levels.length > 0 && levels.every((level) => workload.checker(level) === null);
@@ -72,7 +72,7 @@ function entailedBy(
   { showsOwn, siblings }: Claimed,
 ): readonly Checker[] {
   const follows = (weaker: Guarantee): boolean => levels.some((level) => implies(level, weaker));
-  // Replicas that come to agree are what such a claim is made for.
+  // `showsOwn` and `siblings` apply only to claims that imply convergence.
   const own = showsOwn === true && follows('convergence') ? (entails.own ?? []) : [];
   const ofSiblings = siblings === true && follows('convergence') ? (entails.siblings ?? []) : [];
   const ofLevels = guarantees.filter(follows).flatMap((level) => entails[level] ?? []);

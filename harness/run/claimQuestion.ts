@@ -1,4 +1,4 @@
-/** What is asked of the history of a run: its claim, or one level in the place of that. */
+/** Builds the check plan for a run's history, from its claim or from a level that overrides the claim. */
 import type { Claim, Guarantee } from '../../nodes/kernel/model.ts';
 import { guarantees } from '../../nodes/kernel/model.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -19,17 +19,18 @@ export type JudgingWorkload = Pick<
   'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'spec' | 'custom'
 >;
 
-/** `asked`: the level to judge instead of the claim. */
+/** `asked` is the level to check instead of the claim. */
 export function claimQuestion(workload: JudgingWorkload, claim: Claim, asked: Guarantee | null): CheckPlan {
   const { levels, entailed } = claimCheckers(workload, claim, asked);
   const spec = specOfWorkload(workload);
-  // Where one copy answers for all, no history shows that replicas agree: that is judged only if it is named.
+  // A single-copy history cannot show that replicas agree, so convergence is checked only if it is named explicitly.
   const isBlind = (level: Guarantee): boolean =>
     level === 'convergence' &&
     claim.converges === undefined &&
     asked !== level &&
     !claim.guarantees.includes(level);
-  // Who claims a level claims all that it implies: that nothing is lost has to be seen, too, where it can be.
+  // Claiming a level claims all that it implies. If that includes no lost writes, require reads that show it, where
+  // possible.
   const asClaimed = (level: Guarantee, checker: Checker | null): Checker | null =>
     checker && spec && implies(level, 'no-lost-writes') && workload.checker('no-lost-writes')
       ? unlessUnread(checker, spec)

@@ -1,6 +1,6 @@
 /**
- * What clients were told instead of an answer, where no operation of a kind ever succeeded: mostly that says what is wrong
- * with a program, or with what was said of its API.
+ * Warns about kinds of operation that never succeeded. Their errors usually reveal a bug in the program or a mistake
+ * in the description of its API.
  */
 import { toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
@@ -8,14 +8,14 @@ import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
 
 interface Failures {
-  /** The first of these operations. */
+  /** The first invocation of this kind. */
   readonly invocation: Op;
   count: number;
   hasSucceeded: boolean;
   readonly failed: Op[];
 }
 
-/** The last lines that a node had printed by then. */
+/** The last lines that a node had printed at the given time. */
 export type PrintedBy = (
   node: string,
   timeNs: number,
@@ -25,8 +25,8 @@ const errorLengthMax = 200;
 const errorsMax = 5;
 
 /**
- * A sentence for each kind of operation of which none succeeded, with what it asks; and the error that the program printed
- * when it broke off. O(events).
+ * One warning, naming the route, for each kind of operation that never succeeded, plus any uncaught errors that the
+ * program printed. O(events).
  */
 export function failureWarnings(
   history: readonly Op[],
@@ -92,7 +92,7 @@ function commonErrors(failed: readonly Op[]): readonly (readonly [error: string,
   return errors.map((error) => [error, common.filter((op) => op.error === error)]);
 }
 
-/** Those with the error that most have. */
+/** The operations with the most common error. */
 function mostAlike(failed: readonly Op[]): readonly Op[] {
   const byError = new Map<string, Op[]>();
   for (const op of failed) {
@@ -103,10 +103,10 @@ function mostAlike(failed: readonly Op[]): readonly Op[] {
   return [...byError.values()].reduce((most, alike) => (alike.length > most.length ? alike : most), []);
 }
 
-/** What clients see of an error that the program did not catch. */
+/** Client-side symptoms of an uncaught error in the program. */
 const isBreakdown = /^(?:connection broken|client error|500)\b/;
 const errorLine = /^\s*(?:[\w.$]*(?:Error|Exception)\b|Exception in thread |panic: |thread '.*' panicked)/;
-/** Faults cause these. */
+/** Connection errors, which faults are expected to cause. */
 const ofConnections = /connect|pipe|socket|reset|refused|timed? ?out|urlopen/i;
 
 function errorIn(printed: ReturnType<PrintedBy>): string | undefined {

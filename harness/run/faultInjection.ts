@@ -1,7 +1,7 @@
 /**
- * Carries the faults of a run out: what the nemesis wants becomes commands, one batch of actions at a time, and what it did
- * is recorded. Faults are aimed at whoever leads; members change as the cluster confirms it. A batch that the world forgets
- * is given up.
+ * Injects a run's faults. It turns nemesis actions into commands, one batch at a time, and records the resulting
+ * events. It tracks the leader so that faults can target it, and applies membership changes as the cluster confirms
+ * them. A batch that the runtime never completes times out.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { MembershipRequests } from '../../nodes/kernel/model.ts';
@@ -24,13 +24,13 @@ export interface FaultInjectionOptions {
   readonly timings: RunTimings;
   readonly schedule: readonly ScheduleEntry[];
   readonly nodes: readonly NodeId[];
-  /** Those of the nodes that only stand in front of the others. */
+  /** The nodes that are only proxies for the others. */
   readonly fronts: readonly NodeId[];
-  /** Null where nobody can change who belongs to the cluster. */
+  /** Null if membership cannot be changed. */
   readonly membership: MembershipRequests | null;
-  /** Who leads as long as no node tells. */
+  /** The assumed leader, until a node reports one. */
   readonly leader: NodeId | undefined;
-  /** Who records what happens, and has to know which nodes there are. */
+  /** The client pool records events and must know the current nodes. */
   readonly clients: Pick<ClientPool, 'recordNemesis' | 'setNodes'>;
   readonly onHealed: () => void;
 }
@@ -60,25 +60,25 @@ export class FaultInjection implements LedFaults {
       assumed: leader,
       requests,
       wantedNs: () => port.atMs(nemesis.nextStartMs),
-      // A fault that is aimed at the leader may have waited for this.
+      // A fault that targets the leader may be waiting for this.
       onChange: () => port.timers.set('nemesis', port.nowNs),
     });
   }
 
-  /** All nodes that there are now. */
+  /** The current nodes. */
   get nodes(): readonly NodeId[] {
     return this.knownNodes;
   }
 
   /**
-   * Of the nodes that were to be started last, those that are down, and those that ended by themselves since. (What failed
-   * is tried once more when everything is healed, so the last word counts.)
+   * Nodes that failed their last start, or have exited unexpectedly since. Healing retries failed starts, so only the
+   * last attempt counts.
    */
   get down(): readonly NodeId[] {
     return this.downNodes;
   }
 
-  /** Who leads, as far as is known. */
+  /** The last known leader. */
   get leader(): NodeId | null {
     return this.leaderWatch.leader;
   }
@@ -87,7 +87,7 @@ export class FaultInjection implements LedFaults {
     return this.leaderWatch.isUntold;
   }
 
-  /** Whom faults hit that are aimed at the leader: the first node where nobody tells who leads. */
+  /** The target of leader faults. Falls back to the first node if the program does not report a leader. */
   private get aim(): NodeId | null {
     return this.leader ?? (this.isLeaderUntold ? this.nodes[0] : null) ?? null;
   }
@@ -115,7 +115,7 @@ export class FaultInjection implements LedFaults {
     }
   }
 
-  /** A batch has taken effect. One that was given up already is told too late. */
+  /** Handles a completed batch. Batches that already timed out are ignored. */
   onPerformed(id: number, problems: readonly string[], down?: readonly NodeId[]): void {
     if (id === this.performId) this.end(problems, down);
   }
@@ -144,13 +144,13 @@ export class FaultInjection implements LedFaults {
     this.follow(this.nemesis.stop(fault, isFirst));
   }
 
-  /** Puts everything right. */
+  /** Undoes all faults. */
   heal(membersTimeoutMs: number): void {
     this.awaitMembers(membersTimeoutMs);
     this.follow(this.nemesis.heal());
   }
 
-  /** The cluster gets this long to have its members back. */
+  /** Sets the deadline for restoring the cluster's membership. */
   awaitMembers(timeoutMs: number): void {
     this.members?.finishBy(this.options.port.inMs(timeoutMs));
   }
@@ -163,7 +163,7 @@ export class FaultInjection implements LedFaults {
     this.follow(this.nemesis.performed(problems));
   }
 
-  /** What the nemesis wants: events recorded, actions performed. */
+  /** Executes a nemesis step: records its events and performs its actions. */
   private follow({ events, actions }: NemesisStep): void {
     const { port, timings, clients, onHealed } = this.options;
     for (const event of events) clients.recordNemesis(event, port.nowNs);
@@ -178,7 +178,7 @@ export class FaultInjection implements LedFaults {
     if (this.nemesis.healed) onHealed();
   }
 
-  /** Clients get to know nodes that are new, or gone. */
+  /** Updates the clients when nodes are added or removed. */
   private tellNodes(): void {
     const { known } = this.nemesis;
     if (known === this.knownNodes) return;

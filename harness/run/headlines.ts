@@ -21,8 +21,8 @@ interface FigureInputs {
 }
 
 /**
- * Convergence time is measured only if convergence was checked: other runs read each key once at the end, so few keys are
- * seen at two nodes. Each missing metric comes with a reason. O(n log n) in operations.
+ * Convergence time is measured only if convergence was checked: other runs read each key once at the end, so few keys
+ * are read at two nodes. Each missing metric comes with a reason. O(n log n) in operations.
  */
 export function figuresOf(inputs: FigureInputs): Figures {
   const { history, spec, checkers } = inputs;

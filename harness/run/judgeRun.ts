@@ -1,6 +1,6 @@
 /**
- * From the history of a run to its results: the verdict on its claim, and what a person wants to know beside it. The
- * verdict is decided from the history alone.
+ * Computes a run's results from its history: the verdict on its claim, plus metrics and warnings. The verdict depends
+ * on the history alone.
  */
 import { guarantees, type Claim, type Guarantee } from '../../nodes/kernel/model.ts';
 import type { Budget } from '../checkers/checker.ts';
@@ -28,14 +28,16 @@ export interface JudgeInput {
   readonly workload: JudgingWorkload;
   /** Shared by all checkers. */
   readonly budget: Budget;
-  /** Only the verdict and one small counterexample: not which levels held where a judged one is violated. */
+  /**
+   * Compute only the verdict and one small counterexample. After a violation, do not look for other levels that held.
+   */
   readonly isBrief?: boolean;
-  /** What each fault did, by name. */
+  /** The report for each fault, by name. */
   readonly faults: Readonly<Record<string, FaultReport>>;
   readonly probes?: Readonly<Record<string, number>>;
-  /** What was noticed while the run went on. */
+  /** Warnings collected during the run. */
   readonly warnings?: readonly string[];
-  /** Shortens the repro line. */
+  /** Lets the reproduce command omit default values. */
   readonly model?: ModelDefaults;
 }
 
@@ -43,7 +45,7 @@ export function judge(input: JudgeInput): Results {
   const { config, claim, workload, budget, isBrief = false } = input;
   const history = History.of(input.history);
   const claimed = claimQuestion(workload, claim, config.guarantee);
-  // A simulation reports no faults per seed: it is the campaign that must cover them.
+  // Simulations report no faults per seed, because fault coverage is required of the whole campaign.
   const question = Object.keys(input.faults).length > 0 ? requiringFaults(claimed, history) : claimed;
   const { valid, levels, checkers, deciding } = judgeHistory(history, question, {
     budget,
@@ -51,7 +53,7 @@ export function judge(input: JudgeInput): Results {
       ? { strongest: 'never', measured: 'never', minimisedMax: 1 }
       : { strongest: 'extra', measured: 'always' }),
   });
-  // Missing faults take nothing away from a violation.
+  // A violation stands even if no fault could be injected.
   const { nothing } = valid === false ? claimed : question;
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
   return {
@@ -72,7 +74,7 @@ export function judge(input: JudgeInput): Results {
       held,
       violated,
       undecided,
-      // It would read as praise of a system that never took a write.
+      // Listing levels would flatter a system that never accepted a write.
       strongestHeld: isUnchanged(history, question.observers) ? [] : strongestHeld,
       impliedBy: Object.fromEntries(impliedBy),
     },
@@ -93,7 +95,7 @@ export function judge(input: JudgeInput): Results {
   };
 }
 
-/** What the checkers of a run decide or measure, by their names. */
+/** A description of each of the run's checkers, by name. */
 export function meaningsOf({
   config,
   claim,
@@ -106,7 +108,7 @@ export function meaningsOf({
   );
 }
 
-/** Faults that somebody asked for: what is claimed may break under them, and that would be no surprise. */
+/** Warns about selected faults that the model does not claim to survive. Violations under them are expected. */
 function fragilityWarnings({ config, model }: JudgeInput): string[] {
   const survived = model === undefined ? config.faults : survivedBy(model, config.options);
   return config.faults
@@ -123,8 +125,8 @@ function reasonOf(name: string, verdict: Verdict | undefined): string[] {
 }
 
 /**
- * Whether the whole claim held. Where one level was asked for, only if the others were decided beside it, among clients
- * that kept to what the claim asks of them.
+ * Whether the whole claim held. If a single level was requested, this is known only if the claimed levels were
+ * decided too, and clients met the claim's session requirements.
  */
 export function claimHeld(
   claim: Pick<Claim, 'guarantees' | 'sessions'>,
@@ -140,7 +142,7 @@ export function claimHeld(
   if (asked === null) return valid;
   if (roamingWarnings(claim, asked).length > 0) return null;
   if (claimed.some((level) => violated.includes(level))) return false;
-  // What failed, or is open, where the level held, are checks of the objects, and the claim means these too.
+  // If the level held but the verdict is not true, an object check failed or is unknown. The claim covers those too.
   const isWhole = valid === true || !held.includes(asked);
   return isWhole && claimed.every((level) => held.includes(level)) ? true : null;
 }

@@ -1,4 +1,4 @@
-/** Who says what happens between the start of a run and its healing, in the place of a generator and a schedule. */
+/** The interface for driving a run from its start until healing, in place of a generator and a fault schedule. */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Settling } from '../../nodes/kernel/model.ts';
 import type { ClientPool } from '../client/clientPool.ts';
@@ -8,46 +8,46 @@ import type { BreakpointReport } from '../contract/world.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { WorldPort } from './worldPort.ts';
 
-/** When to ask again, if nothing happens before; or that there is nothing more to come. */
+/** When to dispatch again if nothing happens earlier, or `done` if there is no more work. */
 export type Next = { readonly untilNs: number | null } | 'done';
 
 export interface Lead {
-  /** Does all that can be done now. */
+  /** Performs all work that is currently possible. */
   dispatch(nowNs: number): Next;
-  /** An event of the history, as it is recorded. */
+  /** Receives each history event as it is recorded. */
   hear(op: Op): void;
   onBreakpoint(report: BreakpointReport): void;
-  /** What it could not cover. */
+  /** Describes what it could not cover. */
   readonly warnings: readonly string[];
-  /** Whether it has read all that matters by itself: then nobody reads in the end, unless replicas have to agree. */
+  /** Whether it performs all necessary reads itself. If so, final reads are skipped unless convergence is checked. */
   readonly readsAll?: boolean | undefined;
 }
 
-/** What it leads. */
+/** The parts of a run that a `Lead` controls. */
 export interface LedRun {
   readonly port: WorldPort;
   readonly clients: ClientPool;
   readonly faults: LedFaults;
-  /** What is asked beside the clients. */
+  /** Requests outside the history. */
   readonly requests: BackgroundRequests;
   /** The nodes, without the proxies in front of them. */
   readonly members: readonly NodeId[];
-  /** Whom clients can ask. */
+  /** The nodes that clients connect to. */
   readonly entrances: readonly NodeId[];
-  /** How often replicas exchange what they have, if that is judged. */
+  /** The replicas' synchronization timing, if convergence is checked. */
   readonly settling: Settling | undefined;
 }
 
-/** Faults of which no schedule knows. */
+/** Injects faults on demand, outside any schedule. */
 export interface LedFaults {
-  /** Whether something is being done to the cluster that has not taken effect; nothing else may begin then. */
+  /** Whether a cluster action is still in progress. No other may start until it completes. */
   readonly isBusy: boolean;
-  /** Who leads, as far as is known. */
+  /** The last known leader. */
   readonly leader: NodeId | null;
-  /** Whether nodes answer, and do not tell who leads. */
+  /** Whether nodes respond but do not report a leader. */
   readonly isLeaderUntold: boolean;
   /** Starts a fault now. It lasts until `stop`. */
   begin(fault: string, params: ScheduleEntry['params']): void;
-  /** Ends all that is active of a fault, or only what began first. */
+  /** Stops all active instances of a fault, or only the oldest. */
   stop(fault: string, isFirst?: boolean): void;
 }

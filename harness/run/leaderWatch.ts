@@ -1,6 +1,6 @@
 /**
- * Asks every node who leads: now and then, because it is shown to people, and shortly before each fault, which may be aimed
- * at the leader. The answer with the highest term wins. It is not part of the history.
+ * Polls every node for the current leader: periodically for display, and shortly before each fault, which may target
+ * the leader. The response with the highest term wins. Polls are not part of the history.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import { fieldsOf } from '../../nodes/kernel/wire.ts';
@@ -10,27 +10,26 @@ import type { WireOutcome } from '../contract/world.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 
 export interface LeaderWatchOptions {
-  /** The nodes that there are now. */
+  /** The current nodes. */
   readonly nodes: () => readonly NodeId[];
   readonly profile: ApiProfile;
-  /** How often nodes are asked though nobody wants to know. */
+  /** The polling interval when no fault needs the leader. */
   readonly pollMs: number;
-  /** Who leads as long as no node tells. */
+  /** The assumed leader, until a node reports one. */
   readonly assumed?: NodeId | undefined;
   readonly requests: BackgroundRequests;
-  /** When somebody wants to know who leads: in the past if he waits for it, infinite if nobody does. */
+  /** When the leader is next needed: in the past if a fault is waiting, and infinite if it is not needed. */
   readonly wantedNs: () => number;
-  /** Another node than before is known to lead. */
+  /** Called when the known leader changes. */
   readonly onChange?: () => void;
 }
 
-/** An answer that does not come is given up after this long. */
 const pollTimeoutMs = 1000;
-/** So long before somebody wants to know it, nodes are asked: answers need a while, and get old. */
+/** Poll this long before the leader is needed: responses take time to arrive, but also go stale. */
 const aheadMs = 40;
-/** What servers answer where they have no such route. */
+/** Statuses that mean the route does not exist. */
 const withoutRoute: readonly number[] = [404, 405, 501];
-/** While somebody waits for an answer, nodes are asked so often. */
+/** The polling interval while a fault is waiting for a leader. */
 const urgentPollMs = 60;
 /** How many writes are examined to infer the leader. */
 const inferenceWrites = 8;
@@ -38,10 +37,10 @@ const inferenceWrites = 8;
 export class LeaderWatch {
   leader: NodeId | null = null;
   term: number | null = null;
-  /** How often another node than the last known one was found to lead, and how many terms with a leader were seen. */
+  /** The number of observed leader changes, and of observed terms with a leader. */
   changes = 0;
   elections = 0;
-  /** Some node has answered, and said nothing of a leader: programs of others need not have a route for that. */
+  /** A node responded without reporting a leader. Third-party programs need not have a route for that. */
   isUntold = false;
   private readonly options: LeaderWatchOptions;
   private polledNs = -Infinity;
@@ -52,7 +51,10 @@ export class LeaderWatch {
     this.leader = options.assumed ?? null;
   }
 
-  /** Asks every node that owes no answer. The time of the next poll, or null when nodes do not tell. */
+  /**
+   * Polls every node that has no poll in flight. Returns the time of the next poll, or null if there is no leader
+   * route.
+   */
   poll(nowNs: number): number | null {
     const { nodes, profile, requests } = this.options;
     const { leader: request } = profile;
@@ -64,7 +66,7 @@ export class LeaderWatch {
     return this.nextNs;
   }
 
-  /** When to ask next: sooner than usual if somebody wants to know, or waits for it. */
+  /** The time of the next poll, which comes early if the leader is needed now or soon. */
   get nextNs(): number | null {
     const { profile, pollMs, wantedNs } = this.options;
     if (profile.leader === undefined) return null;
@@ -91,14 +93,14 @@ export class LeaderWatch {
   private learn(outcome: WireOutcome): void {
     if (outcome.kind !== 'answer') return;
     const { leader, term } = outcome.status === 200 ? fieldsOf(outcome.body) : {};
-    // As n2 or as 2.
+    // Accept both `n2` and `2`.
     const name = typeof leader === 'string' || typeof leader === 'number' ? `${leader}` : '';
     const node = this.options.nodes().find((known) => known === name || known === `n${name}`);
     if (node === undefined) {
       if (withoutRoute.includes(outcome.status) || (outcome.status === 200 && leader !== null)) this.giveUp();
       return;
     }
-    // Who tells no term is believed whatever others say.
+    // A response without a term overrides earlier ones.
     if (typeof term === 'number' ? term <= (this.term ?? -1) : node === this.leader) return;
     const isNew = this.leader !== node;
     this.elections++;

@@ -1,11 +1,11 @@
-/** Makes a folder and those above it, and names the one that stands in the way. */
+/** Creates a folder and its parents. Errors name the path component that failed. */
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 
 /**
- * One by one: asked to do it all, Node 20 never comes back where the system answers ENOENT under a folder that exists,
- * as /proc does. `messageFor` says what cannot be made, and what to do. Throws UsageError where somebody named a file.
+ * Creates one level at a time, because Node 20's recursive mkdir hangs if the system returns ENOENT under an existing
+ * folder, as /proc does. `messageFor` formats the error and its remedy. Throws UsageError if a component is a file.
  */
 export function makeFolder(folder: string, messageFor: (folder: string, why: string) => string): void {
   const parent = dirname(folder);
@@ -17,7 +17,7 @@ export function makeFolder(folder: string, messageFor: (folder: string, why: str
     mkdirSync(folder);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    // Somebody else may have been quicker.
+    // Another process may have created it first.
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST')
       throw new HarnessError(messageFor(folder, messageOf(error)));
   }

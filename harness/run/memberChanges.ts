@@ -1,7 +1,7 @@
 /**
- * Has the cluster change its members as the faults want it: asks for what is due, again and again until it is confirmed.
- * Whoever leads is asked, and refuses while another change is going on. At the end of a run it gives up when the cluster
- * does not get its members back in time. Not part of the history; what was confirmed is.
+ * Drives the membership changes that faults require, retrying each until the cluster confirms it. Requests go to the
+ * leader, which rejects them while another change is in progress. At the end of a run, it gives up if membership is
+ * not restored in time. Confirmed changes are recorded in the history, but the requests are not.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { MembershipRequests } from '../../nodes/kernel/model.ts';
@@ -12,11 +12,11 @@ import type { DueChange } from '../faults/population.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 
 export interface MemberChangesOptions {
-  /** How a change is asked for. */
+  /** Builds the request for each kind of change. */
   readonly membership: MembershipRequests;
   readonly nemesis: Pick<Nemesis, 'dueChanges' | 'asked' | 'changed' | 'giveUp'>;
   readonly requests: BackgroundRequests;
-  /** What follows from an answer, or from giving up. */
+  /** Executes the nemesis step that results from a response or from giving up. */
   readonly follow: (step: NemesisStep) => void;
 }
 
@@ -29,7 +29,7 @@ export class MemberChanges {
   nextNs: number | null = null;
   private readonly options: MemberChangesOptions;
   private deadlineNs = Infinity;
-  /** Who leads, as a node that was asked said; null when nobody said, or that one failed. */
+  /** The leader named in the last response. Null if none was named, or if the request to it failed. */
   private hint: NodeId | null = null;
   private turn = 0;
 
@@ -37,17 +37,17 @@ export class MemberChanges {
     this.options = options;
   }
 
-  /** The run is over: whatever is not put back by then is given up. */
+  /** Called at the end of the run. Changes still pending at the deadline are abandoned. */
   finishBy(deadlineNs: number): void {
     this.deadlineNs = deadlineNs;
   }
 
-  /** Something may have become due. */
+  /** Schedules a poll if a change has become due. */
   look(nowNs: number): void {
     if (this.nextNs === null && this.options.nemesis.dueChanges.length > 0) this.nextNs = nowNs;
   }
 
-  /** Asks for what is due and not asked for already, unless it is too late for that. */
+  /** Requests every due change that is not already in flight, unless the deadline has passed. */
   poll(nodes: readonly NodeId[], leader: NodeId | null, nowNs: number): void {
     const { membership, nemesis, requests, follow } = this.options;
     this.nextNs = null;
@@ -77,7 +77,7 @@ export class MemberChanges {
   }
 }
 
-/** Whether nothing was started: sent elsewhere, or not now (nodes/kernel/errors.ts). */
+/** Whether the change was definitely not started: it was redirected or rejected (nodes/kernel/errors.ts). */
 function isRefusal(outcome: WireOutcome): boolean {
   if (outcome.kind === 'refused') return true;
   if (outcome.kind !== 'answer') return false;

@@ -1,9 +1,9 @@
 /**
- * Has the system recovered? Where nodes say themselves whether they have their place again, they are asked that. Else
- * everybody whom clients talk to is asked about a key that was never written, until each has
- * answered: with a value or its absence, or by naming the node that leads (which has to answer, too). Any other answer is
- * a sign of life as well: some systems refuse what they do not know. But one that has no leader yet refuses, too, so a
- * node that refuses is given a little more time. Not part of the history.
+ * Waits for the system to recover. If nodes have a readiness route, it is polled. Otherwise every client-facing node
+ * is probed with a key that was never written, until it returns a value, reports the key missing, or names the leader
+ * (which must respond too). An error also shows that a node is alive, since some systems reject unknown keys. But a
+ * node that has no leader yet returns errors too, so they count only after a grace period. Probes are not part of the
+ * history.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireRequest } from '../../nodes/kernel/wire.ts';
@@ -18,12 +18,12 @@ import type { BackgroundRequests } from './backgroundRequests.ts';
 import { timingsDefault } from './runnerOptions.ts';
 
 export interface RecoveryOptions {
-  /** Whom clients can ask now. */
+  /** The nodes that clients can currently connect to. */
   readonly nodes: () => readonly NodeId[];
-  /** Those of which nobody expects an answer, for they could not be started again. */
+  /** Nodes that could not be restarted, and so are not expected to respond. */
   readonly down: () => readonly NodeId[];
   readonly profile: ApiProfile;
-  /** What every node is asked; null where a service cannot be asked for anything. */
+  /** The probe sent to every node. Null if the service supports no suitable action. */
   readonly probe: Action | null;
   readonly requests: BackgroundRequests;
   /** The clients' timeout. Probes use it too if it was raised above the default. */
@@ -33,10 +33,12 @@ export interface RecoveryOptions {
 const probeKey = 'recovery-probe';
 const probeTimeoutMs = 500;
 const pauseMs = 50;
-/** So long a node may refuse before that counts as its answer: most elections are over by then. */
+/**
+ * How long a node must keep returning errors before it counts as recovered. Most elections finish within this time.
+ */
 const refusalMs = 3_000;
 
-/** A question that changes nothing: of the kinds that the workload asks, if it asks any, for others may be refused. */
+/** Picks a read-only probe. Prefers a kind that the workload uses, because the service may reject others. */
 export function probeOf({ needs }: Pick<Workload, 'needs'>, service: Service): Action | null {
   const asked = needs.find((kinds) => kinds.every((kind) => service.knows(kind))) ?? [];
   const kinds = ['read', 'count', 'stock', 'elements'] as const;
@@ -49,24 +51,27 @@ export function probeOf({ needs }: Pick<Workload, 'needs'>, service: Service): A
 export class Recovery {
   private readonly options: RecoveryOptions;
   private readonly ready = new Set<NodeId>();
-  /** Since when nodes refuse what they are asked. */
+  /** When each node started returning errors. */
   private readonly refusingSinceNs = new Map<NodeId, number>();
 
   constructor(options: RecoveryOptions) {
     this.options = options;
   }
 
-  /** Whether nobody is waited for any more. */
+  /** Whether there are no more nodes to wait for. */
   get recovered(): boolean {
     return this.awaited.length === 0;
   }
 
-  /** The nodes that have not answered, or did not start. Of a service that cannot be asked, its final reads say the rest. */
+  /**
+   * Nodes that have not responded or did not start. If the service cannot be probed, final reads reveal unresponsive
+   * nodes.
+   */
   get missing(): readonly NodeId[] {
     return [...new Set([...this.options.down(), ...this.awaited])];
   }
 
-  /** What the history has to know: what nodes have on their disks that never answered again, is unknown. */
+  /** Records unresponsive nodes in the history, because the contents of their disks are unknown. */
   get events(): readonly NemesisEvent[] {
     const nodes = this.missing;
     return nodes.length === 0 ? [] : [{ f: 'no-answer', value: { nodes } }];
@@ -78,7 +83,7 @@ export class Recovery {
     return nodes().filter((node) => !this.ready.has(node) && !down().includes(node));
   }
 
-  /** Asks the nodes that have not answered. The time of the next round. */
+  /** Probes the nodes that have not recovered, and returns the time of the next round. */
   poll(nowNs: number): number {
     const { probe, profile, requests } = this.options;
     const nextNs = nowNs + pauseMs * 1e6;
@@ -112,7 +117,7 @@ export class Recovery {
     const namesLeader = ended.kind === 'noEffect' && ended.leader !== undefined && ended.leader !== node;
     const knowsNothing = outcome.kind === 'answer' && outcome.status === 404;
     if (ended.kind === 'ok' || namesLeader || knowsNothing) this.ready.add(node);
-    // A connection that breaks off is an answer, too: of a program that fails at such a key, or speaks otherwise.
+    // A broken connection counts as an error response: the program may fail on this key or use another protocol.
     else if (outcome.kind !== 'answer' && outcome.kind !== 'broken') this.refusingSinceNs.delete(node);
     else if (!this.refusingSinceNs.has(node)) this.refusingSinceNs.set(node, askedNs);
   }

@@ -1,4 +1,4 @@
-/** The one line that repeats a run. Flags that say what would be so anyway are left out. */
+/** Builds the command that reproduces a run. Flags with default values are omitted. */
 import type { System } from '../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../nodes/kernel/options.ts';
 import type { RunConfig } from '../contract/config.ts';
@@ -6,16 +6,16 @@ import { shellQuote } from '../contract/shellQuote.ts';
 import { describeTarget } from '../contract/target.ts';
 import { faultsDefault, survivedBy } from '../faults/index.ts';
 
-/** What a run does when nobody says otherwise, whatever the model. */
+/** Run defaults that apply to every model. */
 export const runDefaults = {
   concurrency: 10,
-  /** Operations per second: enough to catch a short anomaly, little enough to be checked at once. */
+  /** Operations per second: enough to catch a brief anomaly, and few enough to check quickly. */
   rate: 500,
   timeLimitSeconds: 30,
   faultIntervalSeconds: 5,
 } as const;
 
-/** What the defaults of a run depend on. */
+/** The properties of a model that determine a run's defaults. */
 export type ModelDefaults = Pick<
   System,
   | 'nodesDefault'
@@ -29,7 +29,7 @@ export type ModelDefaults = Pick<
   | 'faultsDefault'
 >;
 
-/** `npm run jepsen -- --model raft --seed 42`. Without the model's defaults, all that they concern is spelled out. */
+/** Such as `npm run jepsen -- --model raft --seed 42`. Without `defaults`, every model-dependent flag is included. */
 export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
   // A directed test has its own operations and faults.
   const unlessDirected = (...flags: readonly string[]): readonly string[] =>
@@ -61,7 +61,7 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
   return ['npm run jepsen --', ...flags.filter((text) => text !== '')].join(' ');
 }
 
-/** Faults come from a file, or are drawn. */
+/** Faults are either loaded from a file or generated. */
 function faultFlags(
   { scheduleFile, faults, faultIntervalSeconds, options }: RunConfig,
   model: ModelDefaults | undefined,

@@ -1,14 +1,14 @@
 /**
- * Where runs are kept: one folder a run, and everything in it a plain file.
+ * Storage for runs: one folder per run, containing only plain files.
  *
  *   runs/<time>-<model>-<workload>-<seed>/
- *     config.json     everything needed to repeat the run
- *     history.jsonl   what happened, written while it happens
- *     messages.jsonl  what became of the messages of a program written for Maelstrom
+ *     config.json     everything needed to reproduce the run
+ *     history.jsonl   the history, written as the run proceeds
+ *     messages.jsonl  the message log of a Maelstrom program
  *     results.json    the verdict
  *     report.html     the verdict, explained
  *     nodes/<id>/     output and data of each node
- *   runs/latest       → the newest
+ *   runs/latest       → the newest run
  */
 import {
   mkdirSync,
@@ -29,7 +29,7 @@ import { makeFolder } from './makeFolder.ts';
 import type { Results } from '../contract/results.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 
-/** Paths of a run folder, absolute. */
+/** The absolute paths in a run folder. */
 export interface RunPaths {
   readonly folder: string;
   readonly config: string;
@@ -53,7 +53,7 @@ export function runPaths(folder: string): RunPaths {
   };
 }
 
-/** The folder of a run that is going on. */
+/** The folder of a run in progress. */
 export class RunFolder {
   readonly paths: RunPaths;
 
@@ -79,8 +79,8 @@ export class RunFolder {
 }
 
 /**
- * Makes the folder of a new run, which nobody else has, and points `latest` to it. To be called before anything is
- * started: a folder that cannot be written is a HarnessError, a file in its place a UsageError.
+ * Creates a unique folder for a new run and points `latest` to it. Call it before starting anything. Throws
+ * HarnessError if the folder cannot be written, and UsageError if a file is in the way.
  */
 export function createRunFolder(
   config: TargetConfig & Pick<RunConfig, 'workload' | 'seed'>,
@@ -93,7 +93,7 @@ export function createRunFolder(
   return run;
 }
 
-/** Makes a folder that nobody else has, named after the time and `name`, and points the link `latest` beside it to it. */
+/** Creates a unique folder named after the time and `name`, and points the sibling link `latest` to it. */
 export function newFolder(
   name: string,
   latest: string,
@@ -106,7 +106,7 @@ export function newFolder(
   return folder;
 }
 
-/** How the run of this folder was configured; undefined where the folder is not that of a run. Throws UsageError. */
+/** Reads a run's configuration, or returns undefined if this is not a run folder. Throws UsageError. */
 export function readConfig(folder: string): RunConfig | undefined {
   const { config: file } = runPaths(folder);
   let config: unknown;
@@ -121,7 +121,10 @@ export function readConfig(folder: string): RunConfig | undefined {
   return config as RunConfig;
 }
 
-/** What the results of a run say that its history does not. A history can be checked without them, so they may be missing. */
+/**
+ * The findings in a run's results that its history does not show. They may be missing, since checking does not need
+ * them.
+ */
 export function readFindings(folder: string): Pick<Results, 'problem' | 'internalFailure'> {
   const { problem, internalFailure } = readResults(folder) ?? {};
   return { ...(problem && { problem }), ...(internalFailure && { internalFailure }) };
@@ -137,7 +140,7 @@ export function readResults(folder: string): Results | undefined {
   }
 }
 
-/** `2026-11-21T11-26-53`, UTC: sorts by time, and is a file name everywhere. */
+/** `2026-11-21T11-26-53`, in UTC. It sorts chronologically and is a valid file name on every platform. */
 function timeName(time: Date): string {
   return time.toISOString().slice(0, 19).replaceAll(':', '-');
 }
@@ -148,7 +151,7 @@ export function startTimeOf(name: string): Date | undefined {
   return !Number.isNaN(time.getTime()) && name.startsWith(timeName(time)) ? time : undefined;
 }
 
-/** Makes the folder, or the same with -2, -3 … : mkdir fails for all but one of those who try at the same time. */
+/** Creates the folder, appending -2, -3 and so on if it exists. In a race, mkdir succeeds for only one process. */
 function makeUnique(out: string, name: string): string {
   for (let copy = 1; ; copy++) {
     const folder = join(out, copy === 1 ? name : `${name}-${copy}`);
@@ -161,14 +164,14 @@ function makeUnique(out: string, name: string): string {
   }
 }
 
-/** Replaces the link atomically: whoever looks finds the old run or the new one. */
+/** Replaces the link atomically, so readers see either the old run or the new one. */
 function pointTo(folder: string, latest: string): void {
   const temporary = `${folder}.latest`;
   writing(latest, () => {
     try {
       symlinkSync(basename(folder), temporary);
     } catch (error) {
-      // Windows and some file systems allow no links, and this one is only a convenience.
+      // Windows and some file systems do not allow symlinks, and this one is only a convenience.
       if (codeOf(error) === 'EPERM') return;
       throw error;
     }
@@ -181,7 +184,7 @@ function pointTo(folder: string, latest: string): void {
   });
 }
 
-/** Writes a file so that a reader finds all of it or none of it. */
+/** Writes a file atomically. */
 export function writeWhole(file: string, text: string): void {
   const temporary = `${file}.partial`;
   writing(file, () => {

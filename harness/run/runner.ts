@@ -1,12 +1,12 @@
 /**
- * One run as a state machine without I/O: reports of a world go in, commands come out (harness/contract/world.ts). It leads the
- * clients and the nemesis through the phases:
+ * A run as a state machine without I/O: it consumes reports from a runtime and emits commands
+ * (harness/contract/world.ts). It drives the clients and the nemesis through these phases:
  *
  *   warm-up → faults → heal → recovery → final reads → done
  *   └── the main generator ──┘    └ no new operations; the open ones end ┘
  *
- * Nothing that the world forgets can hang it: attempts, batches of actions and phases all have deadlines. The same
- * reports give the same commands.
+ * A missing report cannot hang it, because attempts, action batches and phases all have deadlines. It is
+ * deterministic: the same reports produce the same commands.
  */
 import type { Settling } from '../../nodes/kernel/model.ts';
 import { createPrng } from '../../nodes/kernel/prng.ts';
@@ -31,23 +31,23 @@ import { type TimerName, WorldPort } from './worldPort.ts';
 export class Runner implements Run {
   private readonly config: RunConfig;
   private readonly timings: RunTimings;
-  /** How long replicas are given to agree, if that is judged. */
+  /** How long replicas get to converge, if convergence is checked. */
   private readonly settling: Settling | undefined;
-  /** Recorded only where the checkers depend on it. */
+  /** Recorded only if the checkers depend on it. */
   private readonly proxies: NemesisEvent | undefined;
   private readonly port = new WorldPort();
   private readonly clients: ClientPool;
   private readonly faults: FaultInjection;
   private readonly recovery: Recovery;
-  /** Who leads the main phase, if not a generator and a schedule. */
+  /** If set, drives the main phase instead of the generator and the schedule. */
   private readonly lead: Lead | undefined;
-  /** What is asked beside the clients. */
+  /** Requests outside the history. */
   private readonly requests: BackgroundRequests;
   private readonly warnings: string[] = [];
   private phase: Phase = 'warm-up';
   private interrupted = false;
   private recoveryOverdue = false;
-  /** Of the final reads: when they have to be over, and how many operations had succeeded before them. */
+  /** The deadline for the final reads, and the number of operations that succeeded before they started. */
   private finalReads = { endNs: 0, before: 0 };
 
   constructor(options: RunnerOptions) {
@@ -96,7 +96,7 @@ export class Runner implements Run {
       schedule: config.schedule,
       nodes: all,
       fronts,
-      // Proxies know those nodes that there were at their start.
+      // Proxies know only the nodes that existed when they started.
       membership: fronts.length === 0 ? (model.membership ?? null) : null,
       leader: options.leader,
       clients: this.clients,
@@ -124,7 +124,7 @@ export class Runner implements Run {
     return this.port.take();
   }
 
-  /** The run at a glance, now. */
+  /** A snapshot of the run. */
   view(nowNs: number): RunView {
     const now = Math.max(this.port.nowNs, nowNs);
     const elapsedMs = this.port.elapsedMs(now);
@@ -197,7 +197,7 @@ export class Runner implements Run {
     }
   }
 
-  /** The planned end of a phase. */
+  /** Handles the deadline of the current phase. */
   private onPhaseEnd(): void {
     const { port } = this;
     if (this.phase === 'faults') return this.heal();
@@ -213,7 +213,7 @@ export class Runner implements Run {
     }
   }
 
-  /** Invokes what can be invoked, and enters the next phase when this one has nothing left to do. */
+  /** Invokes all operations that are ready, and enters the next phase once the current one has no work left. */
   private goOn(): void {
     switch (this.phase) {
       case 'warm-up':
@@ -251,7 +251,9 @@ export class Runner implements Run {
     port.timers.set('phase', port.inMs(this.timings.recoveryTimeoutMs));
   }
 
-  /** Nobody waits until replicas agree if none of them answers; and who has never been answered has nothing to look for. */
+  /**
+   * Waits for convergence only if some final read succeeds. Skips final reads if the system never responded at all.
+   */
   private startFinalReads(): void {
     const { port, clients } = this;
     for (const event of this.recovery.events) clients.recordNemesis(event, port.nowNs);

@@ -1,4 +1,4 @@
-/** What a run is made of, and how long it waits for what. */
+/** The options and timeouts of a run. */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Claim, Front, MembershipRequests, System, OptionValues } from '../../nodes/kernel/model.ts';
 import type { RunConfig } from '../contract/config.ts';
@@ -9,45 +9,45 @@ import type { Lead, LedRun } from './lead.ts';
 export interface RunnerOptions {
   readonly config: RunConfig;
   readonly workload: Workload;
-  /** What the harness must know of the model. */
+  /** The properties of the model that the runner needs. */
   readonly model: {
     readonly leaderless?: boolean;
-    /** Whether a write may be sent again under its Request-Id. */
+    /** Whether a write may be retried with the same Request-Id. */
     readonly deduplicates: System['deduplicates'];
-    /** Clients are such as the claim is made for; without one they roam. */
+    /** Clients follow the claim's session requirements. Without a claim, they move between nodes. */
     claim?(options: OptionValues): Claim;
-    /** Who stands in front of its nodes. */
+    /** The proxies in front of its nodes. */
     readonly front?: Front;
-    /** How its members are changed, if they can be. */
+    /** How to change its membership, if that is supported. */
     readonly membership?: MembershipRequests;
   };
-  /** Who leads as long as no node tells. */
+  /** The assumed leader, until a node reports one. */
   readonly leader?: NodeId;
-  /** The nodes that clients talk to, if not those that the model implies. */
+  /** Overrides the nodes that clients connect to. */
   readonly entrances?: readonly NodeId[];
-  /** How clients reach the service; the built-in key–value profile when absent. */
+  /** The service's API. Defaults to the built-in key–value profile. */
   readonly profile?: ApiProfile;
   readonly timings?: Partial<RunTimings>;
-  /** Who leads the run until it is healed, in the place of the workload's generator and the schedule. */
+  /** Drives the run until healing, in place of the workload's generator and the schedule. */
   readonly lead?: (run: LedRun) => Lead;
 }
 
 export interface RunTimings {
-  /** One attempt to ask a node. */
+  /** For one request to one node. */
   readonly attemptTimeoutMs: number;
-  /** One operation with all its attempts. */
+  /** For one operation, including retries. */
   readonly operationTimeoutMs: number;
-  /** How often nodes are asked who leads, apart from what faults want to know. */
+  /** The interval between leader polls, not counting the extra polls before faults. */
   readonly leaderPollMs: number;
-  /** One batch of actions; after that the run goes on as if they were performed, with a warning. */
+  /** For one batch of actions. After it, the run warns and continues as if they had been performed. */
   readonly performTimeoutMs: number;
-  /** After everything is healed: until the cluster has its members back. */
+  /** For restoring the cluster's membership after healing. */
   readonly membersTimeoutMs: number;
   readonly recoveryTimeoutMs: number;
   readonly finalReadsTimeoutMs: number;
 }
 
-/** Suits nodes whose elections take up to a second. */
+/** Suitable for nodes whose elections take up to a second. */
 export const timingsDefault: RunTimings = {
   attemptTimeoutMs: 1000,
   operationTimeoutMs: 3000,

@@ -1,10 +1,10 @@
-/** How clients go about while a claim, or another level, is judged: what they keep to, and how long nodes are read at the end. */
+/** Client behavior for the guarantee being checked: session affinity, and how long final reads continue. */
 import type { Claim, Guarantee, Sessions, Settling } from '../../nodes/kernel/model.ts';
 import { implies } from '../verdict/levels.ts';
 
 /**
- * How clients go about while this is judged. They keep to what a claim asks of them while that claim is judged; judged
- * against more than is claimed, they roam: that is how stale reads are found.
+ * Clients follow the claim's session requirements if the claim covers the level being checked. For other levels they
+ * move between nodes, which exposes stale reads.
  */
 export function sessionsFor(
   claim: Pick<Claim, 'guarantees' | 'sessions'> | undefined,
@@ -14,12 +14,12 @@ export function sessionsFor(
   return (isClaimed ? claim?.sessions : undefined) ?? 'roaming';
 }
 
-/** Milliseconds. Stores that exchange what they have do so several times a second. */
+/** In milliseconds. Stores that replicate in the background do so several times a second. */
 const settlingDefault: Settling = { intervalMs: 500, deadlineMs: 10_000 };
 
 /**
- * How nodes are read at the end, until all answer the same: as the claim has it. Whether replicas agree that nobody claims
- * to agree can be asked, too, and is seen only if they are read as often.
+ * How often and for how long final reads repeat until all nodes agree. The claim normally sets this. Convergence can
+ * also be requested for a system that does not claim it, and needs the same repeated reads.
  */
 export function settlingFor(
   claim: Pick<Claim, 'converges'> | undefined,
@@ -28,7 +28,7 @@ export function settlingFor(
   return claim?.converges ?? (asked === 'convergence' ? settlingDefault : undefined);
 }
 
-/** What a claim for processes that stay says nothing about: a run in which they do not. */
+/** Warns if the claim requires clients to stay on one node but they moved, so the run says nothing about it. */
 export function roamingWarnings(
   claim: Pick<Claim, 'guarantees' | 'sessions'>,
   asked: Guarantee | null,

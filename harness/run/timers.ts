@@ -1,26 +1,26 @@
 /**
- * Many timers, one wake-up. Clients set and clear a timer with every operation, so this must be cheap: a heap holds
- * at most a few entries for each name, a later or cleared timer leaves its entry behind, and an entry that comes up too
- * early is put back. Setting is O(1) unless the timer moves forward, then O(log names).
+ * Multiplexes many timers onto one wake-up. Clients set and clear a timer for every operation, so this must be cheap.
+ * The heap holds at most a few entries per name: postponing or clearing a timer leaves its entry in place, and an
+ * entry that surfaces too early is reinserted. Setting a timer is O(1), or O(log names) if it moves earlier.
  */
 
 interface Timer<K> {
-  /** Null once it is forgotten. */
+  /** Null after `forget`. */
   name: K | null;
-  /** When it goes off; null when it does not. */
+  /** When it fires, or null if it is cleared. */
   wantedNs: number | null;
-  /** The time of its earliest entry in the heap; null when it has none. */
+  /** The time of its earliest heap entry, or null if it has none. */
   queuedNs: number | null;
 }
 
 export class Timers<K> {
-  /** All that were ever set, and not forgotten. */
+  /** Every timer that was set and not forgotten. */
   private readonly timers = new Map<K, Timer<K>>();
-  /** The heap, times and timers apart: whoever looks for a place in it reads times alone. */
+  /** The heap, as parallel arrays, so that comparisons read only the times. */
   private readonly timesNs: number[] = [];
   private readonly entries: Timer<K>[] = [];
 
-  /** The timer of this name now goes off at that time, or never. */
+  /** Sets the named timer to fire at `atNs`, or clears it if that is null. */
   set(name: K, atNs: number | null): void {
     let timer = this.timers.get(name);
     if (timer === undefined) {
@@ -31,19 +31,19 @@ export class Timers<K> {
     if (atNs !== null && (timer.queuedNs === null || atNs < timer.queuedNs)) this.push(atNs, timer);
   }
 
-  /** Clears the timer of a name that nobody will use again; else its entry would keep alive whatever the name is. */
+  /** Removes a timer whose name will not be used again. Otherwise its entry would keep the name object alive. */
   forget(name: K): void {
     const timer = this.timers.get(name);
     if (timer !== undefined) timer.name = null;
     this.timers.delete(name);
   }
 
-  /** When to look again: no timer goes off before. */
+  /** A lower bound on when the next timer fires. */
   get earliestNs(): number | null {
     return this.timesNs[0] ?? null;
   }
 
-  /** Takes one timer that is due, or null. Timers of the same time go off in an order that depends on calls alone. */
+  /** Takes one due timer, or returns null. The order of simultaneous timers depends only on the sequence of calls. */
   takeDue(nowNs: number): K | null {
     for (let atNs = this.earliestNs; atNs !== null && atNs <= nowNs; atNs = this.earliestNs) {
       const timer = this.pop();

@@ -1,6 +1,6 @@
 /**
- * What Maelstrom's challenges measure beside the verdict: how many messages an operation takes, how long a value takes to reach
- * every node, how many operations succeed. Pure.
+ * The metrics that Maelstrom challenges use besides the verdict: messages per operation, the time for a value to
+ * reach every node, and the share of operations that succeed. Pure.
  */
 import { closest } from '../../nodes/kernel/options.ts';
 import { UsageError } from '../contract/exit.ts';
@@ -54,14 +54,14 @@ export const figureNames = Object.keys(figures);
 
 export interface Threshold {
   readonly name: string;
-  /** In words: `below 30`. */
+  /** The requirement, such as `below 30`. */
   readonly wanted: string;
   readonly isMissed: (value: number) => boolean;
 }
 
 const units: Readonly<Record<string, number>> = { '': 1, ms: 1, s: 1000, '%': 0.01 };
 
-/** What is wanted where a figure misses it that is greater, or less, than the bound. */
+/** For each `--fail-if` operator, the opposite requirement and the failure test. */
 const signs = {
   '>': { wanted: 'at most', isMissed: (value: number, bound: number) => value > bound },
   '>=': { wanted: 'below', isMissed: (value: number, bound: number) => value >= bound },
@@ -69,7 +69,7 @@ const signs = {
   '<=': { wanted: 'above', isMissed: (value: number, bound: number) => value <= bound },
 } as const;
 
-/** `msgs-per-op>30`. Throws UsageError for what is none. */
+/** Parses a condition such as `msgs-per-op>30`. Throws UsageError if it is invalid. */
 export function thresholdIn(text: string): Threshold {
   const [, name = '', sign = '', amount = '', unit = ''] =
     /^\s*([\w-]+)\s*(>=?|<=?)\s*(\d+\.?\d*)\s*(ms|s|%|)\s*$/.exec(text) ?? [];
@@ -85,7 +85,7 @@ export function thresholdIn(text: string): Threshold {
   return { name, wanted: `${wanted} ${amount}${unit}`, isMissed: (value) => isMissed(value, bound) };
 }
 
-/** What was missed, a few words each; a figure that the run does not show is missed, too. */
+/** Describes each missed threshold. A threshold on a metric that was not measured counts as missed. */
 export function missedOf(traffic: Traffic, thresholds: readonly Threshold[]): readonly string[] {
   return thresholds.flatMap(({ name, wanted, isMissed }) => {
     const { of, told } = figures[name] as Figure;

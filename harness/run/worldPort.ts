@@ -1,6 +1,6 @@
 /**
- * A run's side of the border to its world (harness/contract/world.ts): reports bring the time, commands are collected until
- * a report has been dealt with, and one wake serves all timers.
+ * The run's side of the runtime interface (harness/contract/world.ts). Reports advance the clock, commands are
+ * buffered until a report has been handled, and all timers share one wake-up.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireRequest } from '../../nodes/kernel/wire.ts';
@@ -9,7 +9,7 @@ import type { Op } from '../contract/event.ts';
 import type { ClusterAction, Command } from '../contract/world.ts';
 import { Timers } from './timers.ts';
 
-/** Timers: a client's by the number of its thread, the others by name. */
+/** Client timers are identified by thread number, and the others by name. */
 export type TimerName = number | FaultTimer | 'phase' | 'generator' | 'recovery';
 export type FaultTimer = 'nemesis' | 'perform' | 'leader' | 'members';
 
@@ -19,32 +19,32 @@ export class WorldPort<Name = TimerName> {
   private startNs = 0;
   private commands: Command[] = [];
   private nextId = 0;
-  /** The wake that the world knows of. */
+  /** The wake-up that the runtime has scheduled. */
   private armedNs: number | null = null;
   private isOver = false;
   private hasBreakpoint = false;
 
-  /** When the report was taken that is being dealt with. */
+  /** The timestamp of the report being handled. */
   get nowNs(): number {
     return this.latestNs;
   }
 
-  /** A report was taken at this time. */
+  /** Advances the clock to a report's timestamp. */
   advance(nowNs: number): void {
     this.latestNs = Math.max(this.latestNs, nowNs);
   }
 
-  /** The run begins now. */
+  /** Marks the start of the run. */
   start(): void {
     this.startNs = this.latestNs;
   }
 
-  /** The wake has come. */
+  /** Called when the wake-up fires. */
   woken(): void {
     this.armedNs = null;
   }
 
-  /** Time since the start of the run, and back. */
+  /** Converts a timestamp to time since the start of the run. `atMs` is the inverse. */
   elapsedMs(atNs = this.latestNs): number {
     return (atNs - this.startNs) / 1e6;
   }
@@ -53,7 +53,7 @@ export class WorldPort<Name = TimerName> {
     return this.startNs + elapsedMs * 1e6;
   }
 
-  /** The time in so many milliseconds. */
+  /** The timestamp `delayMs` from now. */
   inMs(delayMs: number): number {
     return this.latestNs + delayMs * 1e6;
   }
@@ -62,14 +62,14 @@ export class WorldPort<Name = TimerName> {
     this.commands.push({ kind: 'record', op });
   }
 
-  /** Sends a request; its outcome comes back under the answered id. */
+  /** Sends a request and returns the id under which its outcome is reported. */
   send(node: NodeId, request: WireRequest, timeoutMs: number): number {
     const id = this.nextId++;
     this.commands.push({ kind: 'send', id, node, request, timeoutMs });
     return id;
   }
 
-  /** Has actions performed; they are reported under the answered id. */
+  /** Requests actions and returns the id under which their completion is reported. */
   perform(actions: readonly ClusterAction[]): number {
     const id = this.nextId++;
     this.commands.push({ kind: 'perform', id, actions });
@@ -86,13 +86,13 @@ export class WorldPort<Name = TimerName> {
     this.hasBreakpoint = false;
   }
 
-  /** The run is over: nothing is waited for any more. */
+  /** Ends the run. No further wake-ups are scheduled. */
   finish(): void {
     this.isOver = true;
     this.commands.push({ kind: 'finish' });
   }
 
-  /** All commands since the last time. */
+  /** Returns and clears the buffered commands. */
   take(): readonly Command[] {
     if (!this.isOver) this.arm();
     const { commands } = this;
@@ -100,7 +100,7 @@ export class WorldPort<Name = TimerName> {
     return commands;
   }
 
-  /** Keeps the world's wake at, or before, the earliest timer. */
+  /** Keeps the runtime's wake-up at or before the earliest timer. */
   private arm(): void {
     const { earliestNs } = this.timers;
     if (earliestNs === null || (this.armedNs !== null && this.armedNs <= earliestNs)) return;

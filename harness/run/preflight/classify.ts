@@ -38,7 +38,7 @@ export interface Rejection {
 }
 
 /**
- * `understood`: the program knows the request. `elsewhere`: it redirects to another node. `nothing`: no
+ * `understood`: the program recognizes the request. `elsewhere`: it redirects to another node. `nothing`: no
  * evidence, for example because the node is not ready.
  */
 export type Classification =
@@ -51,7 +51,7 @@ const understood = { kind: 'understood' } as const;
 const elsewhere = { kind: 'elsewhere' } as const;
 const nothing = { kind: 'nothing' } as const;
 
-/** `printed` gives the last lines that the node has printed. */
+/** `printed` returns the last lines that the node has printed. */
 export function classify(
   asked: SentRequest,
   profile: ApiProfile,

@@ -132,7 +132,7 @@ export class Preflight implements Run {
       this.asked.set(kind, (this.asked.get(kind) ?? new Set()).add(node));
       if (!this.understood.has(kind) && !this.evidence.has(kind)) this.evidence.set(kind, none);
     }
-    // Without open evidence every request has succeeded, so the program is not silent.
+    // With no pending evidence, every kind of request has succeeded, so the program is responsive.
     this.unresponsive = this.evidence.size > 0 ? this.silence.at(nowNs) : null;
     this.hasEnded =
       this.unresponsive !== null ||

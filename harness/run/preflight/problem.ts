@@ -70,7 +70,7 @@ export function apiProblem(
   };
 }
 
-/** The requested path, as source code would write it. */
+/** The requested path, as it would appear in source code. */
 function triedPath({ operations }: ApiProfile, kind: string): string {
   const { path = '' } = operations[kind as keyof typeof operations] ?? {};
   return path.split('?', 1)[0] ?? '';
@@ -87,7 +87,7 @@ function fixFor(
     (route) => !tried.startsWith(route.path) || (kind === 'read' && asksByParameter(route)),
   );
   const route = routeFor(kind, others);
-  // A route of a named profile also has a known body.
+  // If the route belongs to a named profile, its body is known too.
   const known = Object.values(namedProfiles)
     .map(({ operations }) => operations[kind])
     .find((operation) => operation?.path.split('?', 1)[0] === route?.path);
@@ -99,7 +99,7 @@ function overridesIn(api: unknown): JsonObject {
   return typeof api === 'string' ? { profile: api } : isObject(api) ? api : {};
 }
 
-/** Keeps what the file already says about the API. */
+/** Merges these operations into the manifest's existing `api` overrides. */
 export function withOperations(
   api: unknown,
   operations: readonly (readonly [string, OperationOverride])[],

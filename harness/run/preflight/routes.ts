@@ -23,7 +23,7 @@ const namesRoutes = /route|path|handle|createContext|mapping|url|\.\s*(?:get|pos
 const asksOthers = /requests\.|fetch\(|axios|http\.request|urlopen|curl|f["']/i;
 const method = /\b(GET|POST|PUT|PATCH|DELETE)(?:Mapping)?\b/i;
 
-/** Linear in the source. */
+/** Runs in time linear in the size of the source. */
 export function routesIn(source: string): readonly Route[] {
   const keyParameter = [...source.matchAll(askedParameter)]
     .map(([, named, member, declared]) => named ?? member ?? declared ?? '')

@@ -1,6 +1,6 @@
 /**
- * Detects a program that reads other fields of the request body than those we send. It may acknowledge every
- * write and store nothing, which looks like total data loss. But a field that the source code never mentions
+ * Detects a program that expects different request fields from those we send. It may acknowledge every write and
+ * store nothing, which looks like total data loss. The evidence is that a field that the source code never mentions
  * cannot have been read. Pure.
  */
 import type { JsonObject } from '../../../nodes/kernel/wire.ts';
