@@ -1,4 +1,4 @@
-/** Checks one recorded history: reads it, infers what the options leave open, and runs the checkers. */
+/** Checks one recorded history: reads it, infers unspecified options, and runs the checkers. */
 import { deadlineBudget, shareOf } from '../../checkers/budget.ts';
 import type { Budget } from '../../checkers/checker.ts';
 import { History } from '../../history/columns/history.ts';
@@ -10,9 +10,13 @@ import { checkInputOf } from './input.ts';
 import { defaultBudgetSeconds, inputOptionsOf, type CheckFileOptions } from './options.ts';
 import { mergedSource, readRecording, sourceAt, type Recording, type Source } from './recording.ts';
 
-/** A file of this size is read whatever the budget, so that a small budget still gives a spec and a count. */
+/**
+ * Files up to this size are read regardless of the budget, so that a small budget still yields a spec and a count.
+ */
 const alwaysReadBytes = 1 << 20;
-/** The part of the budget that each pass gets even after the deadline. Without it, no alternative could be tried. */
+/**
+ * The fraction of the budget that each pass gets even after the deadline. Without it, no alternative could be tried.
+ */
 const partAfterDeadline = 0.1;
 
 class OutOfBudget extends Error {}
@@ -74,7 +78,7 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
 }
 
 /**
- * A budget that calls `proceed` whenever it, or a share of it, is spent, and runs out when that returns false. Throwing
+ * Wraps a budget so that spending it, or a share of it, calls `proceed` and fails if that returns false. Throwing
  * would not stop the check, because an exception in a checker becomes an unknown verdict.
  */
 function observed(budget: Budget, proceed: () => boolean): Budget {

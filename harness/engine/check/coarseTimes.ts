@@ -1,6 +1,6 @@
 /**
- * Timestamps too coarse to order all operations (history/formats/byTime.ts). A violation counts only if it does not
- * depend on how ties were broken.
+ * Handles timestamps that are too coarse to order all operations (history/formats/byTime.ts). A violation counts only
+ * if it does not depend on how ties were broken.
  */
 import type { History } from '../../history/columns/history.ts';
 import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
@@ -25,7 +25,7 @@ export function isProved({ events }: History, indices: readonly number[]): boole
   );
 }
 
-/** The plan for a history with ties made concurrent, in which a valid real-time level proves nothing. */
+/** The plan for a history whose ties were made concurrent. Passing a real-time level then proves nothing. */
 export function relaxedPlan(plan: CheckPlan): CheckPlan {
   return inconclusive(plan, reason, comparesTimes);
 }

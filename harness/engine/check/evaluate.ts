@@ -19,7 +19,7 @@ export interface CheckRow {
   readonly file: string;
   readonly valid: Validity;
   readonly operations: number;
-  /** Time spent checking, without reading. */
+  /** Time spent checking, not counting reading the file. */
   readonly milliseconds: number;
   readonly anomalies: readonly (Anomaly & { readonly checker: string })[];
   /** Why the verdict is unknown. */
@@ -52,7 +52,7 @@ export interface CheckedFile {
 }
 
 interface Evaluation {
-  /** May differ from the input that was given in its initial state, or in the order of simultaneous events. */
+  /** May differ from the original input in its initial state, or in the order of simultaneous events. */
   readonly input: CheckInput;
   readonly judgement: Judgement;
 }
@@ -60,7 +60,7 @@ interface Evaluation {
 export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
   const { problem, internalFailure: failure } = given.recording.source;
-  // If clients could not talk to the program properly, their history says nothing about it.
+  // If clients could not communicate with the program, the history says nothing about its correctness.
   const { input, judgement } = inProvenOrder(problem ? { ...given, history: History.of([]) } : given, effort);
   const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
   const ended =
@@ -82,7 +82,7 @@ export function verdictOn(input: CheckInput, { startBudget }: Pick<Effort, 'star
     .judgement.valid;
 }
 
-/** A violation that depends on an order that the timestamps do not prove is unknown. */
+/** Reports a violation as unknown if it depends on an order that the timestamps do not prove. */
 function inProvenOrder(input: CheckInput, effort: Effort): Evaluation {
   const found = fromNilOrZero(input, effort);
   const { recording, options, history, plan } = input;
@@ -104,8 +104,8 @@ const startAtZero = new Map<Validity, string>([
 ]);
 
 /**
- * Jepsen and Knossos tests start registers from nil or 0 without recording which, so their histories are invalid only if
- * they are invalid from both. They are then explained from the start with fewer violations.
+ * Jepsen and Knossos tests start registers at nil or 0 without recording which, so their histories are invalid only
+ * if both initial values fail. The explanation then uses the initial value with fewer violations.
  */
 function fromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
   const { recording, options, spec, history } = input;
@@ -131,10 +131,10 @@ function fromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
   return { input: { ...input, plan, warnings: [...input.warnings, warning] }, judgement: fromZero };
 }
 
-/** A hint must not take long. */
+/** Limits the search done for a hint. */
 const hintNodesMax = 1_000_000;
 
-/** Flags that would change the verdict, but are too unlikely to withhold it. */
+/** Suggests flags that would change the verdict, but are too unlikely to justify withholding it. */
 function hintsOn(input: CheckInput, valid: Validity, { startBudget }: Effort): string[] {
   const { history, spec, options, recording } = input;
   if (recording.source.run !== undefined) return [];
@@ -183,7 +183,7 @@ export function checked(input: CheckInput, judgement: Judgement, milliseconds: n
     valid,
     operations: history.operations.length,
     milliseconds,
-    // Checkers explain an anomaly when it is first read, which can take longer than finding it.
+    // Anomalies are explained lazily, because explaining one can take longer than finding it.
     get anomalies() {
       return anomaliesOf(judgement);
     },

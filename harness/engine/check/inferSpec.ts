@@ -26,7 +26,7 @@ export function specsWith(names: readonly string[]): readonly SequentialSpec[] {
 export function inferSpecs(history: History, initial: Json = null): readonly SequentialSpec[] {
   const names = operationNames(history);
   const fitting = specsWith(names);
-  // `add` and `read` are operations of a set, which is read as a list, and of a counter.
+  // Both sets and counters have `add` and `read`, so tell them apart by their values: a set is read as a list.
   const accepts = (one: History, spec: SequentialSpec): boolean =>
     mismatchOf(one, spec, sampleMax) === undefined;
   const isCanonical = fitting.some((spec) => accepts(history, spec));
@@ -72,7 +72,7 @@ export function mismatchOf(history: History, spec: SequentialSpec, rowsMax = Inf
   const requested = new SeenOperations(events.values.size);
   const names = Array.from({ length: events.fNames.size }, (_, id) => events.fNames.get(id));
   const isKnown = names.map((name) => hasOperation(spec, name));
-  /** Reads and writes of a single value take any value. */
+  /** Whole-value reads and writes accept any value. */
   const takesAll = names.map((name) => ['read', 'write', 'clear'].includes(spec.accesses?.[name] ?? ''));
   for (let row = 0; row < operations.length && row < rowsMax; row++) {
     const fId = f[row] ?? 0;
@@ -90,7 +90,7 @@ export function mismatchOf(history: History, spec: SequentialSpec, rowsMax = Inf
   return spec.step === bank.step || spec.step === overdraftBank.step ? unlistedAccount(history) : undefined;
 }
 
-/** A transfer that names an account outside the list of balances that reads return. */
+/** Finds a transfer that names an account outside the list of balances that reads return. */
 function unlistedAccount({ operations, events }: History): Mismatch | undefined {
   const { f, input, output, outcome, start, completion } = operations;
   const read = events.fNames.find('read');
@@ -130,7 +130,7 @@ function problemOf(spec: SequentialSpec, input: Input, output: Output): string |
   }
 }
 
-/** The invocation if that alone is rejected, otherwise the completion. */
+/** The event to blame: the invocation if the spec rejects it alone, otherwise the completion. */
 function indexOf({ operations, events }: History, row: number, spec: SequentialSpec): number {
   const { f, input, start, completion } = operations;
   const requested = {
@@ -142,7 +142,7 @@ function indexOf({ operations, events }: History, row: number, spec: SequentialS
   return isRequested || completed === -1 ? (start[row] ?? 0) : completed;
 }
 
-/** The most distinct operations to remember. */
+/** The maximum number of distinct operations to remember. */
 const seenMax = 10_000;
 
 /** A bounded set of the operations that were already validated. */

@@ -26,7 +26,7 @@ export interface CheckInput {
   readonly recording: Recording;
   readonly options: InputOptions;
   readonly spec: SequentialSpec;
-  /** The recorded history in the terms of the spec. */
+  /** The recorded history, translated to the spec's operations and values. */
   readonly history: History;
   readonly plan: CheckPlan;
   readonly warnings: readonly string[];
@@ -92,7 +92,7 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
 const finalReadsNote =
   'only the reads marked as final were checked, as in Maelstrom; pass --guarantee linearizable to check every read';
 
-/** Whether neither the user nor the workload says what keys hold at first. */
+/** Whether neither the user nor the workload specifies the initial state. */
 export function isStartOpen({ recording, options }: CheckInput): boolean {
   return options.mapping.initial === undefined && recording.startsEmpty !== true;
 }

@@ -25,7 +25,7 @@ const readOptions = ['format', 'mapping', 'columns', 'sort', 'nilRead', 'failedC
 
 export type ReadOptions = Pick<CheckFileOptions, (typeof readOptions)[number]>;
 
-/** How each history was read, kept beside it so that `check` can try other mappings of its file. */
+/** Records how each history was read, so that `check` can try other mappings of its file. */
 const origins = new WeakMap<object, { readonly recording: Recording; readonly options: InputOptions }>();
 
 /** Reads a history file and returns it with any warnings. Throws UsageError, with file and line, if it is malformed. */
@@ -46,10 +46,10 @@ export function readHistory(
   const options = inputOptionsOf(given);
   const recording = readRecording({ path: file, file, format }, options);
   const { history, warnings, isTimeless, looser } = recording;
-  // A checker would mistake the order of its lines for real-time order.
+  // A checker would mistake the order of the lines for real-time order.
   if (isTimeless)
     throw new UsageError(`${file} has no invocation times; use the check command, which supports such files`);
-  // Ordeal's own runs have only one reading.
+  // Ordeal's own runs are unambiguous.
   if (basename(file) !== 'history.jsonl' || !existsSync(join(dirname(file), 'config.json')))
     origins.set(history, { recording, options });
   const tied = `${file}: some operations start at exactly the time at which others end, so their order had to be assumed`;

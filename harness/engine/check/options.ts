@@ -1,4 +1,4 @@
-/** The options of `checkFile`, and the resolved forms that its steps take. */
+/** The options of `checkFile`, and their resolved forms. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { Budget } from '../../checkers/checker.ts';
@@ -49,19 +49,21 @@ export interface CheckFileOptions extends Partial<Reading> {
   readonly measure?: boolean;
   /** Also write the history to this file, as Jepsen's EDN. */
   readonly exportEdn?: string;
-  /** Polled at every progress point. The check never yields, so only `onProgress` can abort one that has started. */
+  /**
+   * Polled at every progress point. The check never yields, so once it has started only `onProgress` can abort it.
+   */
   readonly signal?: AbortSignal;
   /** Called synchronously and often; throttle anything expensive. */
   readonly onProgress?: (progress: CheckProgress) => void;
 }
 
-/** What determines how a file is read and what is checked. */
+/** The options that determine how a file is read and what is checked. */
 export interface InputOptions extends Pick<CheckFileOptions, 'sort' | 'ownChecks'> {
   readonly guarantee?: Guarantee | 'strongest';
-  /** Only what the user chose. */
+  /** Contains only the user's explicit choices. */
   readonly mapping: Mapping;
   readonly reading: Partial<Reading>;
-  /** Replaces the plan that would be chosen. */
+  /** Overrides the default plan. */
   readonly plan?: (subject: Subject) => CheckPlan;
 }
 

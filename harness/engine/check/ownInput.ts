@@ -1,4 +1,7 @@
-/** The input for a user's own spec and checkers. Checking a run folder never executes the file that it names. */
+/**
+ * Builds the check input for a user's own spec and checkers. Checking a run folder never executes a file that the
+ * folder names.
+ */
 import { UsageError } from '../../contract/exit.ts';
 import { shellQuote } from '../../contract/shellQuote.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -23,7 +26,7 @@ export function ownInputOf(recording: Recording, options: InputOptions): OwnInpu
   const { config, path } = recording.source;
   const { ownChecks, mapping, guarantee } = options;
   const history = renamed(recording.history, recording.mapped ? undefined : mapping.operations);
-  // Stands in where there is no spec, to describe operations.
+  // A placeholder for describing operations when there is no spec.
   const anySpec = (): SequentialSpec => defineSpec<null>({ name: 'custom', init: null, step: () => null });
   const common = { recording, options, history, warnings: recording.warnings };
   if (ownChecks === undefined) {

@@ -33,7 +33,9 @@ export function planFor(
   );
 }
 
-/** The run's own plan, or that for the requested level; undefined if its workload cannot check that level. */
+/**
+ * The run's original plan, or the plan for the requested level. Undefined if its workload cannot check that level.
+ */
 function runPlan(
   { workload, claim, guarantee }: StoredRun,
   flags: InputOptions,

@@ -1,4 +1,4 @@
-/** A history as it was read from a file, with what is known about its origin. No spec has been applied to it yet. */
+/** A history as read from a file, with details of its origin. No spec has been applied to it yet. */
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { choose } from '../../contract/choice.ts';
@@ -28,7 +28,7 @@ import type { InputOptions } from './options.ts';
 import { runOf, type StoredRun } from './storedRun.ts';
 
 export interface Source {
-  /** As the caller gave it. */
+  /** The path that the caller passed. */
   readonly path: string;
   /** The history file, which differs from `path` for a folder. */
   readonly file: string;
@@ -59,7 +59,7 @@ export function sourceAt(path: string, formatName: string): Source {
   };
 }
 
-/** The same for per-client files that form one history. */
+/** Like `sourceAt`, for per-client files that together form one history. */
 export function mergedSource(paths: readonly string[], formatName: string): Source {
   const [first, ...others] = paths.map((path) => sourceAt(path, formatName));
   if (first === undefined) throw new UsageError('there are no files to merge');
@@ -100,7 +100,7 @@ function readWithoutResults({
   return first === undefined ? undefined : fNames.get(first);
 }
 
-/** The columns of a file. Events in Ordeal's own format bypass tables, so their first rows are read again. */
+/** The file as a table. Events in Ordeal's own format bypass table parsing, so their first rows are read again. */
 export function tableOf(
   { mapped, source: { file, format } }: Recording,
   rowsMax = 1000,
@@ -112,7 +112,7 @@ export function tableOf(
   );
 }
 
-/** Undefined if the file cannot be read this way. */
+/** Returns undefined if `read` throws a UsageError. */
 export function unlessRejected<T>(read: () => T): T | undefined {
   try {
     return read();

@@ -1,4 +1,4 @@
-/** Signs that the values of a history are not those of a spec, although its operations are. */
+/** Detects histories whose operation names match a spec but whose values do not. */
 import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
 import { siblingsIn } from '../../checkers/objects/answerNames.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -7,7 +7,7 @@ import { okOutcome } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 
-/** The operations that store a value, the one that returns it, and whether that returns a list. */
+/** The operations that store a value, the operation that returns it, and whether the result is a list. */
 interface Flow {
   readonly puts: readonly string[];
   readonly get: string;
@@ -26,7 +26,7 @@ const flows = new Map<string, Flow>([
   ['at-least-once-queue', ofQueue],
 ]);
 
-/** The ids of the distinct inputs or outputs of the operations with this name that pass a test. */
+/** The ids of the distinct inputs or outputs of the operations named `f` that satisfy `isMeant`. */
 export function distinct(
   { operations, events }: History,
   f: string,
@@ -40,7 +40,7 @@ export function distinct(
   return [...ids];
 }
 
-/** Why an inferred spec cannot be trusted with this history. */
+/** Why the inferred spec is unreliable for this history, if it is. */
 export function misfit(history: History, spec: SequentialSpec, initial: Json = null): string | undefined {
   if (spec.name === 'write-order')
     return 'values are written one at a time but read as lists, which could be either all writes or only the conflicting ones';
@@ -85,7 +85,9 @@ function unmatchedOwners(history: History): string | undefined {
 export const isNumber = (value: Json): boolean =>
   typeof value === 'number' || (typeof value === 'string' && /^-?\d[-\d.e]*[NM]$/.test(value));
 
-/** For an object, its field names. `Some(a)` and `a (3 ms)` have a shape of their own, and null and "" have none. */
+/**
+ * An object's shape is its field names. `Some(a)` and `a (3 ms)` have a separate shape, and null and "" have none.
+ */
 function shapeOf(value: Json): string | undefined {
   if (value === null || value === '') return undefined;
   if (isNumber(value)) return 'number';

@@ -1,4 +1,7 @@
-/** `check --spec FILE`: the spec and checkers that a user's file exports, as a test or as a bare spec. */
+/**
+ * Implements `check --spec FILE`: loads the spec and checkers that a user's file exports, as a test or as a bare
+ * spec.
+ */
 import { basename } from 'node:path';
 import { workloads } from '../../../workloads/index.ts';
 import { choose } from '../../contract/choice.ts';
@@ -11,14 +14,14 @@ import { definitionOf, fileAt } from '../../targets/custom/load.ts';
 import { checkersOf, claimOf, customWorkload, withCheckers } from '../../targets/custom/workload.ts';
 import type { OwnChecks } from './options.ts';
 
-/** Runs the file. Throws UsageError. */
+/** Executes the file. Throws UsageError. */
 export async function loadSpecFile(path: string): Promise<OwnChecks> {
   const file = fileAt(path);
   const { test, name } = testIn(await importUserModule(file), file);
   const custom = test.workload === undefined ? customWorkload(test, name) : undefined;
   const claim = claimOf(test, custom);
   return (config, history, guarantee) => {
-    // A run may have used another built-in workload than the test's default.
+    // The run may have used a built-in workload other than the test's default.
     const base: Workload = custom ?? choose('workload', workloads, config?.workload ?? test.workload ?? '');
     const workload = withCheckers(base, checkersOf(test));
     const plan = claimQuestion(workload, claim, guarantee ?? config?.guarantee ?? null);
@@ -26,7 +29,7 @@ export async function loadSpecFile(path: string): Promise<OwnChecks> {
   };
 }
 
-/** A bare spec becomes a test that has nothing else. */
+/** Wraps a bare spec in an otherwise empty test. */
 function testIn(exported: unknown, file: string): { readonly test: TestDefinition; readonly name: string } {
   const fields = Object(exported) as Readonly<Record<string, unknown>>;
   // A module without a default export may have a single named one.

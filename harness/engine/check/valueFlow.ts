@@ -1,4 +1,7 @@
-/** The values that operations store and return, and the reads that no write explains. All O(operations). */
+/**
+ * Tracks the values that operations store and return, and finds reads that no write explains. All functions are
+ * O(operations).
+ */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { History } from '../../history/columns/history.ts';
 import { falseId, nullId } from '../../history/columns/interner.ts';
@@ -9,7 +12,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 
 type Kind = 'read' | 'write' | 'cas' | 'txn';
 
-/** What each operation does with its value, by the id of its name. */
+/** The kind of each operation, indexed by the id of its name. */
 export function kindsOf({ events: { fNames } }: History, { observers, accesses }: SequentialSpec): Kind[] {
   return Array.from({ length: fNames.size }, (_, id) => {
     const f = fNames.get(id);
@@ -46,7 +49,10 @@ function visitValues(history: History, spec: SequentialSpec, onWrite: Visit, onR
 
 export interface ValueFlow {
   readonly written: ReadonlySet<number>;
-  /** The values that were observed but never written, and whether a key may still have been in its initial state. */
+  /**
+   * The values that were observed but never written, each with whether its key may still have been in its initial
+   * state.
+   */
   readonly unwritten: ReadonlyMap<number, boolean>;
 }
 
@@ -55,7 +61,7 @@ export function valueFlow(history: History, spec: SequentialSpec): ValueFlow {
   const kinds = kindsOf(history, spec);
   const written = new Set([nullId]);
   const observed = new Map<number, boolean>();
-  /** By key, the end of the first acknowledged write. */
+  /** The end of the first acknowledged write to each key. */
   const changedAt = new Map<number | undefined, number>();
   const unchangedUntil = (row: number): number => changedAt.get(key[row]) ?? Infinity;
   const onWrite: Visit = (row, value) => {
@@ -136,7 +142,7 @@ export function isKeyValue({ operations, events }: History, { accesses }: Sequen
 const nullTokens =
   /^(?:|-1|0|[-–—_?*.]+|\(?(?:null|nil|none|nothing|undefined|empty|missing|absent|n\/?a)\)?)$|\bempty\b|not[ _-]?found$|^no(?:such|[ _-])/i;
 
-/** Whether programs commonly return this for a missing value, as Go's maps do. */
+/** Whether programs commonly return this in place of a missing value, as Go maps return 0. */
 export function isNullToken(value: Json): boolean {
   return typeof value === 'string' ? nullTokens.test(value) : value === 0 || value === -1 || value === false;
 }

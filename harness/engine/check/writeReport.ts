@@ -9,7 +9,7 @@ import { partitioned } from '../../history/partitioned.ts';
 import { linearizeBudgetMs } from '../../verdict/linearizations.ts';
 import type { CheckedFile } from './evaluate.ts';
 
-/** Throws UsageError, at once if `target` may be a history, and later if it cannot be written. */
+/** Throws UsageError immediately if `target` may be a history. The returned function throws it if the write fails. */
 export function reportWriter(target: string, repro: string): (checked: CheckedFile) => void {
   // `--report a.edn b.edn` is an easy mistake.
   if (

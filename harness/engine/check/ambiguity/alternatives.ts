@@ -1,4 +1,4 @@
-/** The other plausible mappings of a file. Whatever the user has chosen has no alternative. */
+/** Generates the other plausible mappings of a file. Settings that the user chose explicitly have no alternatives. */
 import { describeWithAnswer } from '../../../checkers/describe.ts';
 import { nullId } from '../../../history/columns/interner.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
@@ -14,13 +14,13 @@ import { untimedPlan } from '../untimed.ts';
 import { isKeyValue, isNullToken, readBeforeWritten, valueFlow } from '../valueFlow.ts';
 
 export interface Alternative {
-  /** What is unclear, and how to settle it. */
+  /** Describes the ambiguity and how to resolve it. */
   readonly choice: string;
   /** The input under this alternative. Absent if only the user can supply it; it then counts as decisive. */
   readonly apply?: () => CheckInput;
 }
 
-/** `valid` is the verdict so far. Most alternatives can only excuse a violation. */
+/** `valid` is the verdict so far. Most alternatives can only make an invalid history valid. */
 export type Alternatives = (input: CheckInput, valid: boolean) => Iterable<Alternative>;
 
 /** Applies a changed mapping, and reads the file again if that is needed. */
@@ -75,7 +75,9 @@ export function* statusColumns(input: CheckInput, valid: boolean): Iterable<Alte
     };
 }
 
-/** Whether a successful read returned something. If that is correct, its status really means success. */
+/**
+ * Whether a successful read returned a value. If the history is valid, that confirms that its status means success.
+ */
 function hasResults({ history, spec }: CheckInput): boolean {
   return [...spec.observers, 'dequeue', 'pop'].some((f) =>
     distinct(history, f, 'output').some((id) => id !== nullId),
@@ -95,13 +97,16 @@ export function* missingKeys(input: CheckInput, valid: boolean): Iterable<Altern
   }
 }
 
-/** A table of operations may come from any system, whereas Jepsen-style tests start with empty objects. */
+/**
+ * A table of operations may come from a system with existing data, whereas Jepsen-style tests start with empty
+ * objects.
+ */
 function mayStartWithData({ recording: { mapped }, options: { mapping } }: CheckInput): boolean {
   if (mapped === undefined || mapping.spec !== undefined || mapping.initial !== undefined) return false;
   return !mapped.table.values(mapped.mapping.columns.event).some((type) => typeOf(type) === 'invoke');
 }
 
-/** A value that was never written, such as -1, may be what a client returns for a missing one. */
+/** A value that was never written, such as -1, may be a client's placeholder for a missing value. */
 export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const { history, spec, options, recording } = input;
   if (valid || !isStartOpen(input) || options.mapping.nulls !== undefined) return;
@@ -131,7 +136,7 @@ export function* initialStates(input: CheckInput, valid: boolean): Iterable<Alte
   if (valid || !empty || !mayStartWithData(input)) return;
   const { length, f, key, input: given, output, outcome, start, end } = history.operations;
   const { fNames, values } = history.events;
-  /** By key, its first successful operation, or −1 if an update may have preceded that. */
+  /** The first successful operation on each key, or −1 if an update may have preceded it. */
   const first = new Map<number | undefined, number>();
   const isUpdate = (row: number): boolean => !spec.observers.includes(fNames.get(f[row] ?? 0));
   for (let row = 0; row < length; row++) {
@@ -143,7 +148,7 @@ export function* initialStates(input: CheckInput, valid: boolean): Iterable<Alte
   }
   for (const row of first.values()) {
     const [argument = nullId, result = nullId] = [given[row], output[row]];
-    // An element that is added later is not left over.
+    // An element that is added later is not evidence of existing data.
     if (row < 0 || (isUpdate(row) && argument === nullId && result !== nullId && given.includes(result)))
       continue;
     const request = { f: fNames.get(f[row] ?? 0), value: values.get(argument) };

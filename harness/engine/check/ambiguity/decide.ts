@@ -1,4 +1,7 @@
-/** The one rule for ambiguous files: where plausible mappings give different verdicts, give none, and name the choice. */
+/**
+ * Handles ambiguous files with one rule: if plausible mappings give different verdicts, withhold the verdict and
+ * report the ambiguity.
+ */
 import { undecided } from '../../../contract/verdict.ts';
 import { levelsIn } from '../../../verdict/strongest.ts';
 import { checked, evaluate, verdictOn, type CheckedFile } from '../evaluate.ts';
@@ -17,7 +20,7 @@ import {
 import { uncertainOutcomes } from './outcomes.ts';
 import { relatedSpecs } from './specs.ts';
 
-/** In the order in which they apply to a file, so that a later one can be combined with an earlier one. */
+/** Listed in the order in which they apply to a file, so that a later alternative can build on an earlier one. */
 const kinds: readonly Alternatives[] = [
   eventOrders,
   statusColumns,
@@ -29,7 +32,7 @@ const kinds: readonly Alternatives[] = [
   clockSkew,
 ];
 
-/** The verdict on a recorded history, for the command and the library alike. */
+/** Computes the verdict on a recorded history. Shared by the command and the library. */
 export function decide(input: CheckInput, effort: Effort): CheckedFile {
   const result = evaluate(input, effort);
   const { valid, milliseconds } = result.row;

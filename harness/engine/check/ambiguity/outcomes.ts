@@ -1,4 +1,7 @@
-/** Statuses recorded with too much certainty: `fail` after a timeout, or `ok` with a response that may be an error. */
+/**
+ * Detects statuses recorded with too much certainty: `fail` after a timeout, or `ok` with a response that may be an
+ * error.
+ */
 import { isObject, type Json } from '../../../../nodes/kernel/wire.ts';
 import { failType, infoType, okType } from '../../../history/columns/events.ts';
 import { History } from '../../../history/columns/history.ts';
@@ -39,7 +42,7 @@ export function* uncertainOutcomes(input: CheckInput, valid: boolean): Iterable<
   };
 }
 
-/** Says why the outcome of an operation, which completed at an event, is uncertain. */
+/** Returns a function that explains why the outcome of operation `row`, completed at event `at`, is uncertain. */
 function doubter(input: CheckInput): (row: number, at: number) => string | undefined {
   const { history, spec, options } = input;
   const { operations, events } = history;
@@ -82,7 +85,9 @@ function doubter(input: CheckInput): (row: number, at: number) => string | undef
   };
 }
 
-/** Advice on unwritten values that look like errors, or that a write returned, by id. */
+/**
+ * Advice, by value id, for values that were never written and either look like errors or were returned by a write.
+ */
 function suspectValues({ history, spec }: CheckInput): Map<number, string> {
   const { values } = history.events;
   const { written, unwritten } = valueFlow(history, spec);
@@ -91,7 +96,7 @@ function suspectValues({ history, spec }: CheckInput): Map<number, string> {
       ? []
       : [...written].flatMap((id) => values.get(id)).filter((value) => typeof value !== 'object');
   const areNumbers = scalars.length > 0 && scalars.every(isNumber);
-  // If the values are numbers, 500 is one of them and any text is not.
+  // If the written values are numbers, 500 is a plausible value and any text is an error.
   const isError = (value: Json): boolean => {
     if (typeof value === 'object')
       return isObject(value) && Object.keys(value).some((name) => /^err/i.test(name));

@@ -1,4 +1,7 @@
-/** Specs that have the same operations as the inferred one, and when a history may be meant for them instead. */
+/**
+ * Specs with the same operations as the inferred one, and the conditions under which the user may have meant them
+ * instead.
+ */
 import { unlimited } from '../../../checkers/budget.ts';
 import { mutualExclusion } from '../../../checkers/objects/index.ts';
 import type { History } from '../../../history/columns/history.ts';
@@ -13,7 +16,7 @@ import { remapped, type Alternative } from './alternatives.ts';
 interface Relative {
   readonly of: string;
   readonly spec: string;
-  /** Default: if the history is invalid. */
+  /** By default, plausible if the history is invalid. */
   readonly isPlausible?: (input: CheckInput, valid: boolean) => boolean;
 }
 
@@ -67,7 +70,7 @@ export function* relatedSpecs(input: CheckInput, valid: boolean): Iterable<Alter
     };
   }
   if (valid) return;
-  // A semaphore has the same responses, but no tokens and no spec.
+  // A semaphore returns the same responses, but has no tokens and no spec.
   const [overlap] =
     spec.name === 'owner-lock' && tokensIn(history).length === 0
       ? mutualExclusion(spec).check(history, unlimited).anomalies
