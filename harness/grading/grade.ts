@@ -28,9 +28,9 @@ export interface GradeOptions extends JobOptions {
   readonly submissions: readonly string[];
   /** A file or the name of a built-in rubric. By default each submission gets the rubric of its model. */
   readonly rubric?: string;
-  /** In seconds. Random runs are dropped, equally for all submissions, until the estimate fits. */
+  /** Time budget in seconds. Random runs are dropped, equally for all submissions, until the estimate fits. */
   readonly budget?: number;
-  /** In seconds. Items that are unfinished by then are withheld. */
+  /** Deadline in seconds. Items that are unfinished by then are withheld. */
   readonly deadline?: number;
   /** `number` starts at 1. */
   readonly shard?: { readonly number: number; readonly of: number };
@@ -38,16 +38,16 @@ export interface GradeOptions extends JobOptions {
   readonly only?: string;
   readonly rerunFailed?: boolean;
   readonly unsafeNoSandbox?: boolean;
-  /** The path is exactly one submission, even if it looks like a class. */
+  /** Treat the path as a single submission, even if it appears to hold a whole class. */
   readonly forGradescope?: boolean;
   readonly roster?: string;
-  /** The roster's column for the grade. */
+  /** The roster column that receives the grade. */
   readonly column?: string;
   readonly language?: string;
   readonly out?: string;
 }
 
-/** If `signal` aborts, the gradebook holds the submissions that were finished. Throws UsageError. */
+/** If `signal` aborts, the gradebook holds only the completed submissions. Throws UsageError. */
 export async function grade(options: GradeOptions): Promise<Gradebook> {
   requirePosix('grading');
   const { only, forGradescope = false, language = 'en', onProgress } = options;
@@ -80,7 +80,7 @@ export async function grade(options: GradeOptions): Promise<Gradebook> {
   const teacher = rubric && (await stageTeacherFiles(rubric, dirname(options.rubric ?? ''), out));
   for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });
 
-  // Default rubrics and the budget depend on the whole class, so that all shards agree on them.
+  // Default rubrics and the budget are computed from the whole class, so that all shards agree on them.
   const sources = rubric === undefined || options.budget !== undefined ? submissions : selected;
   const prepared = await Promise.all(
     sources.map((source) => prepareSubmission(source, rubric, out, networkOf(sandbox.options))),
@@ -103,7 +103,7 @@ export async function grade(options: GradeOptions): Promise<Gradebook> {
   return writeGrades(out, book, { language, roster, onProgress });
 }
 
-/** Shards are dealt in name order, so that every machine computes the same split. */
+/** Submissions are assigned to shards round-robin in name order, so that every machine computes the same split. */
 function select(
   submissions: readonly SubmissionSource[],
   { shard, only }: GradeOptions,

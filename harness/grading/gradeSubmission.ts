@@ -28,7 +28,7 @@ export async function gradeSubmission(
   const startedMs = performance.now();
   const runs = join(context.out, 'submissions', name, 'runs');
   const builds = join(context.out, 'submissions', name, 'built');
-  // An interrupted grading may have left a build of older files.
+  // An interrupted grading run may have left a stale build.
   rmSync(builds, { recursive: true, force: true });
   mkdirSync(builds, { recursive: true });
   const items: ItemGrade[] = [];
@@ -49,7 +49,7 @@ export async function gradeSubmission(
     if (plan.omission !== undefined) omitted.push(plan.omission);
     const program = { ...plan.program, ...isolation };
     mkdirSync(runs, { recursive: true });
-    // The journal identifies a program by its content, so that moving the class keeps its results.
+    // The journal identifies a program by its content, so that results stay valid if the class folder is moved.
     const { studentOptions } = plan;
     const subfolder = relative(folder, plan.program.submission ?? folder);
     const portable = { ...studentOptions, ...isolation, submission: subfolder };
@@ -87,7 +87,7 @@ export async function gradeSubmission(
   };
 }
 
-/** A program that does not start loses every item for the same reason. */
+/** The problem shared by all items, if any. A program that does not start fails every item for the same reason. */
 function commonCause(items: readonly ItemGrade[]): Problem | undefined {
   if (items.some(({ status }) => status !== 'broken' && status !== 'blocked')) return undefined;
   return items.flatMap(({ trials }) => trials.flatMap(({ problem }) => problem ?? []))[0];

@@ -1,15 +1,15 @@
-/** What grading and calibration share: parallel jobs, cancellation and progress events. */
+/** Parallel jobs, cancellation and progress events, shared by grading and calibration. */
 import { availableParallelism } from 'node:os';
 
 /** All `seconds` are estimates of wall time. */
 export type GradingProgress =
   /** Paths that are not submissions. */
   | { readonly kind: 'skipped'; readonly paths: readonly string[] }
-  /** Students without a submission, and submissions without exactly one student. */
+  /** Students without a submission, and submissions that do not match exactly one student. */
   | { readonly kind: 'roster'; readonly missing: readonly string[]; readonly unmatched: readonly string[] }
   /** The rubric's adapter, which is used for every submission. */
   | { readonly kind: 'adapter'; readonly file: string }
-  /** Submissions have these different maximum scores. */
+  /** The submissions do not all have the same maximum score. */
   | { readonly kind: 'maxima'; readonly maxima: readonly number[] }
   /** Submissions whose grade was not entered in the roster, because items are withheld. */
   | { readonly kind: 'provisional'; readonly names: readonly string[] }
@@ -23,11 +23,11 @@ export type GradingProgress =
   | { readonly kind: 'grading'; readonly total: number; readonly seconds: number }
   | { readonly kind: 'calibrating'; readonly runs: number; readonly bugs: number; readonly seconds: number }
   | { readonly kind: 'step'; readonly label: string }
-  /** This much of the estimate is now done. */
+  /** Advances the progress by this many of the estimated seconds. */
   | { readonly kind: 'advance'; readonly seconds: number };
 
 export interface JobOptions {
-  /** How many programs are tested at a time. */
+  /** Number of programs to test in parallel. */
   readonly jobs?: number;
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((event: GradingProgress) => void) | undefined;
@@ -38,7 +38,10 @@ export function defaultJobs(): number {
   return Math.max(1, Math.floor(availableParallelism() / 2));
 }
 
-/** Starts no task after an abort. Rethrows the first failure only once all jobs have ended, so none is left running. */
+/**
+ * Starts no new task after an abort. Waits for all jobs to end before rethrowing the first failure, so that none is
+ * left running.
+ */
 export async function runJobs<Task>(
   tasks: readonly Task[],
   { jobs = defaultJobs(), signal }: JobOptions,

@@ -1,4 +1,4 @@
-/** Combines the output folders of several shards into the one that a single machine would have written. */
+/** Merges the output folders of several shards. The result is the same as grading on a single machine. */
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../contract/exit.ts';

@@ -25,7 +25,7 @@ export interface CalibrateOptions extends JobOptions {
   readonly model?: string;
   /** A correct submission to use instead of the reference implementation. */
   readonly reference?: string;
-  /** How many times the correct program runs. */
+  /** Number of runs of the correct program. */
   readonly runs: number;
   readonly out: string;
 }
@@ -39,7 +39,7 @@ export interface Calibration {
   readonly missed: readonly BugSpec[];
 }
 
-/** If `signal` aborts, the result covers the runs that were finished. Throws UsageError. */
+/** If `signal` aborts, the result covers only the completed runs. Throws UsageError. */
 export async function calibrate(options: CalibrateOptions): Promise<Calibration> {
   const { runs, jobs = defaultJobs(), signal, onProgress } = options;
   const { rubric, model } = chooseRubric(options);
@@ -63,7 +63,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   await runJobs(tasks, options, async ({ item, bug, name, optionsFor }) => {
     onProgress?.({ kind: 'step', label: `${item.id}: ${bug === null ? `correct program, ${name}` : name}` });
     const program = optionsFor(item);
-    // A bug that stays hidden in virtual time is not run on real processes. One that shows must show there too.
+    // Skip the real run if the simulation does not expose the bug. If it does, confirm it on real processes.
     const shortcut = async (planned: PlannedTrial): Promise<Trial | undefined> => {
       const trial = bug === null ? undefined : await simulateTrial(planned, program).catch(ignoreUsageError);
       return trial?.outcome === 'held' ? trial : undefined;
@@ -88,13 +88,16 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   return { rubric, model: model.name, items, bugs, missed };
 }
 
-/** A test may not apply under a bug's options. The real run then records it as undecided, instead of ending the calibration. */
+/**
+ * A test may not apply under a bug's options. The real run then records it as undecided instead of aborting the
+ * calibration.
+ */
 function ignoreUsageError(error: unknown): undefined {
   if (!(error instanceof UsageError)) throw error;
   return undefined;
 }
 
-/** Of a rubric with several programs, only the items for the chosen model are kept. */
+/** If the rubric covers several programs, keeps only the items for the chosen model. */
 function chooseRubric(options: CalibrateOptions): { readonly rubric: Rubric; readonly model: NodeModel } {
   const source = options.rubric ?? options.model;
   if (source === undefined) throw new UsageError('calibrate needs --model or --rubric');
@@ -104,6 +107,6 @@ function chooseRubric(options: CalibrateOptions): { readonly rubric: Rubric; rea
     throw new UsageError(`${source} does not name a single model. Choose one with --model`);
   const model = choose('model', models, name);
   const items = rubric.items.filter((item) => (rulesFor(rubric, item).model ?? model.name) === model.name);
-  // A default rubric is recognised by identity, so an unchanged one must not be copied.
+  // Default rubrics are recognised by object identity, so do not copy an unchanged rubric.
   return { rubric: items.length === rubric.items.length ? rubric : { ...rubric, items }, model };
 }

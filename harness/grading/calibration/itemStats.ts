@@ -6,11 +6,11 @@ export interface ItemStats {
   /** Runs of the correct program. */
   readonly runs: number;
   readonly falseFailures: number;
-  /** Those that were inconclusive. */
+  /** Runs of the correct program that were inconclusive. */
   readonly withheld: number;
   /** Bugs with a conclusive result. */
   readonly tried: number;
-  /** Bugs that lost points on evidence, not through a vacuous run. */
+  /** Bugs that lost points. Points lost to a vacuous run do not count. */
   readonly catches: readonly string[];
   readonly flaws: readonly Flaw[];
 }

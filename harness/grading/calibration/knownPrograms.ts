@@ -20,7 +20,7 @@ export interface KnownProgram {
   /** Null for a correct program. */
   readonly bug: BugSpec | null;
   readonly name: string;
-  /** The rubric items that apply to it. */
+  /** The rubric items that apply to this program. */
   readonly items: readonly RubricItem[];
   readonly optionsFor: (item: RubricItem) => TrialOptions;
 }
@@ -28,7 +28,7 @@ export interface KnownProgram {
 export interface Selection {
   readonly model: NodeModel;
   readonly rubric: Rubric;
-  /** How many correct programs. */
+  /** Number of correct programs to return. */
   readonly runs: number;
   /** A correct submission to use instead of the reference implementation. */
   readonly reference?: string | undefined;
@@ -79,12 +79,15 @@ function failoverOf({ options }: NodeModel): OptionValues {
   return options.some(({ name }) => name === 'failover') ? { failover: 'highest-log' } : {};
 }
 
-/** The largest size that any directed test needs; some bugs only show there. */
+/** The largest cluster size that any directed test needs. Some bugs appear only at that size. */
 function sizeFor({ nodesDefault }: NodeModel): number {
   return Math.max(nodesDefault, ...directedTests.map(({ nodesMin = 0 }) => nodesMin));
 }
 
-/** As in grading, only the default rubric adapts to the program's claims. Any rubric follows its data type and operations. */
+/**
+ * As in grading, only the default rubric adapts to the program's claims. Every rubric drops the tests that do not fit
+ * the program's data type and operations.
+ */
 function itemsFor(
   model: NodeModel,
   rubric: Rubric,

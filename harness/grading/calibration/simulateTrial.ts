@@ -14,11 +14,11 @@ import { secondsSince } from '../trials/runTrial.ts';
 import { combineOptions, type TrialOptions } from '../trials/trialOptions.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 
-/** In virtual time: ten times the longest test. */
+/** Virtual time limit: ten times the duration of the longest test. */
 const limitMs = 600_000;
 const searchStepsMax = 2_000_000;
 
-/** Returns undefined for a random run, which would take a different course in virtual time. */
+/** Returns undefined for a random run, which would execute differently in virtual time. */
 export async function simulateTrial(trial: PlannedTrial, program: TrialOptions): Promise<Trial | undefined> {
   const flags = combineOptions(program, trial.options);
   const test = flags.test === undefined ? undefined : directedTestNamed(flags.test);

@@ -1,6 +1,6 @@
 /**
- * The scripts of a Gradescope autograder. Its containers forbid namespaces, so there is no sandbox, but each is discarded after
- * one submission. It runs the same trials as a local grading.
+ * Generates the scripts of a Gradescope autograder, which runs the same trials as local grading. Gradescope's
+ * containers forbid namespaces, so there is no sandbox, but each container is discarded after one submission.
  */
 import { stringify } from 'yaml';
 import type { Rubric } from '../../contract/grading.ts';

@@ -18,14 +18,14 @@ export interface AutograderOptions {
   readonly language: string;
   /** Gradescope's timeout, in seconds. */
   readonly timeout?: number;
-  /** The zip file. */
+  /** Path of the zip file to write. */
   readonly out: string;
 }
 
 export interface ExportedAutograder {
-  /** Absolute. */
+  /** Absolute path of the zip file. */
   readonly file: string;
-  /** The estimated seconds per submission, if that is more than the timeout allows. */
+  /** Estimated seconds per submission. Set only if the estimate exceeds what the timeout allows. */
   readonly excessSeconds?: number;
 }
 

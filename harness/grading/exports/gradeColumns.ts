@@ -2,17 +2,17 @@
 import { UsageError } from '../../contract/exit.ts';
 import { isScale, type Roster } from './roster.ts';
 
-/** Indexes, or -1 if the roster has no such column. */
+/** Column indexes; -1 if the roster has no such column. */
 export interface GradeColumns {
   readonly grade: number;
   readonly feedback: number;
-  /** The platform whose importer will read the file, and expects no other columns. */
+  /** The platform that will import the file. Its importer expects no extra columns. */
   readonly platform: 'canvas' | 'moodle' | undefined;
   /** The maximum grade on the roster's scale. */
   readonly maximum: (row: readonly string[]) => string | undefined;
 }
 
-/** In English and Spanish. */
+/** Column names, in English and Spanish. */
 const gradeName = /^(grade|score|mark|nota|calificaci[oó]n|puntuaci[oó]n)$/i;
 const maxName = /^(maximum grade|max(imum)? (grade|score|points)|(calificaci[oó]n|nota) m[aá]xima)$/i;
 const feedbackName =

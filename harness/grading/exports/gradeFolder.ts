@@ -1,4 +1,4 @@
-/** Reads and writes the output folder of a grading. Every file is replaced atomically. */
+/** Reads and writes the grading output folder. Every file is replaced atomically. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { textOf } from '../../contract/encoding.ts';
@@ -56,7 +56,7 @@ function withStudents(book: Gradebook, { roster, matched }: MatchedRoster): Grad
   return { ...book, submissions, missing: matched.missing };
 }
 
-/** Returns undefined if the folder has none. Throws UsageError if it is damaged. */
+/** Returns undefined if the folder has no gradebook. Throws UsageError if the gradebook is corrupt. */
 export function readGradebook(folder: string): Gradebook | undefined {
   const file = join(folder, gradebookName);
   if (!existsSync(file)) return undefined;
@@ -71,7 +71,7 @@ export function readGradebook(folder: string): Gradebook | undefined {
   return gradebook as Gradebook;
 }
 
-/** Reads the roster, if there is one, and matches it with the submission names. Throws UsageError. */
+/** Reads the roster, if one was given, and matches it against the submission names. Throws UsageError. */
 export function loadRoster(
   { roster: file, column, onProgress }: JobOptions & { readonly roster?: string; readonly column?: string },
   submissions: readonly string[],
@@ -85,7 +85,7 @@ export function loadRoster(
     throw new UsageError(`cannot read the roster ${file}: ${messageOf(error)}`);
   }
   const roster = readRoster(text, file);
-  // Throws now if the column is ambiguous.
+  // Fail early if the grade column is ambiguous.
   gradeColumns(roster, column);
   const matched = matchRoster(roster, submissions);
   onProgress?.({ kind: 'roster', missing: matched.missing, unmatched: matched.unmatched });

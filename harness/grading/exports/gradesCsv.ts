@@ -1,6 +1,6 @@
 /**
- * Writes grades.csv. With a roster it keeps the rows and columns and adds the grades, so that the platform that
- * exported the roster can import the file. Without one it has a row per submission.
+ * Writes grades.csv. Given a roster, it keeps the roster's rows and columns and adds the grades, so that the platform
+ * that exported the roster can import the file. Otherwise it writes one row per submission.
  */
 import { csvLine, plainText } from '../../contract/spreadsheet.ts';
 import type { SubmissionGrade } from '../../contract/grading.ts';
@@ -58,7 +58,7 @@ function rosterLines(
     const cells = columns.map((_, at) => originalCell(row[at] ?? ''));
     const submission = matched.submissionOf.get(row);
     const found = byName.get(submission ?? '');
-    // An importer applies every changed cell, so other rows keep what the teacher has entered.
+    // An importer applies every changed cell, so ungraded rows keep the values that the teacher entered.
     if (found === undefined) {
       const comment = submission === undefined ? gradeWords(language).notHandedIn : '';
       return [...cells, ...added('', ['', ...ids.map(() => '')], comment)];
@@ -88,8 +88,8 @@ function originalCell(cell: string): string {
 }
 
 /**
- * Follows the numbers in the roster. Without any, a semicolon separator implies a locale with decimal commas,
- * where a spreadsheet would read 7.5 as 7 May.
+ * Uses the decimal separator of the numbers in the roster. If there are none, a semicolon delimiter implies a locale
+ * with decimal commas, where a spreadsheet would read 7.5 as 7 May.
  */
 function decimalSign({ below, rows, separator }: Roster): string {
   const number = [...below, ...rows].flat().find((cell) => /^\s*\d+[.,]\d{1,2}\s*$/.test(cell));

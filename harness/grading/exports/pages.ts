@@ -1,5 +1,5 @@
 /**
- * Writes the HTML reports. They depend only on the gradebook and the stored runs, so they can be rewritten in
+ * Writes the HTML reports. They depend only on the gradebook and the stored runs, so they can be regenerated in
  * another language.
  */
 import { mkdirSync, readFileSync } from 'node:fs';

@@ -14,7 +14,7 @@ export interface Roster {
   readonly columns: readonly string[];
   /** Canvas's rows between the header and the students. */
   readonly below: readonly (readonly string[])[];
-  /** One per student. */
+  /** One row per student. */
   readonly rows: readonly (readonly string[])[];
   readonly separator: string;
 }
@@ -22,13 +22,13 @@ export interface Roster {
 export interface MatchedRoster {
   readonly roster: Roster;
   readonly matched: Matched;
-  /** The name of the column for the grade, if the user chose it. */
+  /** Name of the grade column, if the user chose one. */
   readonly column?: string | undefined;
 }
 
 const titlesMax = 20;
 
-/** `file` is for messages. Throws UsageError. */
+/** `file` is used only in error messages. Throws UsageError. */
 export function readRoster(text: string, file: string): Roster {
   const { data, errors, meta } = Papa.parse<string[]>(text.replace(/^sep=.\r?\n/i, ''), {
     skipEmptyLines: 'greedy',
@@ -55,12 +55,12 @@ export function readRoster(text: string, file: string): Roster {
   };
 }
 
-/** The rows that Canvas's importer (lib/gradebook_importer.rb) does not take for students. */
+/** Whether Canvas's importer (lib/gradebook_importer.rb) treats the row as column metadata rather than a student. */
 function describesColumns(row: readonly string[]): boolean {
   return isScale(row) || row.every((cell) => /^\s*(Muted|Manual Posting.*)?\s*$/i.test(cell));
 }
 
-/** Canvas's row with the maximum of each assignment. */
+/** Whether this is the Canvas row that lists each assignment's maximum points. */
 export function isScale([first = '']: readonly string[]): boolean {
   return first.includes('Points Possible');
 }
@@ -74,7 +74,7 @@ export interface Matched {
   readonly missing: readonly string[];
 }
 
-/** Matches submissions with students by folder or archive name. O(names × rows). */
+/** Matches submissions to students by folder or archive name. O(names × rows). */
 export function matchRoster({ columns, rows }: Roster, submissions: readonly string[]): Matched {
   const known = rows.map((row) => ({ row, names: new Set(namesIn(row)) }));
   const named = (name: string): readonly Row[] =>
@@ -99,7 +99,10 @@ export function matchRoster({ columns, rows }: Roster, submissions: readonly str
   return { submissionOf, unmatched, missing };
 }
 
-/** Canvas has the id in a column of its own. Moodle's is in `Participant 101`, and may be a group's, so the name must fit too. */
+/**
+ * Canvas has a separate id column. Moodle embeds the id, as in `Participant 101`, and it may be a group id, so the
+ * name must match too.
+ */
 function byPlatformId(
   { person, id }: PlatformName,
   columns: Row,
@@ -122,7 +125,10 @@ function plain(text: string): string {
   return (words ?? []).sort().join(' ');
 }
 
-/** What may identify a row: any cell, two adjacent cells (first and last name), or the local part of an email address. */
+/**
+ * Strings that may identify a row: any cell, two adjacent cells (first and last name), or the local part of an email
+ * address.
+ */
 function namesIn(row: readonly string[]): readonly string[] {
   const cells = row.filter((cell) => /[\p{L}\d]{2}/u.test(cell));
   const pairs = cells.slice(1).map((cell, at) => `${cells[at]} ${cell}`);
@@ -130,12 +136,12 @@ function namesIn(row: readonly string[]): readonly string[] {
   return [...cells, ...pairs, ...addresses].map(plain);
 }
 
-/** The name itself first, then its parts, as in `garcia_12345_lab`. */
+/** Candidate student names for a submission: its full name first, then its parts, as in `garcia_12345_lab`. */
 function namesOf(submission: string): readonly string[] {
   const parts = submission.split('_');
   const numbers = parts.filter((part) => /^\d{3,}$/.test(part));
   const hasName = parts.length > 2 || numbers.length > 0;
-  // In Canvas's names, the second number identifies a file, and may equal another student's id.
+  // In Canvas file names, the second number is a file id, which may equal another student's id.
   const ids = platformName(submission) === undefined ? numbers : numbers.slice(0, 1);
   return [submission, ...(hasName ? parts.slice(0, 1) : []), ...ids].filter((name) => plain(name) !== '');
 }

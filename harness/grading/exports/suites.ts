@@ -1,4 +1,4 @@
-/** A gradebook for CI reporters: one suite per submission, one case per item. */
+/** Converts a gradebook for the CI reporters: one suite per submission, one case per item. */
 import {
   decidingTrial,
   textIn,

@@ -21,14 +21,14 @@ export type Template = keyof typeof templates;
 export const templateNames = Object.keys(templates) as readonly Template[];
 
 export interface Starter {
-  /** Its file in this folder. */
+  /** Name of the template file in this folder. */
   readonly source: string;
-  /** Its name in the hand-out. */
+  /** File name in the hand-out. */
   readonly name: string;
   readonly program: string;
 }
 
-/** Undefined if the rubric has its own protocol, or runs another file. */
+/** Returns undefined if the rubric defines its own protocol or runs a different file. */
 export function starterOf({ rubric, model, template }: HandoutSpec): Starter | undefined {
   const { program, ending } = templates[template];
   const name = `node.${ending}`;

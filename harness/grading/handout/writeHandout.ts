@@ -1,4 +1,4 @@
-/** Writes a hand-out: a starter node that runs as it is, its README and the public part of the rubric. */
+/** Writes a hand-out: a runnable starter node, its README and the public part of the rubric. */
 import { copyFileSync, existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
@@ -11,10 +11,10 @@ import { supportFiles, writeFiles } from '../rubrics/teacherFiles.ts';
 import { handoutFiles, starterOf, type Template } from './handout.ts';
 
 export interface HandoutOptions {
-  /** By default the rubric's, or quorum. */
+  /** Defaults to the rubric's model, or else quorum. */
   readonly model?: string;
   readonly template: Template;
-  /** By default the built-in rubric of the model. */
+  /** Defaults to the model's built-in rubric. */
   readonly rubric?: string;
   readonly language: string;
   /** A new or empty folder. */

@@ -1,6 +1,7 @@
 /**
- * A model's built-in rubric lists every directed test for that model, including tests of features that exclude each other.
- * It is used in two forms: adapted to what one program claims, or as a standard assignment that is the same for a whole class.
+ * A model's built-in rubric lists every directed test for that model, including tests of mutually exclusive features.
+ * It is used in two forms: adapted to one program's claims, or as a standard assignment that is the same for a whole
+ * class.
  */
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
@@ -20,7 +21,9 @@ export interface AdaptedRubric {
   readonly omitted: readonly Omission[];
 }
 
-/** Keeps the tests that follow from the program's claims. An item without any is dropped with its points. */
+/**
+ * Keeps the tests that apply to the program's claims. An item with no trials left is dropped, along with its points.
+ */
 export function adaptRubric(rubric: Rubric, program: Suited): AdaptedRubric {
   const filtered = rubric.items.map((item) => filterTests(item, (test) => mismatches(test, program)[0]));
   return {
@@ -31,7 +34,7 @@ export function adaptRubric(rubric: Rubric, program: Suited): AdaptedRubric {
   };
 }
 
-/** The program that a manifest declares, on this network. Throws UsageError. */
+/** Describes the program that a manifest declares, as it would run on `network`. Throws UsageError. */
 export function declaredProgram(
   manifest: Manifest,
   network: NetworkKind,
@@ -46,10 +49,13 @@ export function declaredProgram(
   return { model, options, nodes, profile, offered: offeredBy(manifest) };
 }
 
-/** The optional features that some items of a built-in rubric are about. */
+/** Optional features that some built-in rubric items test. */
 const features: OptionValues = { readRepair: 'sync', failover: 'highest-log' };
 
-/** Every item, with the tests for three nodes that serve the hand-out's routes, for any of the model's data types. */
+/**
+ * Keeps every item, but only the tests that apply to a three-node cluster serving the hand-out's routes, with any of
+ * the model's data types.
+ */
 export function standardAssignment(rubric: Rubric): Rubric {
   const { model } = rubric;
   if (model === undefined) return rubric;
@@ -64,7 +70,7 @@ export function standardAssignment(rubric: Rubric): Rubric {
     .flatMap((program) => testsFor(program).map(({ name }) => name));
   const items = rubric.items.map(({ tests: all = [], ...item }) => {
     const kept = all.filter((test) => standard.includes(test));
-    // If every test needs other options, the first one is the basic one, and sets them itself.
+    // If every test needs other options, keep the first: it is the most basic test, and sets those options itself.
     const tests = kept.length > 0 || item.random !== undefined ? kept : all.slice(0, 1);
     const { id, title, points, ...rest } = item;
     return { id, title, points, ...(tests.length > 0 && { tests }), ...rest };

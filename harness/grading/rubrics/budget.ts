@@ -1,11 +1,11 @@
-/** Estimates the duration of a grading, and drops random runs to fit a time budget. */
+/** Estimates how long grading takes, and drops random runs to fit a time budget. */
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
 import { estimatedSeconds } from '../trials/plan.ts';
 
 export interface Trimmed {
   /** The limit on random runs per item; null if none were dropped. */
   readonly runsMax: number | null;
-  /** The resulting estimate. It exceeds the budget if the directed tests and one run per item already do. */
+  /** The resulting estimate. It exceeds the budget if even the directed tests plus one run per item do not fit. */
   readonly seconds: number;
 }
 

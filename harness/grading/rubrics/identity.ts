@@ -1,4 +1,4 @@
-/** How a gradebook identifies the rubric that produced a grade. Rewording a rubric does not change its identity. */
+/** Identifies the rubric that produced a grade. Rewording a rubric does not change its identity. */
 import { createHash } from 'node:crypto';
 import type { Rubric, RubricName, SubmissionGrade } from '../../contract/grading.ts';
 import { seedsOf } from '../trials/plan.ts';
@@ -20,8 +20,8 @@ export function upgradeHash(grade: SubmissionGrade, rubrics: readonly Rubric[]):
 }
 
 /**
- * Older gradebooks hashed the rubric as written, wording included. A grade records the titles and hints it was made with, so
- * putting them back reproduces that hash, for built-in rubrics and files alike.
+ * Older gradebooks hashed the rubric as written, wording included. A grade records the titles and hints in use at the
+ * time, so restoring them reproduces that hash, for built-in rubrics and rubric files alike.
  */
 function legacyHash(rubric: Rubric, grade: SubmissionGrade): string {
   const items = rubric.items.map((item, at) => {

@@ -1,11 +1,11 @@
-/** Removes the directed tests of an item that do not apply to a program, and says why. */
+/** Removes an item's directed tests that do not apply to a program, and records why. */
 import type { Omission, RubricItem, Text } from '../../contract/grading.ts';
 import { directedTestNamed, type DirectedTest } from '../../directed/index.ts';
 import type { Mismatch } from '../../directed/suited.ts';
 
 export interface FilteredItem {
   readonly item: RubricItem;
-  /** No trial is left. */
+  /** True if the item has no trials left. */
   readonly isEmpty: boolean;
   readonly omission: Omission;
 }

@@ -22,7 +22,7 @@ export interface KnownNames {
 /** A path followed by a message: `items.3.points must be number`. */
 type Problem = string;
 
-/** `name` is the file name, for messages. Throws UsageError. */
+/** `name` is the file name, used in error messages. Throws UsageError. */
 export function readRubric(text: string, name: string, known: KnownNames): Rubric {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
@@ -47,7 +47,7 @@ function unreadable(name: string, problems: readonly string[]): UsageError {
   );
 }
 
-/** The line of the problem's path, or of its nearest ancestor. */
+/** The `line N: ` prefix for the problem's path, or for its nearest existing ancestor. */
 function placeOf(problem: Problem, document: Document, lines: LineCounter): string {
   const [path = ''] = problem.split(' ', 1);
   const steps = path.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step));
@@ -89,7 +89,7 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
   ];
 }
 
-/** Rules that only override a submission.json can be checked in full only together with it. */
+/** Rules without `run` only override a submission.json, so they cannot be fully validated on their own. */
 function ruleProblems(rules: ProgramRules): readonly Problem[] {
   const manifest = { name: 'x', model: 'x', run: ['x'], ...rules };
   const form = formProblems(manifest as unknown as Json);

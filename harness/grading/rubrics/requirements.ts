@@ -1,6 +1,7 @@
 /**
- * What a teacher's rubric requires of every program, whatever its submission.json declares. The requirement is the claim of the
- * model with the rubric's options. A program may claim more, and may choose its data type, but it cannot claim less.
+ * Requirements that a teacher's rubric imposes on every program, regardless of its submission.json. The baseline is
+ * the model's claim under the rubric's options. A program may claim more, and may choose its data type, but it cannot
+ * claim less.
  */
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import type { ProgramRules, RubricItem } from '../../contract/grading.ts';
@@ -15,7 +16,7 @@ import { implies } from '../../verdict/levels.ts';
 import { declaredProgram } from './adapt.ts';
 import { filterTests, type FilteredItem } from './omissions.ts';
 
-/** The fields of the manifest as the item needs them. `rules.options` include the item's. */
+/** The manifest fields that the item requires. `rules.options` includes the item's options. */
 export function requiredFields(declared: Manifest, rules: ProgramRules, item: RubricItem): Partial<Manifest> {
   const { options = {}, nodes, ...stated } = rules;
   const retries = item.tests?.some((name) => repeats(directedTestNamed(name) ?? { steps: [] })) === true;
@@ -31,7 +32,10 @@ export function requiredFields(declared: Manifest, rules: ProgramRules, item: Ru
   return { ...fields, ...(declared.options && { options: allowedOptions(manifest, options, item) }) };
 }
 
-/** The manifest's options, without those that make the item easier. Directed tests have their own guarantee and faults. */
+/**
+ * The manifest's options, minus any that would make the item easier. Directed tests define their own guarantee and
+ * faults, so this only affects items with random runs.
+ */
 function allowedOptions(
   manifest: Manifest,
   fixed: OptionValues,
@@ -39,7 +43,7 @@ function allowedOptions(
 ): OptionValues {
   const { options: declared = {} } = manifest;
   if (random === undefined) return declared;
-  // Undefined for options that contradict each other.
+  // Returns undefined if the options conflict.
   const claimWith = (options: OptionValues): Promised | undefined =>
     orElse(
       () => promisedBy(declaredProgram({ ...manifest, options: { ...options, ...fixed } }, 'netns')),
@@ -75,20 +79,26 @@ export function requiredTrials(item: RubricItem, program: Suited): FilteredItem 
   return testsWithin(withPartitions(item, program), program);
 }
 
-/** The item without the tests that are for another model or data type, or use an operation that was removed from the API. */
+/** Drops the tests that target another model or data type, or that use an operation removed from the API. */
 export function testsWithin(item: RubricItem, program: Suited): FilteredItem {
   const offered = Object.keys(program.profile.operations) as ActionKind[];
   return filterTests(item, (test) => mismatches(test, { ...program, offered }).find(isExcuse));
 }
 
-/** A test sets the options that it needs and checks its own guarantee, but it cannot change what the program is. */
+/**
+ * Whether the mismatch exempts the program from the test. A test sets the options it needs and checks its own
+ * guarantee, but it cannot change the program's model, data type or operations.
+ */
 function isExcuse(mismatch: Mismatch): boolean {
   return mismatch.kind === 'option'
     ? mismatch.name === 'type'
     : ['model', 'operation'].includes(mismatch.kind);
 }
 
-/** By default, a program whose links cannot be cut is spared partitions. Naming the fault withholds the item instead. */
+/**
+ * The default faults omit partitions if the program's links cannot be cut. Request them explicitly, so that the item
+ * is withheld instead.
+ */
 function withPartitions(item: RubricItem, program: Suited): RubricItem {
   const { faults } = promisedBy(program);
   const { random } = item;

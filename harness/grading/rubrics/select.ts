@@ -1,4 +1,4 @@
-/** Chooses a submission's rubric: the one given, or the built-in rubric of its model. */
+/** Chooses a submission's rubric: the rubric that the user specified, or the built-in rubric for its model. */
 import { existsSync, readFileSync } from 'node:fs';
 import { models } from '../../../nodes/index.ts';
 import { guarantees } from '../../../nodes/kernel/model.ts';

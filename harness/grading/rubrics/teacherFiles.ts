@@ -1,6 +1,7 @@
 /**
- * The files that come with a rubric: the teacher's adapters and .proto files, and a manifest for each program whose `run` the
- * rubric supplies. Grading, hand-outs and autograders all use these, and never an adapter from a submission.
+ * The files that come with a rubric: the teacher's adapters and .proto files, and a manifest for each program whose
+ * `run` the rubric supplies. Grading, hand-outs and autograders all use these files, never an adapter from a
+ * submission.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -20,7 +21,10 @@ export type Files = Readonly<Record<string, string>>;
 /** Paths in `import`, `from` and `require`, in JavaScript, TypeScript and .proto files. */
 const imported = /\b(?:from|import|import public|require)\s*\(?\s*['"]([^'"\n]+)['"]/g;
 
-/** The adapters and .proto files in the rubric's `folder`, and the files there that they import. Throws UsageError. */
+/**
+ * Reads the adapters and .proto files in the rubric's `folder`, and the local files that they import. Throws
+ * UsageError.
+ */
 export function supportFiles(rubric: Rubric, folder: string): Files {
   const files = new Map<string, string>();
   const add = (path: string): void => {
@@ -43,7 +47,7 @@ export function supportFiles(rubric: Rubric, folder: string): Files {
     if (client !== undefined && !isFile(resolve(folder, client)))
       throw new UsageError(`the rubric's adapter ${resolve(folder, client)} does not exist`);
     if (client !== undefined) add(normalize(client));
-    // Otherwise it is the student's.
+    // A .proto file that is not in the rubric's folder comes from the submission.
     if (proto !== undefined && isFile(join(folder, proto))) add(normalize(proto));
   }
   return Object.fromEntries(files);
@@ -74,26 +78,29 @@ export function writeFiles(folder: string, files: Files): void {
   }
 }
 
-/** The teacher's files during a grading. */
+/** The teacher's files, staged for a grading run. */
 export interface TeacherFiles {
-  /** The rubric's folder. Adapters are loaded from there, where their packages are. */
+  /** The rubric's folder. Adapters are loaded from there, so that they find their packages. */
   readonly source: string;
-  /** Holds the manifests. */
+  /** The staging folder, which holds the manifests. */
   readonly folder: string;
-  /** Independent of both folders. */
+  /** Content hash, independent of where the two folders are. */
   readonly hash: string;
-  /** By the value of `client`. */
+  /** Keyed by the value of `client`. */
   readonly adapters: ReadonlyMap<string, Adapter<unknown>>;
 }
 
-/** Loads the adapters now, so that a mistake in one stops the grading instead of costing points. Throws UsageError. */
+/**
+ * Loads the adapters up front, so that a broken adapter stops grading instead of costing students points. Throws
+ * UsageError.
+ */
 export async function stageTeacherFiles(
   rubric: Rubric,
   rubricFolder: string,
   out: string,
 ): Promise<TeacherFiles> {
   const source = resolve(rubricFolder);
-  // Hidden, so that a later grading of the enclosing folder does not take `out` for a submission.
+  // A hidden folder, so that grading the parent folder later does not mistake `out` for a submission.
   const folder = join(out, '.manifests');
   const support = supportFiles(rubric, source);
   const adapters = new Map<string, Adapter<unknown>>();

@@ -1,4 +1,4 @@
-/** Assembles gradebooks from shards and from earlier gradings. */
+/** Assembles gradebooks from shards and from earlier grading runs. */
 import { UsageError } from '../../contract/exit.ts';
 import type { Gradebook, ItemGrade, Rubric, SubmissionGrade } from '../../contract/grading.ts';
 import { rubricHash } from '../rubrics/identity.ts';
@@ -33,8 +33,9 @@ export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
 }
 
 /**
- * The stored grades that are still valid. A pending submission keeps its grade if its files and rubric are unchanged, which
- * matters when grading is interrupted before reaching it. Any other keeps it only with `keepOthers`.
+ * The stored grades that are still valid. A pending submission keeps its grade if its files and rubric are unchanged,
+ * which matters when grading is interrupted before reaching it. Other submissions keep their grades only with
+ * `keepOthers`.
  */
 export function retainedGrades(
   stored: readonly SubmissionGrade[],

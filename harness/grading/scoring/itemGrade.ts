@@ -1,5 +1,5 @@
 /**
- * Turns trials into points. A violation is final, a vacuous trial earns nothing, and an inconclusive one withholds
+ * Converts trials to points. A violation is final, a vacuous trial earns nothing, and an inconclusive trial withholds
  * the points until it is resolved. The same trials always give the same points.
  */
 import {
@@ -20,7 +20,7 @@ const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
   vacuous: 'vacuous',
 };
 
-/** Call once all trials are done, or `isDecided` holds. */
+/** Call after all trials have finished, or once `isDecided` returns true. */
 export function gradeOfItem(item: RubricItem, trials: readonly Trial[], planned: number): ItemGrade {
   const { points: max, policy = 'all' } = item;
   const held = count(trials, 'held');
@@ -38,7 +38,7 @@ export function gradeOfItem(item: RubricItem, trials: readonly Trial[], planned:
   };
 }
 
-/** A required item that earned nothing. A withheld one does not block, since it may still pass. */
+/** Finds a prerequisite that earned no points. A withheld prerequisite does not block, since it may still pass. */
 export function failedPrerequisite(
   { requires = [] }: RubricItem,
   grades: readonly ItemGrade[],
@@ -90,14 +90,14 @@ function headOf({ id, title, points: max, visibility = 'visible', hints }: Rubri
   return { id, title, max, visibility, ...(hints && { hints }) };
 }
 
-/** A share instead of points, because an item worth 0 points can still be a prerequisite. */
+/** Returns a fraction rather than points, because an item worth 0 points can still be a prerequisite. */
 function shareFor(policy: Policy, held: number, planned: number): number {
   if (policy === 'proportional') return held / planned;
   const needed = policy === 'all' ? planned : policy.atLeast;
   return held >= needed ? 1 : 0;
 }
 
-/** To hundredths, which any gradebook can store. */
+/** Rounds down to hundredths, which any gradebook can store. */
 function roundedDown(points: number): number {
   return Math.floor(points * 100 + 1e-6) / 100;
 }

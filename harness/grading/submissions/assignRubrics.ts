@@ -1,4 +1,7 @@
-/** Gives every submission a rubric. One that cannot be read borrows its classmates', so that the scores are comparable. */
+/**
+ * Assigns a rubric to every submission. An unreadable submission gets the rubric of its classmates, so that scores
+ * are comparable.
+ */
 import type { Rubric } from '../../contract/grading.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { starts } from '../rubrics/builtin/sharedItems.ts';

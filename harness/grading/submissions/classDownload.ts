@@ -1,4 +1,4 @@
-/** Opens an archive that holds a whole class, such as the one that Moodle or Canvas downloads, as one path per student. */
+/** Unpacks an archive of a whole class, such as a Moodle or Canvas download, into one path per student. */
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, lstatSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -8,8 +8,8 @@ import { platformName } from './platformNames.ts';
 import { BadArchive, pathsInZip, unpack } from './unpack.ts';
 
 /**
- * Replaces each class archive among the paths with what it contains, unpacked under `out`. Any other archive is a class only
- * if it is the only path and `isClass` accepts its contents. Throws UsageError.
+ * Replaces each class archive in `paths` with its contents, unpacked under `out`. An archive that is not a platform
+ * download counts as a class only if it is the only path and `isClass` accepts its contents. Throws UsageError.
  */
 export async function openClassArchives(
   paths: readonly string[],
@@ -33,7 +33,7 @@ export async function openClassArchives(
 }
 
 async function isPlatformDownload(path: string): Promise<boolean> {
-  // A damaged archive is reported as the problem of a submission.
+  // A corrupt archive is reported later, as a problem with that submission.
   const paths = await pathsInZip(path).catch(() => []);
   const names = paths.map((inner) => inner.split('/', 1)[0] ?? '').filter((name) => !ignoredName.test(name));
   return names.length > 0 && names.every((name) => platformName(name) !== undefined);
@@ -71,7 +71,7 @@ async function openDownload(path: string, folder: string): Promise<readonly stri
   return [...byStudent].map(([prefix, files]) => submissionOf(files, join(folder, prefix)));
 }
 
-/** A student's folder or only archive. Files that were uploaded one by one are collected in `folder`. */
+/** Returns a student's folder or single archive. Individually uploaded files are collected in `folder`. */
 function submissionOf(files: readonly string[], folder: string): string {
   const uploads = files.find(
     (file) => lstatSync(file).isDirectory() && /_assignsubmission_file_?$/.test(file),
@@ -86,7 +86,8 @@ function submissionOf(files: readonly string[], folder: string): string {
     renameSync(file, join(folder, name));
     return name;
   });
-  // Canvas numbers a file that was uploaded before: node-2.py. The number may also be part of the real name.
+  // Canvas appends a number to a re-uploaded file: node-2.py. The number may be part of the real name, so keep both
+  // names.
   for (const name of names) {
     const original = join(folder, name.replace(/-\d+(\.\w+)?$/, '$1'));
     if (!existsSync(original))

@@ -1,4 +1,4 @@
-/** Hashes the files of a submission, so that stored results can be matched with it later. */
+/** Hashes a submission's files, so that stored results can be matched to it later. */
 import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -7,7 +7,7 @@ import { UsageError } from '../../contract/exit.ts';
 import { isOfSystem } from '../../runtime/sandbox/bubblewrap.ts';
 import { holds, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
 
-/** Not needed to run a program, or left behind by running it. */
+/** Names that are not needed to run a program, or that running it leaves behind. */
 const ignored = new Set(['.git', '__pycache__', 'runs', '.DS_Store']);
 const filesMax = 100_000;
 
@@ -53,14 +53,17 @@ function linkContent(link: string, root: string): Buffer | string {
   return lstatSync(target).isFile() ? readFileSync(target) : target;
 }
 
-/** Variants of a program may share files with a sibling submission, but not a rubric or roster in the same folder. */
+/**
+ * Variants of a program may link to files in a sibling submission, but not to a rubric or roster in the parent
+ * folder.
+ */
 function isInSibling(target: string, root: string): boolean {
   const parent = dirname(root);
   const [neighbour = ''] = relative(parent, target).split(sep, 1);
   return neighbour !== '..' && existsSync(join(parent, neighbour, 'submission.json'));
 }
 
-/** A virtual environment links to the system Python, which the sandbox shows to every program anyway. */
+/** A virtual environment links to the system Python, which the sandbox exposes to every program anyway. */
 function isPublic(target: string): boolean {
   const home = homedir();
   const hidden = [home, process.cwd()];

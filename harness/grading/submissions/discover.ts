@@ -10,17 +10,17 @@ import { platformName } from './platformNames.ts';
 
 export interface SubmissionSource {
   readonly name: string;
-  /** Absolute. */
+  /** Absolute path. */
   readonly path: string;
   readonly isArchive: boolean;
 }
 
 const manifest = 'submission.json';
 
-/** What a rubric says about the contents of a submission. */
+/** The submission layout that a rubric expects. */
 interface Layout {
   readonly programs: readonly string[];
-  /** In lower case. A folder with any of these is a program. */
+  /** Lower-case file names. A folder that contains any of them is a program. */
   readonly markers: readonly string[];
 }
 
@@ -30,7 +30,8 @@ function layoutOf(programs: readonly string[], files: readonly string[]): Layout
 
 /**
  * `programs` names the subfolders that together form one submission. With `single`, every folder is one submission
- * whatever it contains. `files` identify a program that has no submission.json. Throws UsageError for a missing path.
+ * regardless of its contents. `files` identifies a program that has no submission.json. Throws UsageError for a
+ * missing path.
  */
 export function discoverSubmissions(
   paths: readonly string[],
@@ -78,8 +79,8 @@ function isOutputFolder(folder: string): boolean {
 }
 
 /**
- * The submissions in a folder that holds a class. Among several paths, a folder with one submission inside is
- * probably a student who nested their work, so it takes two to make a class. For the only path, one is enough.
+ * The submissions in a class folder. If several paths were given, a folder with a single submission inside is
+ * probably a student who nested their work, so a class needs at least two. If this is the only path, one is enough.
  */
 function submissionsInside(folder: string, layout: Layout, isOnlyPath: boolean): readonly SubmissionSource[] {
   if (isProgram(folder, layout)) return [];

@@ -1,4 +1,4 @@
-/** Lists what students put in a folder, without what their tools and operating systems add. */
+/** Lists the files that students put in a folder, ignoring files added by their tools and operating systems. */
 import { lstatSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '../../contract/orElse.ts';
@@ -9,7 +9,7 @@ export const archiveEnding = /\.(zip|tgz|tar(\.(gz|bz2|xz|zst))?|rar|7z)$/i;
 /** macOS adds `__MACOSX` to its archives. */
 export const ignoredName = /^(\..*|__MACOSX|__pycache__|node_modules)$/;
 
-/** Empty for a file or an unreadable folder. */
+/** Returns an empty list for a file or an unreadable folder. */
 export function namesIn(folder: string): readonly string[] {
   return orElse(() => readdirSync(folder).filter((name) => !ignoredName.test(name)), []);
 }
@@ -24,7 +24,10 @@ export function archivesIn(folder: string): readonly string[] {
   return namesIn(folder).filter((name) => archiveEnding.test(name));
 }
 
-/** Finder and Explorer put the compressed folder itself into an archive. Folders with a name in `keep` are not entered. */
+/**
+ * Descends through wrapper folders: Finder and Explorer include the compressed folder itself in an archive. Does not
+ * enter folders named in `keep`.
+ */
 export function withoutWrappers(folder: string, keep: readonly string[] = []): string {
   const [only, other] = namesIn(folder);
   if (only === undefined || other !== undefined) return folder;

@@ -1,6 +1,7 @@
 /**
- * File systems on macOS and Windows ignore case, and macOS also how accents are encoded. So a command that works for the student
- * may name `store.mjs` where the archive has `Store.mjs`. A link under the name in the command makes it work here too.
+ * File systems on macOS and Windows ignore case, and macOS also ignores Unicode normalisation. A command that works
+ * for the student may therefore refer to `store.mjs` when the archive has `Store.mjs`. A symlink with the command's
+ * spelling makes it work on the grading machine too.
  */
 import { lstatSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +14,10 @@ import { pathsIn } from './program.ts';
 
 const folded = (name: string): string => name.normalize('NFC').toLowerCase();
 
-/** In a folder unpacked from an archive, for the rubric's `paths` and those in every manifest. Never follows a link. */
+/**
+ * Creates these symlinks in an unpacked archive, for the rubric's `paths` and the paths in every manifest. Never
+ * follows a link.
+ */
 export function linkMisspelledFiles(folder: string, paths: readonly string[]): void {
   const wanted = [...paths];
   for (const name of namesIn(folder)) {

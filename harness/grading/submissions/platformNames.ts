@@ -1,4 +1,7 @@
-/** How Moodle (mod/assign/classes/downloader.php) and Canvas (lib/content_zipper.rb) name the files of a class download. */
+/**
+ * Parses the file names in class downloads from Moodle (mod/assign/classes/downloader.php) and Canvas
+ * (lib/content_zipper.rb).
+ */
 
 export interface PlatformName {
   /** Common to all files of one student. */
@@ -27,7 +30,7 @@ export function platformName(name: string): PlatformName | undefined {
   return prefix === undefined ? undefined : { prefix, person, id, upload };
 }
 
-/** Parses a `prefix` alone, which names a submission that was collected from single files. */
+/** Parses a bare `prefix`, which is the name of a submission assembled from individual files. */
 export function prefixName(prefix: string): PlatformName | undefined {
   return platformName(`${prefix}_link.html`);
 }

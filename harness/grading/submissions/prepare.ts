@@ -22,11 +22,11 @@ export interface PreparedSubmission {
   readonly hash: string;
   /** Undefined if no rubric was given and its submission.json is unusable. */
   readonly rubric: Rubric | undefined;
-  /** What a default rubric leaves out for this program. */
+  /** Tests that the default rubric omits for this program. */
   readonly omitted?: readonly Omission[];
-  /** Why it cannot be run. */
+  /** Why the submission cannot be run. */
   readonly problem?: string;
-  /** The best guess at its model, if its submission.json is invalid. */
+  /** Best guess at the model, if submission.json is invalid. */
   readonly model?: string;
 }
 

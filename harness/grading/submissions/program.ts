@@ -10,7 +10,10 @@ import { manifestFileName } from '../rubrics/teacherFiles.ts';
 import { programsOf, rulesFor } from '../trials/plan.ts';
 import { foldersIn, namesIn, withoutWrappers } from './folders.ts';
 
-/** `manifests` is the folder with those that the rubric supplies. Throws UsageError if the program is missing or invalid. */
+/**
+ * `manifests` is the folder of manifests supplied by the rubric. Throws UsageError if the program is missing or
+ * invalid.
+ */
 export function programOf(root: string, rubric: Rubric, item: RubricItem, manifests = ''): Submission {
   const { program } = item;
   const rules = rulesFor(rubric, item);
@@ -33,7 +36,7 @@ export function programOf(root: string, rubric: Rubric, item: RubricItem, manife
   );
 }
 
-/** The words of the commands that may be paths within the program's folder. */
+/** The command arguments that may be paths inside the program's folder. */
 export function pathsIn({ run, build, leader, proxy }: ProgramRules): readonly string[] {
   return [run, build, leader?.run, proxy?.run]
     .flatMap((command = []) => command.filter((word, at) => at > 0 || word.includes('/')))
@@ -41,7 +44,7 @@ export function pathsIn({ run, build, leader, proxy }: ProgramRules): readonly s
     .filter((word) => /^[^-./{]/.test(word));
 }
 
-/** Build tools read these without being told. */
+/** Files that build tools read implicitly. */
 const buildFiles: readonly string[] = ['Makefile', 'go.mod', 'Cargo.toml', 'pom.xml', 'build.gradle'];
 
 function filesOf(rules: ProgramRules): readonly string[] {
@@ -53,10 +56,10 @@ export function programFiles(rubric: Rubric): readonly string[] {
   return [...programsOf(rubric).values()].flatMap(filesOf);
 }
 
-/** How deep a student may have nested the code. */
+/** Maximum depth at which to search a submission for the code. */
 const depthMax = 3;
 
-/** The outermost folder with a file that the commands name. */
+/** The outermost folder that contains a file referenced by the commands. */
 function codeFolder(root: string, rules: ProgramRules): string {
   const names = filesOf(rules).map((path) => path.split('/', 1)[0]);
   let level = [root];

@@ -16,7 +16,7 @@ export class BadArchive extends Error {
   override name = 'BadArchive';
 }
 
-/** Counts the declared sizes before anything is written. */
+/** Enforces the limits on the declared sizes, before each entry is written. */
 class Limits {
   private files = 0;
   private bytes = 0;
@@ -73,7 +73,10 @@ async function unpackTar(archive: string, into: string): Promise<readonly Link[]
 const zipOptions = { lazyEntries: true, decodeStrings: false };
 const utf8Flag = 0x800;
 
-/** macOS writes UTF-8 without setting the flag for it, and decomposes accents, which source code does not. */
+/**
+ * macOS writes UTF-8 names without setting the UTF-8 flag, and decomposes accents, whereas source code uses the
+ * composed form.
+ */
 function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
   const flags = generalPurposeBitFlag | (isUtf8(fileNameRaw) ? utf8Flag : 0);
   const name = getFileNameLowLevel(flags, fileNameRaw, extraFields, false).normalize('NFC');

@@ -13,7 +13,7 @@ interface Entry {
   readonly trial: Trial;
 }
 
-/** Raise this when claims or checks change within a release, so that stored trials run again. */
+/** Increment this when claims or checks change within a release, so that stored trials are rerun. */
 const revision = 2;
 
 /** Hashes everything that determines an outcome: the release of the checkers, the program and the flags. */
@@ -29,7 +29,10 @@ export class Journal {
   private readonly rerunFailed: boolean;
   private readonly descriptor: number;
 
-  /** `rerunFailed` reruns failed trials, except those with a counterexample: a lucky run must not erase a proof. */
+  /**
+   * `rerunFailed` reruns failed trials, except those with a counterexample: a lucky rerun must not erase a proven
+   * violation.
+   */
   constructor(file: string, { rerunFailed = false }: { readonly rerunFailed?: boolean } = {}) {
     this.file = file;
     this.rerunFailed = rerunFailed;
@@ -69,12 +72,12 @@ function isInconclusive({ outcome }: Trial): boolean {
   return outcome === 'disturbed' || outcome === 'undecided';
 }
 
-/** A build or a start also fails if the grading machine lacks a package, which may have been installed since. */
+/** Build and startup failures may be caused by a package that the grading machine lacked and has since installed. */
 function mayBeEnvironment({ problem }: Trial): boolean {
   return problem?.kind === 'build' || problem?.kind === 'start';
 }
 
-/** The trial of a partial or unreadable line runs again. */
+/** Skips partial or unreadable lines, so their trials are rerun. */
 function entriesOf(file: string): readonly Entry[] {
   if (!existsSync(file)) return [];
   return recoverLines(file).flatMap((line) => orElse(() => [JSON.parse(line) as Entry], []));

@@ -8,13 +8,13 @@ import type { PlannedTrial } from './plan.ts';
 export interface Outcome {
   readonly outcome: TrialOutcome;
   readonly isLate?: true;
-  /** The checkers' reasons are in English. */
+  /** Reasons that come from the checkers are in English only. */
   readonly why?: Text;
 }
 
 /** A random run with fewer successes is vacuous. A correct program exceeds this even on a busy machine. */
 const successesMin = 20;
-/** The anomalies that an overloaded machine can cause. All others are proofs regardless of timing. */
+/** Anomalies that an overloaded machine can cause. All others prove a violation regardless of timing. */
 const timingAnomalies: readonly string[] = ['diverged', 'unanswered'];
 
 const tooBusy: Text = {
@@ -22,14 +22,14 @@ const tooBusy: Text = {
   es: 'la máquina de evaluación estaba sobrecargada y el resultado no es fiable',
 };
 
-/** Bubblewrap's own errors in a node's output, except that it cannot execute the student's command. */
+/** Matches Bubblewrap's own errors in a node's output, other than a failure to execute the student's command. */
 const sandboxError = /(?<=^ *)bwrap: (?!execvp).*/m;
 const sandboxFailed = (error: string): Text => ({
   en: `the sandbox failed (${error})`,
   es: `el aislamiento falló (${error})`,
 });
 
-/** What the grader observes about a run besides its results. */
+/** The grader's observations of a run, in addition to its results. */
 export interface Observations {
   /** Whether a read returned a written value; null if the workload has no reads. */
   readonly sawWritten: boolean | null;
@@ -61,7 +61,10 @@ function isOnlyLate({ valid, checkers }: Results): boolean {
   return valid === false && kinds.length > 0 && kinds.every((kind) => timingAnomalies.includes(kind));
 }
 
-/** Why a run without violations proves nothing. A server that rejects every request violates no guarantee. */
+/**
+ * Returns why a run without violations is vacuous, or null. For example, a server that rejects every request violates
+ * no guarantee.
+ */
 function vacuityOf(
   { hasFaults, options }: PlannedTrial,
   { operations, checkers, faults }: Results,
@@ -89,7 +92,7 @@ function vacuityOf(
 }
 
 const reads: readonly string[] = ['read', 'get'];
-/** What a read returns before any write, as JSON. */
+/** Values that a read returns before any write, as JSON. */
 const emptyValues: readonly string[] = ['null', '0', '""', '[]', '{}'];
 
 /** Whether a read returned a non-empty value; null if there are no reads. O(operations). */

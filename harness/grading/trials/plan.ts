@@ -1,4 +1,4 @@
-/** Turns rubric items into trials. A trial is one test run; with the program, its options determine the outcome. */
+/** Expands rubric items into trials. A trial is one test run, defined by the program and the trial's options. */
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
@@ -8,7 +8,7 @@ export interface PlannedTrial {
   /** Unique within its item. */
   readonly name: string;
   readonly options: TrialOptions;
-  /** If so, the run proves nothing unless a fault took effect. */
+  /** If true, the run is vacuous unless a fault took effect. */
   readonly hasFaults: boolean;
   /** Estimated duration. */
   readonly seconds: number;
@@ -21,7 +21,7 @@ const overheadSeconds = 6;
 /** Typical time for a directed test, overhead included. */
 const directedSeconds = 5;
 
-/** The other fields of a rubric override the manifest. */
+/** Rubric fields that control scoring. All other fields override the manifest. */
 const scoringFields: readonly string[] = [
   'version',
   'title',
@@ -44,7 +44,7 @@ export function rulesFor(rubric: Rubric, { program }: Pick<RubricItem, 'program'
   return { ...common, ...own, options: { ...common.options, ...own.options } };
 }
 
-/** The rules of each program that some item tests. A submission's only program has no name. */
+/** The rules for each program that an item tests. The key is undefined if the submission is a single program. */
 export function programsOf(rubric: Rubric): ReadonlyMap<string | undefined, ProgramRules> {
   return new Map(rubric.items.map((item) => [item.program, rulesFor(rubric, item)]));
 }
@@ -68,7 +68,7 @@ export function trialsOf(rubric: Rubric, item: RubricItem): readonly PlannedTria
   return [...directed, ...randomTrials(rubric, item, common)];
 }
 
-/** A directed test cannot run with other values for the options that it sets. */
+/** Drops the options that the directed test sets itself, since it cannot run with other values. */
 function unlessSetBy(test: string, options: OptionValues): OptionValues {
   const own = directedTestNamed(test)?.options ?? {};
   return Object.fromEntries(Object.entries(options).filter(([name]) => !Object.hasOwn(own, name)));

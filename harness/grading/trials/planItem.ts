@@ -1,4 +1,4 @@
-/** Decides how one rubric item runs for one submission: the program, the overrides of its manifest, and the trials. */
+/** Plans one rubric item for one submission: the program, its manifest overrides and the trials. */
 import { basename, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkKind } from '../../contract/config.ts';
@@ -15,13 +15,13 @@ import { rulesFor } from './plan.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
 export interface ItemPlan {
-  /** With only the trials that apply. */
+  /** The item, reduced to the trials that apply. */
   readonly item: RubricItem;
   readonly program: TrialOptions;
-  /** `program` on the student's machine, for reproduce commands. */
+  /** The equivalent of `program` on the student's machine, for reproduction commands. */
   readonly studentOptions: TrialOptions;
   readonly omission?: Omission;
-  /** Why the item cannot be run, although the student may not be at fault. */
+  /** Why the item cannot be run. The student may not be at fault. */
   readonly withheld?: Text;
 }
 
@@ -32,7 +32,7 @@ export interface GradedProgram {
   readonly teacher?: TeacherFiles | undefined;
 }
 
-/** Where students have the files of `grade init`. */
+/** The folder in which students keep the files from `grade init`. */
 const handoutFolder = 'handout';
 
 /** Throws UsageError if the program is missing or its submission.json is invalid. */
@@ -63,7 +63,7 @@ export function planItem(
   return { ...plan, item: required, ...(omission.tests.length > 0 && { omission }) };
 }
 
-/** `client` is the teacher's adapter, as the rubric names it. */
+/** `client` is the path of the teacher's adapter, as written in the rubric. */
 function basePlan(
   item: RubricItem,
   submission: Submission,
@@ -99,7 +99,7 @@ function basePlan(
   };
 }
 
-/** Keeps reproduce commands short. */
+/** The fields that differ from the declared manifest. Keeps reproduction commands short. */
 function differences(fields: Partial<Manifest>, declared: Manifest): Partial<Manifest> {
   const own: Readonly<Record<string, unknown>> = { durable: true, ...declared };
   return Object.fromEntries(
@@ -107,7 +107,7 @@ function differences(fields: Partial<Manifest>, declared: Manifest): Partial<Man
   );
 }
 
-/** An interpreter or compiler that the manifest expects on the PATH, and that this machine lacks. */
+/** Finds an interpreter or compiler that the manifest needs but that is not on this machine's PATH. */
 function missingProgram({ build, run, leader, proxy, env = {} }: Manifest): string | undefined {
   if (Object.hasOwn(env, 'PATH')) return undefined;
   return [build, run, leader?.run, proxy?.run]

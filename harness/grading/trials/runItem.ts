@@ -11,11 +11,11 @@ import { flagsOf } from './trialOptions.ts';
 export interface ItemContext extends TrialContext {
   /** The submission's name, recorded in the journal. */
   readonly name: string;
-  /** Distinguishes the program from all others in the journal. */
+  /** Uniquely identifies the program in the journal. */
   readonly identity: readonly string[];
   readonly journal: Journal;
   readonly onTrial?: (trial: PlannedTrial) => void;
-  /** May settle a trial without real processes; returns undefined if they are needed. */
+  /** Tries to decide a trial without starting real processes. Returns undefined if they are needed. */
   readonly shortcut?: (trial: PlannedTrial) => Promise<Trial | undefined>;
 }
 

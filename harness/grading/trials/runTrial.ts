@@ -24,7 +24,7 @@ import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 export interface TrialContext {
   /** The options that select the program and its sandbox. */
   readonly program: TrialOptions;
-  /** The output folder of the grading. */
+  /** The grading output folder. */
   readonly out: string;
   /** The parent of this program's run folders. */
   readonly runs: string;
@@ -32,9 +32,9 @@ export interface TrialContext {
   /** The first trial leaves its build here, and later ones reuse it. */
   readonly buildCache?: string;
   readonly timeoutMs?: number;
-  /** Aborts when the whole grading must end. */
+  /** Aborts at the deadline for the whole grading run. */
   readonly deadline?: AbortSignal | undefined;
-  /** What differs from `program` in the command that the student runs. */
+  /** Overrides of `program` for the command that the student runs. */
   readonly studentOptions?: TrialOptions;
 }
 
@@ -63,7 +63,7 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
   const { folder, ...results } = result;
   // Empty if nothing was recorded.
   const history = orElse(() => [...readHistory(runPaths(folder).history).history.ops()], []);
-  // The grader's paths mean nothing to a student.
+  // Strip the grader's paths, which mean nothing to a student.
   const relativePaths = (text: string): string => text.replaceAll(`${folder}/`, '');
   const isDisturbed = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
   const { outcome, why, isLate } = outcomeOf(trial, results, {
@@ -85,7 +85,7 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
   };
 }
 
-/** A run without a result failed in the harness, which is not the student's fault. */
+/** A run that produced no result. This is a harness failure, not the student's fault. */
 type Failure = Pick<Trial, 'outcome' | 'why'>;
 
 const pastDeadline: Failure = {
@@ -93,7 +93,7 @@ const pastDeadline: Failure = {
   why: { en: 'grading reached its deadline', es: 'la evaluación alcanzó su tiempo límite' },
 };
 
-/** Returns undefined if the run was interrupted, since a partial run says nothing reliable. */
+/** Returns undefined if the run was interrupted, since the result of a partial run is unreliable. */
 async function execute(
   options: TrialOptions,
   { runs, signal, buildCache, timeoutMs = defaultTimeoutMs, deadline }: TrialContext,
@@ -105,7 +105,7 @@ async function execute(
     await runInWorker(settingsOf({ ...options, out: runs }), {
       signal: AbortSignal.any([timeout, signal, deadline].filter((each) => each !== undefined)),
       killAfterMs,
-      // The student runs the repeat command, so it must not depend on how the grader started Ordeal.
+      // The student runs the reproduction command, so it must not depend on how the grader started Ordeal.
       launcher: '',
       ...(buildCache !== undefined && { env: { [keptBuild]: buildCache } }),
       onProgress: (progress) => {
@@ -124,7 +124,7 @@ async function execute(
   return { outcome: error instanceof UsageError ? 'undecided' : 'disturbed', why: messageOf(error) };
 }
 
-/** In every language, so that the reports can later be written in another one. */
+/** Explains the violation in every language, so that the reports can be regenerated in any of them. */
 function explanations(history: readonly Op[], results: Results): Partial<Pick<Trial, 'why' | 'advice'>> {
   const translations = Object.entries(languages).flatMap(([language, sentences]) => {
     const explanation = explainRun(sentences, history, results);
@@ -137,7 +137,7 @@ function explanations(history: readonly Op[], results: Results): Partial<Pick<Tr
   };
 }
 
-/** Students have the submission in a folder of the same name, and need no sandbox for their own code. */
+/** Adapts a command for the student, who has the submission in a folder of the same name and needs no sandbox. */
 function studentCommand(command: string, { program, studentOptions }: TrialContext): string {
   const own = { submission: basename(program.submission ?? ''), ...studentOptions };
   let local = command.replace(
@@ -152,7 +152,7 @@ function studentCommand(command: string, { program, studentOptions }: TrialConte
   return local;
 }
 
-/** To tenths. */
+/** Rounded to tenths of a second. */
 export function secondsSince(startedMs: number): number {
   return Math.round((performance.now() - startedMs) / 100) / 10;
 }

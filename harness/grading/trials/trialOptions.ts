@@ -1,4 +1,4 @@
-/** The test options that grading sets, and their spelling as `jepsen` flags. */
+/** The test options that grading sets, and their conversion to `jepsen` flags. */
 import type { NetworkKind } from '../../contract/config.ts';
 import { flagWords } from '../../contract/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';

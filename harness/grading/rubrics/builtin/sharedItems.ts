@@ -31,7 +31,10 @@ export const catchesUp = (points: number, ...tests: readonly string[]): RubricIt
   requires: ['starts'],
 });
 
-/** Catches what the directed tests miss. One run only: directed tests pinpoint bugs in a fifth of the time. */
+/**
+ * Catches bugs that the directed tests miss. Limited to one run, since directed tests pinpoint bugs in a fifth of the
+ * time.
+ */
 export const underFaults = (points: number): RubricItem => ({
   id: 'faults',
   title: {
