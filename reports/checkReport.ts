@@ -1,4 +1,4 @@
-/** The report of a history that was checked on its own, by the `check` command or the library. */
+/** Renders the report for a standalone history, checked by the `check` command or the library. */
 import { guarantees } from '../nodes/kernel/model.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
@@ -14,13 +14,13 @@ import { renderPage } from './report.tsx';
 export interface CheckReportInput {
   readonly judgement: Judgement;
   readonly spec: SequentialSpec;
-  /** What was checked, such as the name of the file. */
+  /** Identifies the history, e.g. by its file name. */
   readonly title: string;
-  /** For finding the linearizations. */
+  /** Search budget for finding the linearizations. */
   readonly budget: Budget;
   /** Set if the timestamps have an unknown unit. */
   readonly hasOwnUnit?: boolean | undefined;
-  /** Set if Ordeal ran this model, so that the history records its faults and a cause can be inferred. */
+  /** The model, if Ordeal ran it. The history then records the faults, so a cause can be inferred. */
   readonly model?: string | undefined;
   /** Why the run's program could not be tested. */
   readonly problem?: Problem | undefined;
@@ -83,7 +83,10 @@ function resultsOf({ judgement, model, problem, warnings = [], repro }: CheckRep
   };
 }
 
-/** Readers number the events of a file that has no times. No real clock ticks only once or twice for each event. */
+/**
+ * Whether the history has real timestamps. Parsers number the events of a file without them, and no real clock ticks
+ * only once or twice per event.
+ */
 function hasTimes(history: readonly Op[]): boolean {
   const spanNs = (history.at(-1)?.timeNs ?? 0) - (history[0]?.timeNs ?? 0);
   return (
@@ -92,7 +95,10 @@ function hasTimes(history: readonly Op[]): boolean {
   );
 }
 
-/** A clock that did not start with the test, such as Unix time, would leave the plots empty. */
+/**
+ * Shifts times to start at zero. A clock with an earlier epoch, such as Unix time, would leave the plots mostly
+ * empty.
+ */
 function fromZero(history: readonly Op[]): readonly Op[] {
   const [firstNs = 0, lastNs = 0] = [history[0]?.timeNs, history.at(-1)?.timeNs];
   const isOffset = firstNs < 0 || firstNs > lastNs - firstNs;

@@ -33,7 +33,7 @@ export function drawingOf(operations: readonly Operation[], spec: SequentialSpec
   return lines.some((line) => columnsOf(line) > widthMax) ? undefined : lines;
 }
 
-/** Columns around the text of a box, not counting one dash. */
+/** Columns that a box needs around its text, excluding one dash. */
 const edges = 5;
 
 interface Box {

@@ -1,6 +1,6 @@
 /**
- * The report: a history and its verdicts in, one self-contained HTML page out. Pure: the same input gives the same bytes.
- * Each panel is a file in panels/ and each plot one in plots/; data/ derives what they show.
+ * Renders a history and its verdicts as one self-contained HTML page. Rendering is pure: the same input gives the
+ * same bytes. Panels are in panels/, plots in plots/, and data/ derives the values that they show.
  */
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -32,7 +32,7 @@ import { explainFirst } from './story/explanation.ts';
 
 export type { Environment, ReportInput } from './data/view.ts';
 
-/** The report of a run. */
+/** Renders the report of a run. */
 export function renderReport(input: ReportInput): string {
   const view = viewOf(input);
   const { config, results } = view;
@@ -49,7 +49,7 @@ export function renderReport(input: ReportInput): string {
   });
 }
 
-/** Where the history came from. */
+/** Page content that depends on where the history came from. */
 interface Source {
   readonly title: string;
   readonly facts: readonly FactProps[];
@@ -69,7 +69,7 @@ export function renderPage(
     ...plannedFaults.map((name) => visible(name, 40)),
     ...view.bands.map(({ fault }) => fault),
   ]);
-  // Metrics mean nothing if the program could not be tested.
+  // Metrics are meaningless if the program could not be tested.
   const isChecked = results.problem === undefined;
   const isRun = runPanels !== undefined;
   const hasTimeline = view.isTimed && view.operations.length > 0;

@@ -10,17 +10,17 @@ import { documentOf } from './page/document.ts';
 
 /** One stored run: an element of `ordeal runs --json`. */
 export interface RunSummary {
-  /** The name of its folder. */
+  /** The name of the run's folder. */
   readonly name: string;
-  /** When it started, in ISO 8601. */
+  /** Start time, in ISO 8601. */
   readonly time: string;
-  /** Null if it has no results, because it is still running or was killed. */
+  /** Null if the run has no results, because it is still running or was killed. */
   readonly valid: Validity | null;
-  /** The first reason why it is not valid. */
+  /** The first reason why the run is not valid. */
   readonly reason: string | null;
   readonly target: string;
   readonly workload: string;
-  /** The directed test, if it ran one. */
+  /** Name of the directed test, if any. */
   readonly test: string | null;
   readonly faults: readonly string[];
   readonly seed: number;

@@ -1,4 +1,4 @@
-/** Draws the explorer's window: faults, the state of the selected key, and a lane of operations for each client. */
+/** Draws the explorer's viewport: faults, the state of the selected key, and a lane of operations for each client. */
 import { atSeconds } from '../data/format.ts';
 import { matches } from '../explorer/filter.ts';
 import { firstWhere, isBlamed, type Order, type Row } from '../explorer/model.ts';
@@ -12,9 +12,11 @@ const axisHeight = 22;
 const rowHeight = 24;
 const laneHeight = 34;
 const barHeight = 21;
-/** With more operations in view, bars are merged into one path, so that drawing takes the same time at any zoom. */
+/**
+ * Above this many visible operations, bars are merged into one path, so that drawing takes the same time at any zoom.
+ */
 const barsMax = 400;
-/** With more lanes, only those with an operation in view are drawn. */
+/** Above this many lanes, only lanes with a visible operation are drawn. */
 const lanesMax = 200;
 
 export class Clients {
@@ -22,7 +24,7 @@ export class Clients {
   private readonly scene: Scene;
   private readonly visible: readonly Row[];
   private readonly faultNames: readonly string[];
-  /** The top of each lane that is drawn. */
+  /** The y coordinate of each drawn lane. */
   private readonly tops: ReadonlyMap<number, number>;
   private readonly stateTop: number;
 
@@ -62,7 +64,7 @@ export class Clients {
     return [plot, rect(0, 0, margin, this.height, { class: 'margin' }), ...this.rowLabels()];
   }
 
-  /** The operation at a pixel of the window, or within a few pixels of it. */
+  /** The operation at a viewport pixel, or within a few pixels of it. */
   rowAt(x: number, y: number): Row | undefined {
     const inLane = this.visible.filter((row) => Math.abs(this.top(row) + barHeight / 2 - y) < laneHeight / 2);
     const near = (reach: number): Row | undefined =>
@@ -86,12 +88,12 @@ export class Clients {
     return (this.tops.get(this.lane(row)) ?? 0) + (laneHeight - barHeight) / 2;
   }
 
-  /** Browsers draw huge coordinates wrongly, so everything ends just outside the window. */
+  /** Browsers render huge coordinates incorrectly, so clip everything to just outside the viewport. */
   private clipped(x: number): number {
     return clamp(x, -8, this.scene.width + 8);
   }
 
-  /** A box with as much of its text as fits, and all of it as a tooltip. */
+  /** A box with its text truncated to fit, and the full text as a tooltip. */
   private box(
     kind: string,
     left: number,
@@ -126,7 +128,7 @@ export class Clients {
     );
   }
 
-  /** The column behind the selected operation shows which others were concurrent with it. */
+  /** Highlights the selected operation. The column behind it shows which operations were concurrent with it. */
   private selection(row: Row): SVGElement[] {
     const [left, right] = [this.clipped(this.left(row)), this.clipped(this.right(row))];
     return [
@@ -150,7 +152,7 @@ export class Clients {
     return svg('path', { class: `dense ${outcome}`, d });
   }
 
-  /** The states in a row of their own, and the order as a line through a point on each operation. */
+  /** Draws the states in a separate row, and the order as a line through each operation's linearization point. */
   private linearization(order: Order): { below: SVGElement[]; above: SVGElement[] } {
     const { scene } = this;
     const { steps, blocked, valid } = order;
@@ -205,7 +207,8 @@ export class Clients {
     const ticks: (readonly [position: number, text: string])[] = scene.isToScale
       ? roundSeconds(from, from + width * unit, width / 110).map(({ ns, text }) => [ns, `${text} s`] as const)
       : [];
-    // Without a scale, ticks stand at events. They are chosen from the start of the history, so that panning moves them.
+    // When time is not to scale, ticks are placed at events. They are spaced from the start of the history, so that
+    // they move with the content when panning.
     const gap = 140 * unit;
     for (let at = Math.floor(from / gap); !scene.isToScale && at * gap < from + width * unit; at++) {
       const event = firstWhere(positions.length, (one) => scene.positionOf(one) > Math.max(0, at * gap));
@@ -219,7 +222,7 @@ export class Clients {
     ]);
   }
 
-  /** A lane is named after the first of its processes in view, or else the last one before. */
+  /** Labels each lane with its first visible process, or else with the last process before the viewport. */
   private rowLabels(): SVGElement[] {
     const { rows, selected } = this.scene;
     const processes = new Map<number, number>();

@@ -1,4 +1,4 @@
-/** The explorer's input: keyboard, pointer, toolbar and links. The address always links to what is shown. */
+/** Handles the explorer's input: keyboard, pointer, toolbar and links. The URL always reflects the current view. */
 import { filterFields, linkTo, noFilter, parseLink } from '../explorer/filter.ts';
 import type { Model, Row } from '../explorer/model.ts';
 import type { Scene } from '../explorer/scene.ts';
@@ -35,7 +35,7 @@ export function startExplorer(model: Model): (link: string) => void {
     explorer.draw();
   }
   addEventListener('hashchange', () => open(location.hash));
-  // A link to the current address causes no hashchange.
+  // Clicking a link to the current URL does not fire hashchange.
   addEventListener('click', ({ target }) => {
     if ((target as Element).closest('a')?.getAttribute('href') === location.hash) open(location.hash);
   });
@@ -56,13 +56,13 @@ export function startExplorer(model: Model): (link: string) => void {
   return open;
 }
 
-/** Explanations name operations by either of their events. */
+/** Explanations may refer to an operation by its invocation or by its completion. */
 function rowOfEvent({ rows }: Model, event: string | null | undefined): Row | undefined {
   const index = event ? Number(event) : NaN;
   return rows.find(({ id, end, outcome }) => id === index || (end === index && outcome !== 'open'));
 }
 
-/** Shows only the key of the violation, unless its proof involves others. */
+/** Filters to the violation's key, unless the proof involves other keys. */
 function showViolation(scene: Scene, row: Row | undefined): void {
   const [key = ''] = scene.hasKeys ? (row?.keys ?? []) : [];
   const isOnKey =

@@ -1,11 +1,11 @@
-/** The two panes under the lanes: the steps of the linearization, and everything about the selected operation. */
+/** The two panes below the lanes: the linearization steps, and the details of the selected operation. */
 import { count, duration, plural } from '../data/format.ts';
 import { linkTo } from '../explorer/filter.ts';
 import type { Order, Row } from '../explorer/model.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { html, type Child } from './dom.ts';
 
-/** How many rows of a table are built on each side of the selected one. */
+/** Number of table rows rendered on each side of the selected row. */
 const rowsAround = 60;
 const linksMax = 12;
 
@@ -16,13 +16,13 @@ const meanings = {
   open: ' (still pending at the end of the history)',
 };
 
-/** What the table lists: the linearization of the selected key, or all operations shown if there is none. */
+/** The rows of the table: the selected key's linearization, or all filtered operations if it has none. */
 export function listedRows({ selected, rows }: Scene): readonly Row[] {
   const { steps, blocked } = selected?.order ?? {};
   return steps ? [...steps.map(({ row }) => row), ...(blocked ? [blocked.row] : [])] : rows;
 }
 
-/** The position of the selected operation in that list, or of the first one invoked after it. */
+/** The index of the selected operation in `rows`, or else of the first operation invoked after it. */
 export function placeIn(rows: readonly Row[], selected: Row): number {
   const own = rows.indexOf(selected);
   const next = own === -1 ? rows.findIndex(({ id }) => id > selected.id) : own;
@@ -117,7 +117,7 @@ export function selectedPane({ model, filter }: Scene, row: Row): HTMLElement[] 
   ];
 }
 
-/** What the linearization says about an operation. */
+/** Describes an operation's place in the linearization. */
 function placeOf(row: Row, order: Order): Child[] {
   const { steps, blocked, valid } = order;
   const code = (state = ''): HTMLElement => html('code', {}, state);

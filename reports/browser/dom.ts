@@ -29,7 +29,7 @@ export function clamp(value: number, least: number, most: number): number {
   return Math.max(least, Math.min(most, value));
 }
 
-/** At most `count` round numbers of seconds between two times. */
+/** Up to `count` axis ticks between two times, at round values in seconds. */
 export function roundSeconds(fromNs: number, toNs: number, count: number): { ns: number; text: string }[] {
   const least = (toNs - fromNs) / count;
   const power = 10 ** Math.floor(Math.log10(least));

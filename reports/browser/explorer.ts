@@ -1,4 +1,4 @@
-/** Keeps the explorer's elements in step with its scene. */
+/** Keeps the explorer's DOM in sync with its scene. */
 import { count, plural } from '../data/format.ts';
 import { filterFields } from '../explorer/filter.ts';
 import { isBlamed, type Model, type Row } from '../explorer/model.ts';
@@ -8,17 +8,17 @@ import { selectedPane, stepsPane } from './details.ts';
 import { byId, html, rect } from './dom.ts';
 import { minimapHeight, minimapOf } from './minimap.ts';
 
-/** A longer list would be slow and useless; the other values can be found by text, or linked to. */
+/** A longer drop-down would be slow and unusable. Other values are reachable by text search or by link. */
 const choicesMax = 1_000;
 
 export class Explorer {
   readonly scene: Scene;
   readonly stage = byId('stage');
   readonly minimap = byId<SVGSVGElement>('minimap');
-  /** The operations that a violation or a linearization blames, the most informative first. */
+  /** The culprits of violations and of failed linearizations, most informative first. */
   readonly blamed: readonly Row[];
   clients: Clients | undefined;
-  /** What the slow parts were last drawn for. */
+  /** Inputs of the last draw, used to skip the expensive parts if nothing changed. */
   private drawn: {
     rows?: readonly Row[];
     width?: number;
@@ -73,7 +73,7 @@ export class Explorer {
     for (const name of filterFields) {
       const field = byId<HTMLSelectElement | HTMLInputElement>(`filter-${name}`);
       if (field.value !== filter[name]) field.value = filter[name];
-      // A list lacks the value if it was cut, or if the link names something that does not exist.
+      // The drop-down lacks the value if it was truncated, or if the link refers to a value that does not exist.
       if (field.value !== filter[name]) field.append(html('option', { selected: '' }, filter[name]));
     }
     const all = plural(model.rows.length, 'operation');

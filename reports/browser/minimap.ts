@@ -7,7 +7,7 @@ import { rect, svg } from './dom.ts';
 export const minimapHeight = 44;
 const [top, bottom] = [9, minimapHeight - 6];
 
-/** Everything but the window, which moves much more often than this changes. */
+/** Draws everything except the viewport frame, which changes much more often. */
 export function minimapOf(scene: Scene, width: number): SVGElement {
   const xOf = (event: number): number => (scene.positionOf(event) / (scene.extent || 1)) * (width - 1);
   const counts = outcomes.map(() => new Array<number>(width).fill(0));

@@ -1,4 +1,6 @@
-/** The script of a report. `npm run bundle` compiles it into page/bundle.json, which the renderer inlines. */
+/**
+ * Entry point of a report's script. `npm run bundle` compiles it into page/bundle.json, which the renderer inlines.
+ */
 import { unpack } from '../explorer/model.ts';
 import type { PackedHistory } from '../explorer/packed.ts';
 import { startExplorer } from './controls.ts';
@@ -17,7 +19,7 @@ function startCopyButton(button: HTMLElement): void {
     );
 }
 
-/** Scrolls a wide diagram to the operation that it blames, and keeps its row labels in view. */
+/** Scrolls a wide diagram to the culprit operation, and keeps the row labels in view. */
 function startDiagram(names: Element): void {
   const frame = names.closest('.scroll') as HTMLElement;
   frame.onscroll = () => {

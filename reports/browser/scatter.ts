@@ -1,10 +1,10 @@
-/** Draws every operation on a canvas over the latency plot, whose SVG has only a sample of them. */
+/** Draws every operation on a canvas over the latency plot, whose SVG contains only a sample. */
 import { atSeconds, duration } from '../data/format.ts';
 import { firstWhere, type Model, type Row } from '../explorer/model.ts';
 import { outcomes } from '../explorer/packed.ts';
 import { byId, clamp, html } from './dom.ts';
 
-/** The geometry that plots/latencyScatter.tsx drew with, in plot units. */
+/** The geometry used by plots/latencyScatter.tsx, in plot units. */
 type Plot = Readonly<
   Record<'left' | 'top' | 'width' | 'height' | 'page' | 'endNs' | 'lowNs' | 'highNs', number>
 >;
@@ -16,7 +16,7 @@ const shapes = {
   open: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
 };
 const stampSize = 12;
-/** How far from a mark the pointer may be, in plot units. */
+/** Maximum distance between the pointer and a mark for a hit, in plot units. */
 const reach = 9;
 
 export class Scatter {
@@ -34,7 +34,7 @@ export class Scatter {
     this.frame.append(this.canvas, this.tip);
   }
 
-  /** Pixels for each plot unit. */
+  /** Pixels per plot unit. */
   get scale(): number {
     return this.frame.clientWidth / this.plot.page;
   }
@@ -60,7 +60,7 @@ export class Scatter {
     [canvas.width, canvas.height] = [plot.width * pixels, plot.height * pixels];
     const pen = canvas.getContext('2d');
     const rows = this.rowsBetween(0, plot.width);
-    // Rare outcomes are drawn last, on top. A second mark on the same pixel would add nothing but time.
+    // Rare outcomes are drawn last, on top. To save time, each outcome gets at most one mark per pixel.
     for (const outcome of outcomes) {
       const stamp = stampOf(outcome);
       const taken = new Uint8Array((canvas.width + 1) * (canvas.height + 1));
@@ -127,7 +127,7 @@ export class Scatter {
   }
 }
 
-/** One mark as a picture, which is faster to copy than a path is to draw. */
+/** Pre-renders one mark as a bitmap, since copying a bitmap is faster than drawing a path. */
 function stampOf(outcome: Row['outcome']): HTMLCanvasElement {
   const stamp = document.createElement('canvas');
   stamp.width = stamp.height = Math.ceil(stampSize * devicePixelRatio);

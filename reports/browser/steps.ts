@@ -1,4 +1,4 @@
-/** Steps through the space–time diagram of a simulated failure. Its arrows and its panes are in the same order. */
+/** Steps through the space–time diagram of a simulated failure. The nth arrow corresponds to the nth pane. */
 import { byId, clamp } from './dom.ts';
 
 export function startSteps(story: HTMLElement): void {
@@ -18,7 +18,7 @@ export function startSteps(story: HTMLElement): void {
   for (const [at, arrow] of arrows.entries()) arrow.onclick = () => show(at);
   document.addEventListener('keydown', (event) => {
     const step = { ArrowRight: current + 1, ArrowLeft: current < 0 ? Infinity : current - 1 }[event.key];
-    // Other panels use the same keys when they have the focus.
+    // Other panels use the same keys when they have focus.
     const isOurs = event.target === document.body || story.contains(event.target as Node);
     if (step === undefined || !isOurs || event.altKey || event.metaKey) return;
     event.preventDefault();

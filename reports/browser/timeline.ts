@@ -3,7 +3,7 @@ import type { Model } from '../explorer/model.ts';
 import { byId, clamp, html, roundSeconds, svg } from './dom.ts';
 import { Scatter } from './scatter.ts';
 
-/** A shorter drag is a click, in plot units. */
+/** Minimum drag distance, in plot units. Anything shorter is a click. */
 const dragMin = 4;
 const characterWidth = 6.6;
 
@@ -66,7 +66,7 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
   matchMedia('(prefers-color-scheme: dark)').onchange = () => scatter.draw();
 }
 
-/** Data is stretched by its viewBox. Text must not be, so it is moved. */
+/** Stretches the data by changing its viewBox. Text is repositioned instead, so that it is not distorted. */
 function stretchPlots(scatter: Scatter): void {
   const { plot, fromNs, spanNs } = scatter;
   const all = (selector: string): NodeListOf<SVGSVGElement> =>

@@ -9,7 +9,7 @@ export interface Case {
   readonly name: string;
   readonly outcome: CaseOutcome;
   readonly seconds: number;
-  /** Why it did not pass, in one line. */
+  /** A one-line reason why the case did not pass. */
   readonly message?: string;
   /** Further lines: advice, and how to reproduce the failure. */
   readonly detail?: string;
@@ -20,7 +20,10 @@ export interface Suite {
   readonly cases: readonly Case[];
 }
 
-/** One test case for each check that decides the run. The check that the explanation is about fails with its text. */
+/**
+ * One test case for each check that determines the verdict. The explanation becomes the failure message of the checks
+ * that it covers.
+ */
 export function suiteOfRun(results: Results, seconds: number, explanation?: Explanation): Suite {
   const { model, submission = model, workload, seed, checkers, guarantee, problem, repro } = results;
   const name = `${submission} ${workload} seed ${seed}`;
@@ -38,7 +41,7 @@ export function suiteOfRun(results: Results, seconds: number, explanation?: Expl
   const deciding = Object.entries(checkers).filter(isDeciding);
   const cases = deciding.map(([check, verdict], at) => ({
     name: check,
-    // CI servers add up the times of cases, so only the first one gets the duration of the run.
+    // CI servers sum the case times, so only the first case gets the run's duration.
     seconds: at === 0 ? seconds : 0,
     ...outcomeOf(verdict, repro, explanation?.checkers.includes(check) ? explanation : undefined),
   }));

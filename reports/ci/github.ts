@@ -1,4 +1,4 @@
-/** For GitHub Actions: a summary in Markdown, and an annotation for each failure. */
+/** Output for GitHub Actions: a Markdown summary, and an annotation for each failure. */
 import { legible } from '../data/text.ts';
 import type { Case, CaseOutcome, Suite } from './cases.ts';
 
@@ -44,7 +44,7 @@ function annotationOf(suite: string, { name, message = '', detail = '' }: Case):
   return `::error title=${title}::${data(`${message}\n${detail}`.trim())}`;
 }
 
-/** An unescaped newline would start another command. */
+/** Escapes workflow command data. An unescaped newline would start another command. */
 function data(text: string): string {
   return legible(text).replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }

@@ -51,7 +51,7 @@ function attributes(values: Readonly<Record<string, string>>): string {
     .join(' ');
 }
 
-/** XML has no way to write most control characters; `legible` spells them out. */
+/** XML cannot represent most control characters, so `legible` writes them as escapes. */
 function escaped(text: string): string {
   return legible(text)
     .replaceAll('&', '&amp;')

@@ -1,4 +1,4 @@
-/** The violations that decide a run, each with its diagnosis, the most informative first. */
+/** Collects the violations that determine a run's verdict, each with its diagnosis, most informative first. */
 import { guarantees } from '../../nodes/kernel/model.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import { contextOf, type Checked } from '../story/context.ts';
@@ -7,14 +7,17 @@ import { observationsOf } from '../story/witness.ts';
 import type { Happenings, HistoryResults, TimedOperation } from './view.ts';
 
 export interface FoundAnomaly {
-  /** Counts from 1, as in the page's `#violation-1`. */
+  /** 1-based, as in the page's `#violation-1`. */
   readonly number: number;
   /** Every checker that found it. */
   readonly checkers: readonly string[];
   readonly anomaly: Anomaly;
   /** The operations that prove it, in invocation order. */
   readonly offending: readonly TimedOperation[];
-  /** A minimal sub-history that fails the same check and contains the witness, in invocation order; else empty. */
+  /**
+   * A minimal sub-history that fails the same check and contains the witness, in invocation order. Empty if there is
+   * none.
+   */
   readonly minimal: readonly TimedOperation[];
   /** When the last offending operation completed; null if its events are not in the history. */
   readonly timeNs: number | null;
@@ -27,7 +30,7 @@ export interface CheckedHistory extends Pick<Happenings, 'operations' | 'bands'>
 
 /**
  * Guarantees imply each other, so several checkers often report the same anomaly; it is listed once. Violations of
- * guarantees that the run did not require are left out.
+ * guarantees that the run did not require are omitted.
  */
 export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
   const { judged } = view.results.guarantee;
@@ -73,7 +76,10 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
     .map((item, at) => ({ number: at + 1, ...item }));
 }
 
-/** Minimisation can arrive at other operations than the ones in the explanation. Such a diagram would contradict the text. */
+/**
+ * Whether the minimal sub-history contains the witness. Minimisation can keep different operations from those in the
+ * explanation, and the diagram would then contradict the text.
+ */
 function isAbout(minimal: readonly TimedOperation[], { witness }: Diagnosis): boolean {
   const named = observationsOf(witness).slice(0, witness.kind === 'other' ? 1 : undefined);
   return named.every(({ operation }) => minimal.includes(operation));
@@ -100,7 +106,7 @@ function operationsByKey(
   return byKey;
 }
 
-/** The operations that the events named by the anomalies belong to. */
+/** Maps each event that the anomalies refer to onto its operation. */
 function operationsByEvent(view: CheckedHistory, anomalies: readonly Anomaly[]): Map<number, TimedOperation> {
   const wanted = new Set(anomalies.flatMap(({ ops, minimal = [] }) => [...ops, ...minimal]));
   const byEvent = new Map<number, TimedOperation>();

@@ -1,7 +1,7 @@
 /**
- * When each fault was active, as the nemesis recorded it (harness/faults/nemesis.ts): `start-FAULT` and `stop-FAULT` with the
- * entry's number. A fault that never stops lasts until the end of the history. A node that exited unexpectedly is
- * treated as a fault until the cluster is healed.
+ * The intervals during which each fault was active, from the `start-FAULT` and `stop-FAULT` events that the nemesis
+ * records with the schedule entry's number (harness/faults/nemesis.ts). A fault that never stops lasts until the end
+ * of the history. An unexpected node exit is treated as a fault until the cluster is healed.
  */
 import type { Op } from '../../harness/contract/event.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
@@ -11,25 +11,25 @@ export interface Band {
   readonly fault: string;
   readonly fromNs: number;
   readonly toNs: number;
-  /** What it hit, in a few words: `isolate leader n3`. */
+  /** A short description of the target: `isolate leader n3`. */
   readonly label: string;
-  /** The nodes alone, for narrow bands. */
+  /** Only the node names, for narrow bands. */
   readonly shortLabel: string;
-  /** The nodes that it hit. */
+  /** The affected nodes. */
   readonly nodes: readonly string[];
-  /** Those that it kept from a majority of nodes. */
+  /** The nodes that were cut off from the majority. */
   readonly cutOff: readonly string[];
-  /** The leader when it started, if known. */
+  /** The leader when the fault started, if known. */
   readonly leader: string | undefined;
-  /** All that the nemesis recorded of its start. */
+  /** The start event, as the nemesis recorded it. */
   readonly detail: string;
-  /** The history's event with which it began. */
+  /** Index of the start event in the history. */
   readonly index: number;
 }
 
 type OpenBand = Omit<Band, 'toNs'>;
 
-/** The bands of a history in the order in which they began. O(events). */
+/** The bands of a history, ordered by start time. O(events). */
 export function bandsOf(history: readonly Op[], endNs: number): Band[] {
   const open = new Map<string, OpenBand>();
   const bands: Band[] = [];
@@ -52,7 +52,7 @@ export function bandsOf(history: readonly Op[], endNs: number): Band[] {
   return bands.sort((a, b) => a.fromNs - b.fromNs || a.index - b.index);
 }
 
-/** The bands that were active at some time of an interval. */
+/** The bands that overlap an interval. */
 export function activeIn(bands: readonly Band[], fromNs: number, toNs: number): Band[] {
   return bands.filter((band) => band.fromNs <= toNs && band.toNs >= fromNs);
 }

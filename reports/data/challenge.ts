@@ -1,4 +1,4 @@
-/** The outcome of a Gossip Glomers challenge in words, for the terminal and the report. */
+/** Describes the outcome of a Gossip Glomers challenge, for the terminal and the report. */
 import type { Traffic } from '../../harness/contract/results.ts';
 
 export function challengeOutcome({ isSolved, unmet }: NonNullable<Traffic['challenge']>): string {

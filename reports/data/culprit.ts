@@ -1,4 +1,4 @@
-/** The one operation of a violation that a reader should look at first. */
+/** Picks a violation's culprit: the operation that a reader should look at first. */
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { TimedOperation } from './view.ts';
 
@@ -8,8 +8,8 @@ export interface Blamed {
 }
 
 /**
- * The first offending operation to complete that is not in the longest legal prefix. Without a prefix, the last one to
- * complete: the history was valid until then.
+ * The first offending operation to complete outside the longest legal prefix. If there is no prefix, the last
+ * offending operation to complete, since the history was valid until then.
  */
 export function culpritOf({ anomaly, offending }: Blamed): TimedOperation | undefined {
   const placed = new Set(anomaly.prefix?.map((step) => step.op));

@@ -1,4 +1,4 @@
-/** Operations in a few characters, for lanes, tables and tooltips: `write 5`, `read → 3`, `cas 3 → 5`. */
+/** Short descriptions of operations for lanes, tables and tooltips: `write 5`, `read → 3`, `cas 3 → 5`. */
 import type { Operation } from '../../harness/contract/event.ts';
 import { orElse } from '../../harness/contract/orElse.ts';
 import {
@@ -13,7 +13,7 @@ import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { beginning, visible } from './text.ts';
 
-/** How an operation ended; `open` when the history ends before it does. */
+/** How an operation ended; `open` if it is still pending at the end of the history. */
 export type Outcome = 'ok' | 'fail' | 'info' | 'open';
 
 export function outcomeOf(operation: Operation): Outcome {
@@ -22,11 +22,11 @@ export function outcomeOf(operation: Operation): Outcome {
 }
 
 export interface DescribedOperation extends Operation {
-  /** What a user's spec calls it. */
+  /** The description from a user's spec. */
   readonly description?: string;
 }
 
-/** Undefined unless this is a user's spec with a description of its own. */
+/** Returns undefined unless this is a user's spec with its own `describe`. */
 export function describerOf(spec: SequentialSpec): ((operation: Operation) => string) | undefined {
   if (specs.some((builtIn) => builtIn.describe === spec.describe)) return undefined;
   return ({ invocation: { f, value }, completion }) =>
@@ -66,7 +66,7 @@ export function describeRequest({ invocation }: Operation): string {
   return describeOperation({ invocation }, 60).replace(/ \?$/, '');
 }
 
-/** A short form for diagrams: long lists lose their middle, and transactions their name. */
+/** A short form for diagrams: elides the middle of long lists and drops the `txn` prefix. */
 export function labelOf(operation: Operation, lengthMax: number): string {
   const text = describeOperation(operation, 300).replace(/^txn /, '');
   return beginning(text.replace(/\[([^[\]]*)\]/g, withoutMiddle).replace(/\{([^{}]*)\}/g, dense), lengthMax);
@@ -80,12 +80,12 @@ function withoutMiddle(list: string, inside: string): string {
   return `[${elements.slice(0, endsShown).join(',')},…,${elements.slice(-endsShown).join(',')}]`;
 }
 
-/** `a0:20 a1:13`. */
+/** Compacts an object's fields: `a0:20 a1:13`. */
 function dense(_object: string, inside: string): string {
   return inside.replaceAll(': ', ':').replaceAll(', ', ' ');
 }
 
-/** A value in a sentence, as checkers write it. */
+/** Formats a value for use in a sentence, as the checkers do. */
 export function valueInWords(value: Json): string {
   return spelled(value, describeValue);
 }
@@ -94,7 +94,7 @@ function spelled(value: Json, spell: (value: Json) => string): string {
   return orElse(() => spell(value), '(nested too deeply to be shown)');
 }
 
-/** What the outcome means, in words. */
+/** User-facing explanation of each outcome. */
 export const outcomeMeaning: Readonly<Record<Outcome, string>> = {
   ok: 'took effect',
   fail: 'did not take effect',

@@ -1,20 +1,23 @@
-/** The effect of each fault on clients: throughput and failure rate while it was active, and while no fault was. */
+/**
+ * The effect of each fault on clients: throughput and failure rate while it was active, and while no fault was
+ * active.
+ */
 import type { Band } from './bands.ts';
 import type { ReportView } from './view.ts';
 
 export interface Progress {
   readonly activeNs: number;
   readonly okPerSecond: number;
-  /** Share of completed operations that did not end in ok. */
+  /** Fraction of completed operations whose outcome was not ok. */
   readonly notOkRatio: number;
 }
 
-/** The progress of the clients inside the union of these bands. */
+/** Client progress during the union of these bands. */
 export function progressDuring(view: ReportView, bands: readonly Band[]): Progress {
   return progressIn(view, union(bands));
 }
 
-/** The progress of the clients while no fault was active. */
+/** Client progress while no fault was active. */
 export function progressWithoutFaults(view: ReportView): Progress {
   const quiet: Span[] = [];
   let fromNs = 0;
@@ -31,7 +34,7 @@ interface Span {
   readonly toNs: number;
 }
 
-/** Disjoint spans in ascending order that cover the same times. */
+/** Merges the bands into sorted, disjoint spans. */
 function union(bands: readonly Band[]): Span[] {
   const spans: { fromNs: number; toNs: number }[] = [];
   for (const { fromNs, toNs } of [...bands].sort((a, b) => a.fromNs - b.fromNs)) {

@@ -9,14 +9,14 @@ export interface FaultPlot {
   readonly color: string;
   readonly label: string;
   readonly pattern: PatternName;
-  /** Names the pattern within the page. */
+  /** The pattern's element id in the page. */
   readonly patternId: string;
 }
 
-/** For users' own faults and those of other tools. */
+/** Colours for user-defined faults and faults from other tools. */
 const spareColors = ['#b5651d', '#3d7ea6', '#6b8e23', '#a4508b', '#7f7f7f'];
 
-/** The plots of these faults, by name. */
+/** Plot styles for these faults, keyed by name. */
 export function faultPlotsOf(names: readonly string[]): ReadonlyMap<string, FaultPlot> {
   const unique = [...new Set(names)];
   return new Map(

@@ -1,7 +1,7 @@
-/** Numbers and times as people read them; always the same, whatever the locale of the machine. */
+/** Formats numbers and times for display, independently of the machine's locale. */
 
 export function count(value: number): string {
-  // Not by toLocaleString, which loads the tables of all languages: a small check takes half as long.
+  // Avoid toLocaleString: loading its locale data would double the run time of a small check.
   return Number.isFinite(value) ? String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',') : '–';
 }
 
@@ -27,12 +27,12 @@ export function duration(ns: number): string {
   return `${Math.floor(rounded / 60)} min ${rounded % 60} s`;
 }
 
-/** The same from milliseconds; a dash if there is no value. */
+/** Like `duration`, but takes milliseconds. Returns a dash if there is no value. */
 export function milliseconds(ms: number | null | undefined): string {
   return duration((ms ?? NaN) * 1e6);
 }
 
-/** A share as a percentage that never rounds something to 0 % or 100 %. */
+/** Formats a fraction as a percentage. Never rounds to 0 % or 100 %. */
 export function percent(part: number, whole: number): string {
   if (whole === 0) return '–';
   const value = (100 * part) / whole;
@@ -42,7 +42,7 @@ export function percent(part: number, whole: number): string {
   return `${value >= 10 && Number.isInteger(value) ? value : value.toFixed(1)} %`;
 }
 
-/** Close to all, what is missing counts: 0.9989 is 99.89 %, not 99.9 %, and nothing below 1 is 100 %. */
+/** Near 100 %, the shortfall matters: 0.9989 is 99.89 %, not 99.9 %, and no value below 1 is shown as 100 %. */
 export function share(value: number | null | undefined): string {
   if (value === null || value === undefined) return '–';
   return value > 0.99 && value < 1 ? `${Math.floor(value * 1e4) / 100} %` : percent(value, 1);
@@ -66,7 +66,10 @@ export function words(name: string): string {
   return apart.replace(/([a-z])-/g, '$1 ');
 }
 
-/** The rows as lines, with each column as wide as its longest cell. Cells are left-aligned unless `isRight` says otherwise. */
+/**
+ * Formats rows as lines, padding each column to its longest cell. Cells are left-aligned unless `isRight` returns
+ * true.
+ */
 export function aligned(
   rows: readonly (readonly string[])[],
   gap = '  ',
@@ -85,7 +88,6 @@ function digits(value: number): string {
   return value >= 10 ? String(Number(value.toFixed(1))) : String(Number(value.toFixed(2)));
 }
 
-/** With a capital letter. */
 export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

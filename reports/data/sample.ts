@@ -1,6 +1,6 @@
 /**
- * Samples the operations for the static plot, which holds about 2,000 marks. It keeps, in this order, those named by
- * violations, the slowest of each interval, rare outcomes, and an even spread of the rest.
+ * Samples operations for the static plot, which holds about 2,000 marks. In order of priority, it keeps the
+ * operations involved in violations, the slowest in each interval, rare outcomes, and an even spread of the rest.
  */
 import type { Outcome } from './describe.ts';
 import type { TimedOperation } from './view.ts';

@@ -11,14 +11,14 @@ export const proseLengthMax = 4000;
 /** Controls, format characters (bidi marks, zero width), line and paragraph separators, lone surrogates, unassigned. */
 const hidden = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Cn}\p{Co}]/gu;
 
-/** Nearly all text matches this, which is several times faster to test. */
+/** Fast path: nearly all text matches this, and it is several times faster to test than `hidden`. */
 const plain = /^[ -~→✕]*$/;
 
 function spellOut(character: string): string {
   return `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
 }
 
-/** One line of visible characters, cut after `lengthMax` of them with a count of what is missing. */
+/** Sanitises text to one line of visible characters. Truncates it at `lengthMax` and appends the number omitted. */
 export function visible(text: string, lengthMax: number = valueLengthMax): string {
   const shown = beginning(text, lengthMax);
   if (text.length <= lengthMax) return shown;
@@ -26,13 +26,13 @@ export function visible(text: string, lengthMax: number = valueLengthMax): strin
   return `${shown} ${more} more characters`;
 }
 
-/** The same without the count, for text that is shown in full elsewhere. */
+/** Like `visible`, but without the count. For text that is shown in full elsewhere. */
 export function beginning(text: string, lengthMax: number): string {
   if (text.length <= lengthMax) return plain.test(text) ? text : text.replace(hidden, spellOut);
   return `${text.slice(0, cutAt(text, lengthMax)).replace(hidden, spellOut)}…`;
 }
 
-/** The same without the middle, because lists grow at their end. */
+/** Like `beginning`, but elides the middle, because lists grow at the end. */
 export function shortened(text: string, lengthMax: number): string {
   if (text.length <= lengthMax) return beginning(text, lengthMax);
   const end = text.slice(cutAt(text, text.length - Math.floor(lengthMax / 3)));
@@ -44,25 +44,28 @@ function cutAt(text: string, lengthMax: number): number {
   return isHighSurrogate(text.charCodeAt(lengthMax - 1)) ? lengthMax - 1 : lengthMax;
 }
 
-/** Text for a terminal, not truncated. It cannot move the cursor, set colours or change the text direction. */
+/**
+ * Sanitises text for a terminal, without truncating it. The result cannot move the cursor, set colours or change the
+ * text direction.
+ */
 export function legible(text: string): string {
   const spelled = (character: string): string => (/[\n\t]/.test(character) ? character : spellOut(character));
   return text.replaceAll('\r\n', '\n').replace(hidden, spelled);
 }
 
-/** The paragraphs of a longer text, each one line of visible characters. */
+/** Splits text into paragraphs, each sanitised to one line. */
 export function paragraphs(text: string): string[] {
   const lines = visibleLines(text).filter((line) => line.trim() !== '');
   return lines.length === 0 ? ['(no text)'] : lines;
 }
 
-/** The first line of a message; if that only announces what follows, with the next one. */
+/** The first line of a message, plus the second if the first ends in a colon. */
 export function headline(text: string): string {
   const [first = '', next = ''] = text.split('\n', 2);
   return first.endsWith(':') ? `${first} ${next.trim()}` : first;
 }
 
-/** A JSON value on one line, as `visible` shows it. */
+/** A JSON value on one line, sanitised by `visible`. */
 export function visibleJson(value: Json, lengthMax: number = valueLengthMax): string {
   return visible(jsonText(value), lengthMax);
 }

@@ -1,6 +1,6 @@
 /**
- * The data that all panels share: the run, and what is derived from its history. A malformed history still gets a page,
- * with the verdict and the error.
+ * The data that all panels share: the run, and values derived from its history. A malformed history still gets a
+ * page, with the verdict and the error.
  */
 import { fieldsOf } from '../../nodes/kernel/wire.ts';
 import { breakpointEvent, type BreakpointHit } from '../../harness/contract/breakpoint.ts';
@@ -14,10 +14,10 @@ import type { FindMessages } from '../messages/transit.ts';
 import { bandsOf, type Band } from './bands.ts';
 import { describerOf, outcomeOf, type DescribedOperation, type Outcome } from './describe.ts';
 
-/** Facts about the machine and the versions, by the name under which they are shown, in order. */
+/** Machine and version details, keyed by label, in display order. */
 export type Environment = Readonly<Record<string, string | number>>;
 
-/** The results that a history has even without a run. */
+/** The subset of results that is available for a history without a run. */
 export interface HistoryResults extends Omit<
   Results,
   'model' | 'workload' | 'seed' | 'faults' | 'probes' | 'repro'
@@ -32,13 +32,13 @@ interface HistoryInput {
   readonly history: readonly Op[];
   readonly results: HistoryResults;
   readonly linearizations?: readonly Linearization[];
-  /** What each checker decides, in a sentence, by its name. */
+  /** A one-sentence description of each checker, keyed by name. */
   readonly meanings?: Readonly<Record<string, string>>;
-  /** What a node had printed by a time of the run, if that is known. */
+  /** A node's output up to a given time in the run, if available. */
   readonly printedBy?: (node: string, timeNs: number) => PrintedLines | undefined;
-  /** The message log, if the harness carried the messages. */
+  /** The message log, if the harness relayed the messages. */
   readonly messages?: FindMessages;
-  /** Of a simulated run. It replaces the message log. */
+  /** The trace of a simulated run. Replaces the message log. */
   readonly trace?: Traced;
 }
 
@@ -50,41 +50,41 @@ export interface ReportInput extends HistoryInput {
   readonly spec?: SequentialSpec | undefined;
 }
 
-/** The last lines of a node's output, as it wrote them. */
+/** The last lines of a node's output, verbatim. */
 export interface PrintedLines {
   readonly stdout: readonly string[];
   readonly stderr: readonly string[];
 }
 
-/** An operation with its times. */
+/** An operation with its start and end times. */
 export interface TimedOperation {
   readonly operation: DescribedOperation;
   /** Index of its invocation. */
   readonly index: number;
   readonly startNs: number;
-  /** When it was completed; the end of the history for an open one. */
+  /** Completion time, or the end of the history for an open operation. */
   readonly endNs: number;
   readonly outcome: Outcome;
 }
 
-/** What a history alone shows. */
+/** Data derived from the history alone. */
 export interface Happenings {
   readonly operations: readonly TimedOperation[];
   readonly bands: readonly Band[];
   /** The messages after which a sweep injected its faults. */
   readonly breakpoints?: readonly BreakpointHit[];
   readonly endNs: number;
-  /** Why the operations could not be paired. */
+  /** Why invocations and completions could not be paired; null if they could. */
   readonly malformed: string | null;
 }
 
-/** What the report of any history shows. */
+/** Data for the report of any history. */
 export interface HistoryView extends HistoryInput, Happenings {
-  /** If not, each event's time is its index, and no times are shown. */
+  /** If false, each event's time is its index, and no times are shown. */
   readonly isTimed: boolean;
 }
 
-/** What the report of a run shows. */
+/** Data for the report of a run. */
 export type ReportView = ReportInput & HistoryView;
 
 export function viewOf(input: ReportInput): ReportView {

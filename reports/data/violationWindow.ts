@@ -1,6 +1,6 @@
 /**
- * Which operations surround a violation: the offending ones and their nearest neighbours on the same key, few enough to
- * be looked at. Failed operations took no effect and are left out unless they are part of the proof.
+ * Selects the operations to draw around a violation: the offending operations and a readable number of their nearest
+ * neighbours on the same key. Failed operations had no effect and are omitted unless they are part of the proof.
  */
 import type { Process } from '../../harness/contract/event.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
@@ -9,18 +9,18 @@ import { observationsOf } from '../story/witness.ts';
 import type { HistoryView, TimedOperation } from './view.ts';
 
 export const shownMax = 16;
-/** A client that polls a key must not fill the picture. */
+/** Keeps a client that polls a key from filling the diagram. */
 const perProcessMax = 3;
 const offendingMax = 12;
 /** Operations that started after the violation explain little. */
 const laterMax = 2;
 
 export interface ViolationWindow {
-  /** In the order of their invocations. */
+  /** In invocation order. */
   readonly shown: readonly TimedOperation[];
   readonly offending: ReadonlySet<TimedOperation>;
   readonly culprit: TimedOperation | undefined;
-  /** How many operations the key has (all of the history when the anomaly names no key). */
+  /** Number of operations on the key, or in the whole history if the anomaly has no key. */
   readonly ofKey: number;
 }
 
@@ -53,14 +53,14 @@ export function blamedIn(found: FoundAnomaly): TimedOperation | undefined {
   return namedIn(found)[0];
 }
 
-/** The operations that the explanation names, starting with the one that it blames. */
+/** The operations mentioned in the explanation, culprit first. */
 function namedIn({ diagnosis: { witness } }: FoundAnomaly): readonly TimedOperation[] {
   const named = observationsOf(witness).map(({ operation }) => operation);
   if (witness.kind === 'diverged' && witness.write) return [...named, witness.write.operation];
   return witness.kind === 'other' ? named.slice(0, 1) : named;
 }
 
-/** Transactions have no key of their own, so this counts those that access the key. */
+/** Counts the transactions that access the key, since transactions have no key of their own. */
 function transactionsOn(key: string, { operations }: HistoryView): number {
   return operations.filter(({ operation: { invocation }, outcome }) => {
     const { value } = invocation;
@@ -72,12 +72,13 @@ function transactionsOn(key: string, { operations }: HistoryView): number {
   }).length;
 }
 
-/** The most operations of a minimal sub-history that are drawn. */
+/** Maximum number of operations drawn from a minimal sub-history. */
 const minimalMax = 24;
 
 /**
- * The minimal sub-history alone; `ofKey` counts all of its operations. For a counter or a set it is a long list of
- * additions: a missing element is shown by the checker's proof instead, and a wrong sum not at all.
+ * A window with only the minimal sub-history; `ofKey` counts all of its operations. For a counter or a set, that
+ * sub-history is a long list of additions, so a missing element is illustrated by the checker's proof instead, and a
+ * wrong sum gets no diagram.
  */
 export function minimalWindowOf(found: FoundAnomaly): ViolationWindow | undefined {
   const { witness } = found.diagnosis;
@@ -99,7 +100,7 @@ function fewOfEachProcess(operations: readonly TimedOperation[]): readonly Timed
   });
 }
 
-/** The operations that lie closest in time to the culprit: those that overlap it first. */
+/** The operations closest in time to the culprit, overlapping operations first. */
 function nearest(
   operations: readonly TimedOperation[],
   culprit: TimedOperation | undefined,
@@ -113,8 +114,8 @@ function nearest(
 }
 
 /**
- * How far apart two operations are; 0 when they overlap. Open ones overlap everything that follows, so for them the
- * moment of invocation counts, or the picture would fill with them.
+ * The time between two operations; 0 if they overlap. Indeterminate operations overlap everything that follows and
+ * would fill the diagram, so any operation that is not ok is treated as lasting at most one second.
  */
 function distanceNs(operation: TimedOperation, culprit: TimedOperation): number {
   const endNs =

@@ -4,7 +4,7 @@ import type { TimedOperation } from './view.ts';
 export interface Window {
   readonly fromNs: number;
   readonly toNs: number;
-  /** The same for all windows, though the last one may be cut: a rate over a sliver of time would mean nothing. */
+  /** The nominal length, even if the last window is cut short: a rate over a sliver of time would be meaningless. */
   readonly lengthNs: number;
   readonly ok: number;
   readonly fail: number;
@@ -17,7 +17,7 @@ const windowsMax = 80;
 const windowShortestNs = 100e6;
 const niceSteps = [1, 2, 2.5, 5, 10];
 
-/** Windows of a round length, at most eighty of them. Open operations never ended, so they are in none. */
+/** At most 80 windows, of a round length. Open operations never completed, so they are not counted. */
 export function windowsOf(operations: readonly TimedOperation[], endNs: number): Window[] {
   const lengthNs = roundLengthNs(endNs);
   const number = Math.max(1, Math.ceil(endNs / lengthNs));
@@ -39,7 +39,7 @@ export function windowsOf(operations: readonly TimedOperation[], endNs: number):
   }));
 }
 
-/** The nearest-rank quantile of ascending values; null of none. */
+/** The nearest-rank quantile of sorted values; null if there are none. */
 export function quantile(ascending: Float64Array, share: number): number | null {
   const rank = Math.max(0, Math.ceil(share * ascending.length) - 1);
   return ascending[rank] ?? null;

@@ -1,12 +1,12 @@
-/** Which operations the explorer shows, and how a link such as `#op=12&key=x` says so. */
+/** The explorer's filter, and its encoding in links such as `#op=12&key=x`. */
 import type { Row } from './model.ts';
 
-/** An empty field lets everything through. */
+/** An empty field matches everything. */
 export interface Filter {
   readonly key: string;
   readonly process: string;
   readonly outcome: string;
-  /** Text in the operation, its key, its node or its error. */
+  /** Text to search for in the operation's label, keys, node and error. */
   readonly find: string;
 }
 
@@ -17,7 +17,7 @@ export function matches(row: Row, { key, process, outcome, find }: Filter): bool
   return (
     (key === '' || row.keys.includes(key)) &&
     (process === '' || String(row.process) === process) &&
-    // An open operation is as indeterminate as one that ended in info.
+    // Open operations are indeterminate, so they match `info`.
     (outcome === '' || outcome === (row.outcome === 'open' ? 'info' : row.outcome)) &&
     (find === '' ||
       [row.label, ...row.keys, row.node, row.error].join(' ').toLowerCase().includes(find.toLowerCase()))
@@ -29,7 +29,7 @@ export function linkTo(op: number | undefined, filter: Partial<Filter> = {}): st
   return `#${new URLSearchParams(fields).toString()}`;
 }
 
-/** Undefined if the link points to another part of the page. */
+/** Returns undefined if the link points to another part of the page. */
 export function parseLink(hash: string): { readonly op: string | null; readonly filter: Filter } | undefined {
   const fields = new URLSearchParams(hash.slice(1));
   if (!hash.includes('=')) return undefined;

@@ -1,7 +1,9 @@
-/** Where the explorer draws things: a lane for each client, a position for each event, and a point for each step. */
+/**
+ * The explorer's layout: a lane for each client, a position for each event, and a point for each linearization step.
+ */
 import type { Order, Row } from './model.ts';
 
-/** With more lanes than this, processes share them whether or not they crashed. */
+/** Above this many lanes, processes share lanes whether or not they crashed. */
 const lanesMax = 32;
 
 /**
@@ -27,7 +29,7 @@ function sharedLanes(
     if (laneOf.has(process)) continue;
     while ((endings.at(-1)?.end ?? Infinity) < id)
       free.push(laneOf.get((endings.pop() as Row).process) ?? []);
-    // Jepsen and Ordeal number a successor by adding the number of clients.
+    // Jepsen and Ordeal number a crashed process's successor by adding the number of clients.
     const own = free.findIndex(([first = 0]) => (process - first) % lanes.length === 0);
     const [lane = []] = free.splice(Math.max(0, own), 1);
     if (lane.length === 0 && lanes.push(lane) > countMax) return undefined;
@@ -38,12 +40,12 @@ function sharedLanes(
   return new Map(lanes.flatMap((processes, lane) => processes.map((process) => [process, lane] as const)));
 }
 
-/** The least distance between two events, in pixels. */
+/** Minimum distance between two events, in pixels. */
 const eventGap = 10;
 
 /**
- * The position of each event if only their order matters: as far left as possible while every bar has room for its label.
- * Bars overlap exactly if the operations did. The events of other operations take no space.
+ * Event positions when time is not to scale: each is as far left as possible while every bar still fits its label.
+ * Bars overlap if and only if the operations did. Events of operations outside `rows` take no space.
  */
 export function spacedEvents(
   rows: readonly Row[],
@@ -83,7 +85,7 @@ export function pointsOf({ steps }: Order, positions: Float64Array): Float64Arra
   return Float64Array.from(steps, ({ row }, at) => {
     const earliest = Math.max(x, positions[row.id] ?? 0);
     const end = positions[row.end] ?? 0;
-    // An indeterminate operation keeps its point on its bar if it can.
+    // Keep an indeterminate operation's point on its bar if possible.
     const limit = Math.min(latest[at] ?? 0, end > earliest ? end : Infinity);
     return (x = earliest + (limit - earliest) / ((sharing[at] ?? 0) + 1));
   });

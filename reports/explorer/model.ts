@@ -1,10 +1,12 @@
-/** The packed history as the objects that the page's script works with. Runs in the browser, but needs no DOM. */
+/**
+ * Unpacks the embedded history into the objects that the page's script uses. Runs in the browser, but needs no DOM.
+ */
 import { outcomes, type PackedFault, type PackedHistory, type PackedOrder } from './packed.ts';
 
 export interface Row {
-  /** The index of the invocation, by which links and explanations name the operation. */
+  /** Index of the invocation. Links and explanations use it to identify the operation. */
   readonly id: number;
-  /** The index of the completion; the last event if it is still open. */
+  /** Index of the completion, or of the last event if the operation is still open. */
   readonly end: number;
   readonly process: number;
   readonly outcome: (typeof outcomes)[number];
@@ -12,10 +14,10 @@ export interface Row {
   readonly keys: readonly string[];
   readonly node: string;
   readonly error: string;
-  /** The linearization of its key, and its position there, from 0. */
+  /** The linearization of the operation's key, and the operation's 0-based position in it. */
   order?: Order | undefined;
   step?: number;
-  /** The first violation that blames it, or else the first that it helps to prove. */
+  /** The first violation with this operation as its culprit, or else the first whose proof includes it. */
   violation?: Violation;
 }
 
@@ -34,7 +36,7 @@ export interface Violation {
 
 export interface Model {
   readonly isTimed: boolean;
-  /** By event; its index if the history has no times. */
+  /** The time of each event, or its index if the history has no timestamps. */
   readonly timesNs: Float64Array;
   readonly rows: readonly Row[];
   readonly faults: readonly PackedFault[];
@@ -61,7 +63,7 @@ export function unpack(packed: PackedHistory): Model {
   const rowAt = (at: number): Row => rows[at] as Row;
 
   const orders = new Map(packed.orders.map((order) => [order.key, orderOf(order, nameOf(order.key), rowAt)]));
-  // A spec that does not split the history has a single order, without a key.
+  // A spec that does not partition the history by key has a single order, with no key.
   const common = orders.size === 1 ? orders.get(0) : undefined;
   for (const [at, row] of rows.entries()) row.order = common ?? orders.get(packed.keys[at]?.[0] ?? 0);
 
@@ -92,12 +94,12 @@ function sumsOf(gaps: readonly number[]): number[] {
   return gaps.map((gap) => (sum += gap));
 }
 
-/** Whether a violation blames the operation, or the linearization of its key cannot get past it. */
+/** Whether the operation is a violation's culprit, or blocks the linearization of its key. */
 export function isBlamed(row: Row): boolean {
   return row.violation?.culprit === row || row.order?.blocked?.row === row;
 }
 
-/** The first position, up to `length`, at which a condition that never turns false again is true. */
+/** Binary search: the first index at which a monotonic predicate is true, or `length` if there is none. */
 export function firstWhere(length: number, isTrue: (at: number) => boolean): number {
   let [low, high] = [0, length];
   while (low < high) {

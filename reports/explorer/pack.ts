@@ -1,4 +1,4 @@
-/** Packs a checked history for the page's script. Long texts lose their middle until the page is within its size limit. */
+/** Packs a checked history for the page's script. Long strings are shortened until the page fits its size limit. */
 import { deflateSync } from 'node:zlib';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
@@ -13,7 +13,7 @@ import { blamedIn } from '../data/violationWindow.ts';
 import { firstWhere } from './model.ts';
 import { outcomes, type PackedHistory, type PackedOrder, type PackedViolation } from './packed.ts';
 
-/** In base64 this is 2.6 MB for 100,000 operations, which leaves room for the panels in a page of 3 MB. */
+/** In base64 this is 2.6 MB for 100,000 operations, which leaves room for the panels in a 3 MB page. */
 const bytesPerOperationMax = 19.5;
 const operationsMin = 100_000;
 const textLengths = [240, 60, 24, 12, 6];
@@ -52,7 +52,7 @@ function packed(
   for (const [row, { index }] of operations.entries()) rows[index] = row;
   const rowOf = (index: number): number => rows[index] ?? 0;
   const pairs = operations.map(({ operation }) => operation);
-  // Microseconds halve the size of the times, and are exact enough unless events are closer than that.
+  // Microseconds halve the size of the timestamps, and are precise enough unless events are very dense.
   const tickNs = view.endNs > 10_000 * history.length ? 1_000 : 1;
   let latest = 0;
   const columns = {

@@ -1,29 +1,29 @@
 /**
- * The history as it is embedded in a page: JSON in columns, deflated. Columns of small differences compress to about ten
- * bytes for each operation. A row is an operation's position in invocation order. All text is already sanitised.
+ * The format of the history embedded in a page: columnar JSON, deflated. Delta-encoded columns compress to about ten
+ * bytes per operation. A row is an operation's position in invocation order. All text is already sanitised.
  */
 
-/** `open` means that the history ends before the operation does. */
+/** `open` means that the operation is still pending at the end of the history. */
 export const outcomes = ['ok', 'fail', 'info', 'open'] as const;
 
 export interface PackedHistory {
-  /** The unit of `timeGaps`; null if the history has only an order of events. */
+  /** The unit of `timeGaps`; null if the history has no timestamps. */
   readonly tickNs: number | null;
-  /** By event: the time since the previous one. */
+  /** Per event: time since the previous event. */
   readonly timeGaps: readonly number[];
-  /** By row: the events since the previous invocation. */
+  /** Per row: number of events since the previous invocation. */
   readonly invocationGaps: readonly number[];
-  /** By row: the events until its completion, or 0 if it has none. */
+  /** Per row: number of events until the completion, or 0 if there is none. */
   readonly lengths: readonly number[];
   readonly processes: readonly number[];
-  /** By row: an index into `outcomes`. */
+  /** Per row: an index into `outcomes`. */
   readonly outcomes: readonly number[];
   readonly labels: readonly string[];
-  /** By row: indices into `names`. A transaction has several keys. */
+  /** Per row: indices into `names`. A transaction has several keys. */
   readonly keys: readonly (readonly number[])[];
   readonly nodes: readonly number[];
   readonly errors: readonly number[];
-  /** The first name is empty, and stands for none. */
+  /** String table. Index 0 is the empty string and means "none". */
   readonly names: readonly string[];
   readonly orders: readonly PackedOrder[];
   readonly faults: readonly PackedFault[];
@@ -35,9 +35,9 @@ export interface PackedOrder {
   readonly key: number;
   readonly valid: boolean | 'unknown';
   readonly initial: string;
-  /** By step: its row minus that of the previous step. */
+  /** Per step: its row minus the previous step's row. */
   readonly rowGaps: readonly number[];
-  /** By step: the state after it, or 0 if that has not changed. */
+  /** Per step: the resulting state, or 0 if unchanged. */
   readonly states: readonly (string | 0)[];
   readonly blocked?: { readonly row: number; readonly states: readonly string[] };
 }
@@ -46,7 +46,7 @@ export interface PackedFault {
   readonly name: string;
   readonly label: string;
   readonly color: string;
-  /** The events at which it started and stopped. */
+  /** Indices of the events at which the fault started and stopped. */
   readonly from: number;
   readonly to: number;
 }
@@ -54,7 +54,7 @@ export interface PackedFault {
 export interface PackedViolation {
   readonly number: number;
   readonly explanation: string;
-  /** The operation to blame, and all that prove the violation. */
+  /** Rows of the culprit and of all operations in the proof. */
   readonly culprit: number;
   readonly rows: readonly number[];
 }

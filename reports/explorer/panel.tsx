@@ -1,4 +1,4 @@
-/** The controls and the empty frames of the history explorer. The script in browser/ fills them. */
+/** The history explorer's controls and empty containers. The script in browser/ fills them. */
 import type { JSX } from 'preact';
 import type { HistoryView } from '../data/view.ts';
 

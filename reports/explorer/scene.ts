@@ -1,9 +1,9 @@
-/** The state of the explorer: which operations are shown, which one is selected, and the window onto them. No DOM. */
+/** The explorer's state: the filtered operations, the selection and the viewport. Does not use the DOM. */
 import { matches, noFilter, type Filter } from './filter.ts';
 import { lanesOf, pointsOf, spacedEvents } from './layout.ts';
 import { firstWhere, type Model, type Order, type Row } from './model.ts';
 
-/** Of the monospaced labels, in pixels. */
+/** Character width of the monospaced labels, in pixels. */
 export const characterWidth = 7.3;
 const labelLengthMax = 36;
 /** The space before the first event and after the last, in pixels. */
@@ -18,9 +18,12 @@ export class Scene {
   /** The operations that pass the filter. */
   rows: readonly Row[] = [];
   selected: Row | undefined;
-  /** By event: nanoseconds if drawn to scale, and otherwise pixels at the zoom at which all labels fit. */
+  /**
+   * The position of each event: in nanoseconds if drawn to scale, otherwise in pixels at the zoom where all labels
+   * fit.
+   */
   positions: Float64Array = new Float64Array();
-  /** The window: the position at its left edge, the distance that a pixel stands for, and its width in pixels. */
+  /** The viewport: the position of its left edge, the distance per pixel, and its width in pixels. */
   from = 0;
   unit = 1;
   width = 1;
@@ -32,7 +35,7 @@ export class Scene {
     this.hasKeys = new Set(model.rows.map(({ keys }) => keys[0])).size > 1;
   }
 
-  /** Lays the history out again, and moves to the selected operation or else to the nearest one that is still shown. */
+  /** Recomputes the layout, and moves to the selected operation, or to the nearest one that passes the filter. */
   arrange(filter: Filter, isToScale: boolean, wanted = this.selected): void {
     const { rows, timesNs } = this.model;
     [this.filter, this.isToScale] = [filter, isToScale];
@@ -54,7 +57,7 @@ export class Scene {
     return isNamed ? `${keys.join()}: ${label}` : label.replace(/^txn /, '');
   }
 
-  /** Where an operation is among those shown, or would be. */
+  /** The operation's index in `rows`, or its insertion point if it is filtered out. */
   indexOf(row: Row | undefined): number {
     return firstWhere(this.rows.length, (at) => (this.rows[at]?.id ?? 0) >= (row?.id ?? 0));
   }
@@ -72,7 +75,9 @@ export class Scene {
     if (fits ? left < 0 || right > this.width : right < 0 || left > this.width) this.centreOn(row);
   }
 
-  /** Shows what led up to the operation, and zooms out a little if that brings a violation's whole proof into view. */
+  /**
+   * Pans to show the lead-up to the operation. Zooms out slightly if that brings a violation's whole proof into view.
+   */
   centreOn(row: Row | undefined): void {
     const start = this.positionOf(row?.id);
     const length = Math.min(this.lengthOf(row), (this.width * this.unit) / 2);
@@ -106,7 +111,7 @@ export class Scene {
     return this.positions[event] ?? 0;
   }
 
-  /** The pixel of a position, from the left edge of the window. */
+  /** Converts a position to pixels from the viewport's left edge. */
   xOf(position: number): number {
     return (position - this.from) / this.unit;
   }

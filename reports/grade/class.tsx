@@ -19,7 +19,7 @@ interface Part {
   readonly language: string;
 }
 
-/** Links to the report of each submission at `submissions/NAME/report.html`. */
+/** Links to each submission's report at `submissions/NAME/report.html`. */
 export function renderClass({ submissions, missing = [] }: Gradebook, language: string): string {
   const words = gradeWords(language);
   const part = { submissions, words, language };
@@ -139,7 +139,7 @@ function NeedsPerson({ submissions, words, language }: Part): JSX.Element {
   );
 }
 
-/** Submissions that lost everything to one error, such as a missing package. These are often quick to resolve. */
+/** Submissions that lost all points to a single error, such as a missing package. These are often quick to fix. */
 function NotRunning({ submissions, words }: Part): JSX.Element | null {
   const broken = submissions.flatMap((grade) => {
     const why = grade.problem?.explanation ?? wholeProblem(grade);
@@ -167,7 +167,7 @@ function NotRunning({ submissions, words }: Part): JSX.Element | null {
   );
 }
 
-/** The reason, if no item could be run. */
+/** The failure reason, if no item could be run. */
 function wholeProblem({ items }: SubmissionGrade): string | undefined {
   if (!items.every(({ status }) => status === 'broken' || status === 'blocked')) return undefined;
   const why = items.find(({ status }) => status === 'broken')?.why;

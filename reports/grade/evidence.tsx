@@ -25,7 +25,7 @@ export interface Proof {
   readonly found: FoundAnomaly;
 }
 
-/** `number` keeps the diagrams of a page distinct. Returns undefined if there is no violation. */
+/** `number` keeps element ids unique among a page's diagrams. Returns undefined if there is no violation. */
 export function proofIn(evidence: Evidence, number: number): Proof | undefined {
   const view = viewOf({ ...evidence, environment: {} });
   const [found] = anomaliesOf(view);
@@ -53,7 +53,7 @@ export function Picture({
   );
 }
 
-/** What a correct system could have returned; undefined if there are many possibilities. */
+/** The value that a correct system would have returned; undefined if there are many possibilities. */
 export function expectedValue(witness: Witness): string | undefined {
   switch (witness.kind) {
     case 'stale':

@@ -1,4 +1,4 @@
-/** The part of a student's report that lists the items and tests that were left out, and why. */
+/** The section of a student's report that lists the omitted items and tests, with reasons. */
 import type { JSX } from 'preact';
 import { textIn, type Omission } from '../../harness/contract/grading.ts';
 import { visible } from '../data/text.ts';

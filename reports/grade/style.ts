@@ -1,4 +1,4 @@
-/** The CSS that grade reports add to a run report's. */
+/** The style sheet of grade reports, which extends that of run reports. */
 import { style as runStyle } from '../page/style.ts';
 
 export const style = `${runStyle}

@@ -1,6 +1,6 @@
 /**
- * A student's report: first what to fix, each with its counterexample, then what passed. A single self-contained
- * file.
+ * A student's report, as one self-contained file: first the failed items, each with its counterexample, then the
+ * items that passed.
  */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -238,7 +238,7 @@ function LostItem({
   );
 }
 
-/** The points of a withheld item are open, not lost. */
+/** A withheld item shows `?` instead of 0, since its points are pending, not lost. */
 function pointsOf({ status, points, max }: ItemGrade, words: GradeWords): string {
   const text = words.of(points, max);
   return status === 'withheld' ? text.replace(/^0/, '?') : text;

@@ -6,7 +6,7 @@ import { es } from '../story/es.ts';
 export interface GradeWords {
   readonly of: (points: number, max: number) => string;
   readonly statuses: Readonly<Record<ItemStatus, string>>;
-  /** Stands in for the points of a withheld item, which are not lost. */
+  /** Shown instead of the score of a withheld item, whose points are pending, not lost. */
   readonly withheld: (max: number) => string;
   readonly provisional: string;
   readonly omitted: string;

@@ -1,24 +1,26 @@
 /**
- * Selects the messages of a simulated run that a reader needs: those sent in the causal past of the violation (Lamport 1978),
- * without the repetitions of heartbeats and gossip.
+ * Selects the relevant messages of a simulated run: those sent in the causal past of the violation (Lamport 1978),
+ * with repeated heartbeats and gossip collapsed.
  */
 import type { CarriedMessage } from '../../harness/contract/carriedMessage.ts';
 import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
 import { isClient } from './transit.ts';
 
 export interface Delivery extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs' | 'label'> {
-  /** When it arrived, or was stopped. */
+  /** When the message arrived, or was stopped by a fault. */
   readonly timeNs: number;
   readonly hasArrived: boolean;
   readonly content: Json;
-  /** How many later messages that said the same it stands for. */
+  /** Number of later identical messages folded into this one. */
   readonly repeats: number;
 }
 
-/** For each node, the last moment that can have influenced the violation. */
+/** For each node, the latest time at which it could have influenced the violation. */
 export type Horizons = ReadonlyMap<string, number>;
 
-/** Messages between nodes and services, by the time they ended. One that was held and then arrived counts once. */
+/**
+ * Messages between nodes and services, ordered by `timeNs`. A message that was held and later delivered counts once.
+ */
 export function deliveriesOf(messages: readonly CarriedMessage[]): readonly Delivery[] {
   const idOf = ({ from, to, sentNs, message }: CarriedMessage): string =>
     JSON.stringify([from, to, sentNs, message]);
@@ -27,7 +29,7 @@ export function deliveriesOf(messages: readonly CarriedMessage[]): readonly Deli
   return between
     .filter((one) => one.fate !== 'held' || !released.has(idOf(one)))
     .map(({ fate, message, ...delivery }) => {
-      // Maelstrom's messages have an envelope.
+      // Unwrap the envelope of Maelstrom messages.
       const { dest, body = null } = fieldsOf(message);
       return {
         ...delivery,
@@ -38,7 +40,7 @@ export function deliveriesOf(messages: readonly CarriedMessage[]): readonly Deli
     });
 }
 
-/** One pass from the last delivery to the first is enough, because a message arrives after it is sent. */
+/** A single backward pass over the deliveries is enough, because a message arrives after it is sent. */
 export function horizonsOf(
   deliveries: readonly Delivery[],
   ends: Iterable<readonly [string, number]>,
@@ -52,12 +54,13 @@ export function horizonsOf(
   return horizons;
 }
 
-/** Fields that only number messages. */
+/** Fields that only hold sequence numbers. */
 export const counters = /^(msg_id|in_reply_to|id|round|ticket)$/;
 
 /**
- * Folds each message into the last one of its type on its link, if they differ only in counters and had the same fate. A client
- * request or a fault, at one of `breaksNs`, starts afresh, so that the messages it causes are shown.
+ * Folds each message into the previous message of the same type on the same link, if they differ only in counters and
+ * had the same fate. Folding restarts at each client request or fault (`breaksNs`), so that the resulting messages
+ * are shown.
  */
 export function foldRepeats(
   deliveries: readonly Delivery[],

@@ -10,7 +10,7 @@ export interface Exchange {
   readonly tookNs: number;
 }
 
-/** Per operation. */
+/** Maximum number of exchanges shown per operation. */
 const exchangesMax = 4;
 const chainMax = 6;
 
@@ -38,8 +38,8 @@ export function exchangesDuring(operation: TimedOperation, find: FindMessages): 
 }
 
 /**
- * The most informative exchanges of some operations: those on a key that several of them accessed and one of them changed,
- * or else the slowest.
+ * The most informative exchanges of these operations: those on a key that several operations accessed and at least
+ * one modified, or else the slowest exchanges.
  */
 export function decisiveOf(
   operations: readonly (readonly Exchange[])[],
@@ -66,7 +66,10 @@ export function decisiveOf(
     .flatMap(bothOf);
 }
 
-/** Whether a storage key mentions the client's key, as `log_1_7` mentions k1. The rest belong to other operations. */
+/**
+ * Whether a storage key refers to the client's key, as `log_1_7` refers to k1. Other storage keys belong to other
+ * operations.
+ */
 function names(place: string, key: string | undefined): boolean {
   const name = key?.replace(/^\D+/, '') ?? '';
   return name !== '' && place.split(/[^\p{L}\p{N}]+|(?<=\p{L})(?=\p{N})/u).includes(name);
@@ -76,15 +79,16 @@ export function bothOf({ request, reply }: Exchange): readonly Transit[] {
   return reply === undefined ? [request] : [request, reply];
 }
 
-/** A key, and who holds it. */
+/** Identifies the storage location that a request addresses: its recipient and key. */
 export function placeOf(request: Transit): string | undefined {
   const { key } = bodyOf(request);
   return key === undefined ? undefined : JSON.stringify([request.to, key]);
 }
 
 /**
- * For programs that do not number their requests: the last message that the node received before it responded, the last
- * one that its sender received before that, and so on back to the client's request.
+ * Fallback for programs whose requests have no ids. Follows the chain backwards: the last message that the node
+ * received before responding, then the last message that its sender received before sending it, and so on back to the
+ * client's request.
  */
 export function lastBefore(operation: TimedOperation, find: FindMessages): readonly Transit[] {
   const between = transitsOf(find(operation.startNs, operation.endNs, () => true)).filter(

@@ -92,7 +92,7 @@ function Times({ layout }: { readonly layout: Layout }): JSX.Element {
   );
 }
 
-/** Beside the line of each node that a fault hit. */
+/** Draws each fault as a band along the line of every affected node. */
 function Bands({
   picture,
   layout,

@@ -1,4 +1,4 @@
-/** Says why a read lacked a value, in a sentence or two, but only when the message log proves it. */
+/** Explains in a sentence or two why a read missed a value, but only if the message log proves it. */
 import { atSeconds, count, listed } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
@@ -73,8 +73,8 @@ function describeSubject({ value, key }: Subject): string {
 }
 
 /**
- * Whether the log extends to the read's response, and no delivered message could have carried the value unrecognised,
- * in truncated text or under another name.
+ * Whether the log extends to the read's response, and no delivered message could have carried the value undetected,
+ * either in truncated text or under another field name.
  */
 function isComplete(subject: Subject, fromNs: number, blamed: TimedOperation, find: FindMessages): boolean {
   const mayHave = mayCarry(subject);

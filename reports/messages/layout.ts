@@ -1,4 +1,7 @@
-/** The geometry of a space–time diagram. Time runs down, in order but not to scale: each event has a row, and long pauses are skipped. */
+/**
+ * Lays out a space–time diagram. Time runs downwards, in order but not to scale: each event gets a row, and long idle
+ * periods are skipped.
+ */
 import { atSeconds } from '../data/format.ts';
 import type { Arrow, Lane, Note, Picture } from './picture.ts';
 
@@ -8,7 +11,7 @@ export interface Placed {
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  /** Where it was to go. */
+  /** The intended end point. A stopped arrow ends short of it. */
   readonly goal: readonly [x: number, y: number];
 }
 
@@ -20,37 +23,37 @@ export interface Layout {
   readonly notes: readonly { readonly note: Note; readonly x: number; readonly y: number }[];
   /** The times shown in the margin. */
   readonly times: readonly { readonly timeNs: number; readonly y: number }[];
-  /** Where so much time was skipped. */
+  /** Skipped idle periods, with their positions and durations. */
   readonly skips: readonly { readonly y: number; readonly ns: number }[];
-  /** y of a time; before and after the events, the edges of the picture. */
+  /** Maps a time to y. Times before the first event or after the last map to the diagram's edges. */
   yOf(timeNs: number): number;
 }
 
-/** Where times end, on the left. */
+/** Right edge of the time labels in the left margin. */
 export const timesRight = 82;
 const edge = 54;
-/** The last line has a fault's name beside it. */
+/** Leaves room for a fault label beside the last lane. */
 const rightEdge = 78;
 const laneGap = 126;
 const laneGapWithNotes = 300;
 const noteRow = 24;
-/** What clients say and hear has more words. */
+/** Client lanes get a wider gap, because their labels are longer. */
 const clientGap = 160;
-/** Lines stand closer where the picture would be wider than a page, as long as there is room for a few words. */
+/** If the diagram would be wider than the page, lanes move closer, down to a gap that still fits a few words. */
 const pageWidth = 1130;
 const laneGapMin = 92;
-/** Where the lines begin, under the names. */
+/** Top of the lane lines, below their names. */
 export const top = 32;
 const firstRow = 8;
 const bottom = 18;
-/** Above an arrow there is room for its words. */
+/** Leaves room for the label above an arrow. */
 const startRow = 25;
 const endRow = 11;
 const skipRow = 34;
-/** Time without events is skipped where it is so long, and so much of the whole. */
+/** An idle period is skipped if it exceeds both this duration and this fraction of the total time. */
 const skipLeastNs = 20e6;
 const skipShare = 0.1;
-/** Of a message that was stopped, so much of the way is drawn. */
+/** Fraction of the distance that a stopped message's arrow covers. */
 const stoppedShare = 0.66;
 
 interface Moment {
@@ -90,7 +93,7 @@ export function layOut({ lanes, arrows, notes }: Picture): Layout {
     }
   };
   for (const [at, moment] of moments.entries()) {
-    // A state follows the arrival that caused it, and precedes the messages that it releases.
+    // Place a state note after the arrival that caused it, and before the messages that it triggers.
     placeNotes(moment.edge === 'start' ? moment.timeNs : moment.timeNs - 1);
     const sinceNs = moment.timeNs - (moments[at - 1]?.timeNs ?? moment.timeNs);
     if (sinceNs > skipNs) {

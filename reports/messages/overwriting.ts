@@ -10,14 +10,14 @@ import { bodyOf, isClient, transitsOf, type FindMessages, type Transit } from '.
 
 export interface Overwriting {
   readonly key: Json;
-  /** The addition that was lost, and the one that was written over it. */
+  /** The lost addition, and the addition that overwrote it. */
   readonly lost: TimedOperation;
   readonly by: TimedOperation;
-  /** What was read, written, and written over that. */
+  /** The read, the lost write and the overwriting write. */
   readonly requests: readonly Transit[];
 }
 
-/** The first one; undefined where none is certain. */
+/** Finds the first lost update. Returns undefined if none can be proven. */
 export function overwritingIn(
   operations: readonly TimedOperation[],
   find: FindMessages,
@@ -38,7 +38,7 @@ export function overwritingIn(
     const [read, before] = [reads.get(mine), writes.get(place)];
     writes.set(place, request);
     if (read === undefined || before === undefined || before.from === request.from) continue;
-    // A later read would have shown what the other one has written.
+    // If the read came after the other node's write, it would have seen that write.
     if (servedNs(before) < servedNs(read)) continue;
     const [lost, by] = [additionOf(before, operations), additionOf(request, operations)];
     if (lost && by && !continues(request, before, by))
@@ -47,7 +47,7 @@ export function overwritingIn(
   return undefined;
 }
 
-/** These requests with their answers, and what the read of the sum heard in the end. */
+/** The requests of the lost update with their replies, and the reader's last exchange on the same storage key. */
 export function overwritingMessages(
   { lost, by, requests }: Overwriting,
   reader: TimedOperation,
@@ -68,7 +68,10 @@ function servedNs({ arrivalsNs: [atNs = 0] }: Transit): number {
   return atNs;
 }
 
-/** The only addition in progress at the node. With several, the write cannot be attributed. */
+/**
+ * The addition that caused a write: the only one in progress at the node. With several, the write cannot be
+ * attributed.
+ */
 function additionOf(write: Transit, operations: readonly TimedOperation[]): TimedOperation | undefined {
   const [only, another] = operations.filter(
     (one) =>
@@ -80,7 +83,7 @@ function additionOf(write: Transit, operations: readonly TimedOperation[]): Time
   return another === undefined && only?.outcome === 'ok' ? only : undefined;
 }
 
-/** Whether the second sum contains the first. */
+/** Whether the second sum includes the first. */
 function continues(second: Transit, first: Transit, by: TimedOperation): boolean {
   const [{ value: larger }, { value: sum }] = [bodyOf(second), bodyOf(first)];
   const { value: added } = by.operation.invocation;

@@ -44,7 +44,7 @@ export interface Picture {
   readonly arrows: readonly Arrow[];
   readonly told: readonly Knowledge[];
   readonly bands: readonly Band[];
-  /** A picture with notes spreads its lanes over the page. */
+  /** If present, the lanes are spread across the page to make room for the notes. */
   readonly notes?: readonly Note[];
 }
 
@@ -68,7 +68,10 @@ function clientOf({ operation }: TimedOperation): string {
   return `process ${operation.invocation.process}`;
 }
 
-/** The value goes from left to right, from the first client to the last one; the others stand between, as they come in. */
+/**
+ * Orders the lanes so that the value travels left to right, from the first client to the last. Other participants go
+ * in between: nodes, then services, each in order of appearance.
+ */
 function lanesOf({ operations, transits }: Trace): readonly Lane[] {
   const nodes = operations.flatMap((operation) => observationOf(operation).node ?? []);
   const [first, last] = [nodes[0], nodes.at(-1)];
@@ -140,7 +143,10 @@ function typeOf(transit: Transit): string {
   return typeof type === 'string' ? visible(type, 40) : 'message';
 }
 
-/** `cas sum 5 7`: its type, its key, and what else it holds. Flags say nothing without their names. */
+/**
+ * A short label such as `cas sum 5 7`: the type, the key, then the other values. Booleans are omitted, since they are
+ * meaningless without their names.
+ */
 function inShort(transit: Transit): string {
   const held = Object.entries(contentOf(transit))
     .filter(([name, member]) => name !== 'type' && typeof member !== 'boolean')
@@ -149,7 +155,7 @@ function inShort(transit: Transit): string {
   return [typeOf(transit), ...held].join(' ');
 }
 
-/** The newest element of a list is usually the last. */
+/** Abbreviates a list to its last element, which is usually the newest. */
 function endOf(member: Json): string {
   if (!Array.isArray(member) || member.length < 3) return visibleJson(member, 20);
   return `[…,${visibleJson((member as readonly Json[]).at(-1) ?? null, 20)}]`;

@@ -1,4 +1,4 @@
-/** The picture of a simulated failure, and the steps in which a reader can go through it. */
+/** Builds the diagram of a simulated failure, and the steps for walking through it. */
 import type { NodeLog, NodeState, Traced } from '../../harness/contract/trace.ts';
 import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
@@ -19,20 +19,23 @@ export interface Step {
 export interface NodeAtStep {
   readonly node: string;
   readonly state: NodeState | undefined;
-  /** What it printed since the step before. */
+  /** The node's output since the previous step. */
   readonly logs: readonly NodeLog[];
 }
 
 export interface Story {
   readonly picture: Picture;
-  /** One for each arrow of the picture, in the same order. */
+  /** One step per arrow in `picture`, in the same order. */
   readonly steps: readonly Step[];
-  /** How many earlier arrows did not fit. */
+  /** Number of earlier arrows that did not fit. */
   readonly omitted: number;
 }
 
 const arrowsMax = 120;
-/** A node's state and output within this time after a message count as its reaction. It covers a sync of the disk. */
+/**
+ * State changes and output within this time after a message are attributed to that message. Long enough for a disk
+ * sync.
+ */
 const reactionNs = 20e6;
 
 export function storyOf(view: HistoryView, trace: Traced, found: FoundAnomaly | undefined): Story {
@@ -48,7 +51,8 @@ export function storyOf(view: HistoryView, trace: Traced, found: FoundAnomaly | 
     ...requests.map(({ startNs }) => startNs),
     ...bands.flatMap(({ fromNs, toNs }) => [fromNs, toNs]),
   ];
-  // What happened before the first request or fault matters only to an invariant.
+  // Messages before the first request or fault are relevant only to an internal failure, such as a violated
+  // invariant.
   const startNs = view.results.internalFailure === undefined ? Math.min(...breaksNs) : 0;
   const sent = deliveries.filter(({ from, sentNs }) => sentNs >= startNs && isPast(from, sentNs));
   const blamed = blamedIn(view, found);
@@ -73,7 +77,10 @@ export function storyOf(view: HistoryView, trace: Traced, found: FoundAnomaly | 
   return { picture, steps: stepsOf(shown, lanes, trace), omitted: all.length - shown.length };
 }
 
-/** Where and when the violation showed. An invariant may compare several nodes, which its explanation names. */
+/**
+ * The nodes and times at which the violation was observed. An invariant may compare several nodes, so their names are
+ * taken from its explanation.
+ */
 function endsOf(
   { results }: HistoryView,
   found: FoundAnomaly | undefined,
@@ -102,7 +109,7 @@ function arrowOf({ from, to, sentNs, timeNs, hasArrived, content, label, repeats
   };
 }
 
-/** `cas key=1 from=2 to=3`. The fields of an HTTP body count as the message's own. */
+/** A label such as `cas key=1 from=2 to=3`. The fields of an HTTP body are flattened into the message. */
 function labelOf(content: Json): string {
   const { type = 'message', body, ...own } = fieldsOf(content);
   const fields = Object.entries({ ...own, ...fieldsOf(body) })
@@ -125,7 +132,7 @@ function lanesOf(arrows: readonly Arrow[], ends: readonly (readonly [string, num
     );
 }
 
-/** Each node's summary at the start of the picture, and whenever it changes. */
+/** Each node's state summary at the start of the diagram, and whenever it changes. */
 function notesOf(states: readonly NodeState[], firstNs: number, endNs: number): readonly Note[] {
   const notes: Note[] = [];
   for (const { node, timeNs, summary } of states) {

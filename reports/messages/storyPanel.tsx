@@ -80,7 +80,7 @@ function describeStep({ arrow: { from, to, kind, label, isStopped, startNs, endN
   return `${receiver} receives from ${sender}, after ${duration(endNs - startNs)}: ${label}`;
 }
 
-/** Fields that have changed come first, and are marked. */
+/** Shows a node's state and output at one step. Changed fields come first and are highlighted. */
 function NodePane({
   now,
   before,

@@ -24,12 +24,12 @@ import {
 export interface Trace {
   /** In invocation order. */
   readonly operations: readonly TimedOperation[];
-  /** The operation to highlight: the wrong one if `isViolation`, else the slow one. */
+  /** The operation to highlight: the culprit if `isViolation`, otherwise the slowest operation. */
   readonly blamed: TimedOperation | undefined;
   readonly isViolation: boolean;
   readonly subject: Subject | undefined;
   readonly transits: readonly Transit[];
-  /** All messages with the value that were lost on the way to a node that lacked it. */
+  /** All messages that carried the value but never reached a node that lacked it. */
   readonly lost: readonly Transit[];
   readonly told: readonly Knowledge[];
   readonly overwriting?: Overwriting;
@@ -48,11 +48,11 @@ export interface Sources {
   readonly find: FindMessages;
 }
 
-/** With more deliveries than this, only the chain that leads to the reader is shown. */
+/** Above this many deliveries, only the chain that leads to the reader is shown. */
 const deliveriesMax = 8;
 const toReaderMax = 1;
 const provingMax = 3;
-/** How long after the slowest operation its value is followed. */
+/** How long to keep tracing the value after the slowest operation completes. */
 const followedNs = 1e9;
 
 export function traceOf(
@@ -98,7 +98,7 @@ interface Lost extends Subject {
   readonly reader: TimedOperation;
 }
 
-/** The value that the blamed read lacks, and the operation that wrote it. */
+/** The value that the culprit read missed, and the operation that wrote it. */
 function lostIn(
   witness: Witness,
   key: string | undefined,
@@ -142,7 +142,7 @@ function isPlain(value: Json): boolean {
   return typeof value === 'number' || typeof value === 'string';
 }
 
-/** When there is only one object, messages do not name it. */
+/** Whether the history uses several keys. With a single object, messages do not include a key. */
 function hasKeys(operations: readonly TimedOperation[]): boolean {
   const [first] = operations;
   return operations.some(({ operation }) => operation.invocation.key !== first?.operation.invocation.key);
@@ -181,7 +181,7 @@ function traced(
   };
 }
 
-/** How a value spread: its first delivery to each node, and the messages that were dropped before that. */
+/** Traces how a value propagated: its first delivery to each node, and the messages that were dropped before that. */
 function spreadOf(
   subject: Subject & { readonly writer: TimedOperation },
   blamed: TimedOperation | undefined,
@@ -215,7 +215,10 @@ function spreadOf(
   };
 }
 
-/** The messages to the reader, and those that delivered the value to their senders. Without a reader, the first few. */
+/**
+ * The messages to the reader, and the messages that delivered the value to their senders. If there is no reader, the
+ * first few messages.
+ */
 function leadingTo(reader: string | undefined, news: readonly Transit[]): readonly Transit[] {
   if (reader === undefined) return news.slice(0, deliveriesMax);
   const kept = new Set(news.filter(({ to }) => to === reader).slice(0, toReaderMax));

@@ -1,11 +1,13 @@
-/** Messages reassembled from the lines of messages.jsonl, and whether a message carries a given value. */
+/** Reassembles messages from the lines of messages.jsonl, and detects whether a message carries a given value. */
 import type { CarriedMessage } from '../../harness/contract/carriedMessage.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
 
 export interface Transit extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs' | 'message'> {
-  /** Several if it was duplicated; none if it was lost, or arrived after the interval examined. */
+  /**
+   * Arrival times: several if the message was duplicated, none if it was lost or arrived after the interval examined.
+   */
   readonly arrivalsNs: readonly number[];
-  /** When a fault stopped it. */
+  /** When a fault stopped the message. */
   readonly stoppedNs: number | undefined;
 }
 
@@ -16,7 +18,7 @@ export type FindMessages = (
   isWanted: (line: string) => boolean,
 ) => readonly CarriedMessage[];
 
-/** One for each message, in the order in which they were sent. */
+/** One transit per message, in send order. */
 export function transitsOf(lines: readonly CarriedMessage[]): readonly Transit[] {
   const byMessage = new Map<string, Transit>();
   for (const { from, to, sentNs, message, fate, timeNs } of lines) {
@@ -39,13 +41,13 @@ export function bodyOf({ message }: Transit): { readonly [member: string]: Json 
   return fieldsOf(fieldsOf(message)['body']);
 }
 
-/** The value being traced, with its key if messages name one. */
+/** The value being traced, and its key if messages include one. */
 export interface Subject {
   readonly value: Json;
   readonly key: string | undefined;
 }
 
-/** Times and names come first in a line, so no body starts before this column. */
+/** A log line starts with times and node names, so no message body starts before this column. */
 const bodyAt = 60;
 
 /** A cheap filter on raw lines, since a log can have millions. */
@@ -56,19 +58,19 @@ export function mayCarry({ value }: Subject): (line: string) => boolean {
   return (line) => line.includes(text, bodyAt) && alone.test(line.slice(line.indexOf('"message":')));
 }
 
-/** Fields that only number messages. */
+/** Fields that only hold message ids. */
 const numbering: readonly string[] = ['msg_id', 'in_reply_to'];
 
-/** The body without its numbers. */
+/** The body without its message ids. */
 export function contentOf(transit: Transit): JsonObject {
   return Object.fromEntries(
     Object.entries(bodyOf(transit)).filter(([name]) => !numbering.includes(name)),
   ) as JsonObject;
 }
 
-/** Under a key, so deep is its value: `{"key": 1, "value": {"is": 5, "since": 17}}`. */
+/** Maximum depth of a value below its key, as in `{"key": 1, "value": {"is": 5, "since": 17}}`. */
 const depthMax = 2;
-/** Field names for a key and for its value. Others are terms, versions, lengths. */
+/** Field names that denote a key and its value. Other fields hold terms, versions or lengths. */
 const keyName = /^k(ey)?$/i;
 const valueName = /^(v|val|value|to|new.*)$/i;
 
@@ -99,7 +101,7 @@ export function mayBeAbout(transit: Transit, subject: Subject): boolean {
   return holds(content, value, Infinity) && hasKey(content);
 }
 
-/** `k12` is 12 in many workloads. */
+/** Possible spellings of a key: many workloads send `k12` as 12. */
 function namesOf(key: string): readonly string[] {
   return [key, key.replace(/^\D+/, '')];
 }
@@ -111,7 +113,10 @@ function holds(json: Json | undefined, value: Json, depth: number): boolean {
   return depth > 0 && insidesOf(json).some(([, inside]) => holds(inside, value, depth - 1));
 }
 
-/** Whether a key stands beside the value, as in `{"key": 1, "value": 5}` and `["w", 1, 5]`, or over it, as in `{"1": 5}`. */
+/**
+ * Whether the key is a sibling of the value, as in `{"key": 1, "value": 5}` and `["w", 1, 5]`, or its field name, as
+ * in `{"1": 5}`.
+ */
 function holdsUnder(json: Json, key: string, value: Json): boolean {
   const names = namesOf(key);
   const isList = Array.isArray(json);

@@ -1,6 +1,7 @@
 /**
- * The page around the panels. Its content security policy allows nothing but the page's own style and script, both by
- * hash: no network, and no script that a value could smuggle in past the escaping.
+ * The HTML document around the panels. Its content security policy allows only the page's own style and script, by
+ * hash. This blocks network access, and any script that an untrusted value might inject through a gap in the
+ * escaping.
  */
 import { createHash } from 'node:crypto';
 import { style as runStyle } from './style.ts';
@@ -9,7 +10,7 @@ export interface DocumentParts {
   readonly title: string;
   /** Markup of the panels, already escaped. */
   readonly body: string;
-  /** Data for the script. In base64 it cannot end its element, whatever it holds. */
+  /** Data for the script. It is embedded as base64, so no content can close its element. */
   readonly packed?: Uint8Array;
   readonly ownScript?: string;
   readonly language?: string;

@@ -20,7 +20,7 @@ export function Navigation({
 }: {
   readonly valid: Validity;
   readonly headline: string;
-  /** By id: whether the page has it. */
+  /** Whether the page has each section, keyed by id. */
   readonly sections: Readonly<Record<keyof typeof names, boolean>>;
 }): JSX.Element {
   const ids = (Object.keys(names) as (keyof typeof names)[]).filter((id) => sections[id]);

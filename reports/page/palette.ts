@@ -1,7 +1,7 @@
 /**
- * Colours, after Okabe and Ito (distinguishable with every kind of colour blindness), darkened or lightened until text
- * has a contrast of at least 4.5 and marks one of at least 3 (WCAG 2.2 AA) on their ground. Colour is never alone:
- * outcomes also differ in shape, faults in pattern, verdicts in icon and word.
+ * Colours based on the Okabe–Ito palette (distinguishable with every kind of colour blindness), darkened or lightened
+ * to a contrast against the background of at least 4.5 for text and 3 for marks (WCAG 2.2 AA). Colour is never the
+ * only signal: outcomes also differ in shape, faults in pattern, and verdicts in icon and wording.
  */
 
 export interface Theme {
@@ -18,7 +18,7 @@ export interface Theme {
   readonly bad: string;
   readonly undecided: string;
   readonly link: string;
-  /** On top of `good`, `bad` and `undecided`. */
+  /** Foreground colour on `good`, `bad` and `undecided`. */
   readonly onVerdict: string;
 }
 

@@ -92,7 +92,7 @@ function CheckTable({
   );
 }
 
-/** The metrics that are missing from the header, each with the reason. */
+/** Lists the metrics that are missing from the header, each with a reason. */
 function NotMeasured({ view: { results } }: { readonly view: HistoryView }): JSX.Element | null {
   const { convergedMs, lost, staleReads } = results.figures?.whyNot ?? {};
   const reasons = [
@@ -125,7 +125,7 @@ function HeldUntil({
   );
 }
 
-/** Bad news first. */
+/** Sort order: violations, then unknown verdicts, then passes. */
 function rank({ valid }: Verdict): number {
   return valid === false ? 0 : valid === 'unknown' ? 1 : 2;
 }
@@ -230,7 +230,7 @@ function Levels({
   );
 }
 
-/** The guarantee whose verdict decides this one, if it was not checked directly. */
+/** If a guarantee was not checked directly, shows the guarantee from which its verdict follows. */
 function Implication({
   view,
   level,

@@ -1,11 +1,11 @@
-/** Where and how it ran: machine, versions, the configuration and the fault schedule. */
+/** The environment panel: machine, versions, configuration and fault schedule. */
 import type { JSX } from 'preact';
 import { duration, plural, words } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { ReportView } from '../data/view.ts';
 
-/** More entries than this are left to config.json. */
+/** Maximum number of schedule entries shown. The rest are in config.json. */
 const scheduleMax = 200;
 
 export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.Element {

@@ -1,4 +1,4 @@
-/** A name with its value, as in the list at the top of the page. */
+/** A labelled value, as in the list at the top of the page. */
 import type { JSX } from 'preact';
 import { visible } from '../data/text.ts';
 

@@ -1,7 +1,7 @@
 /** The glossary at the end of the report, for readers who have only this page. */
 import type { JSX } from 'preact';
 
-/** Some terms belong to a section that not every page has. */
+/** A term with a `section` is listed only if the page has that section. */
 const entries: readonly (readonly [term: string, meaning: string, section?: string])[] = [
   [
     'No violation found',

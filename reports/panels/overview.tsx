@@ -1,4 +1,4 @@
-/** The whole run over one shared time axis: faults, violations, latencies, throughput. */
+/** Plots the whole run on a shared time axis: faults, violations, latencies and throughput. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';

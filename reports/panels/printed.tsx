@@ -1,4 +1,4 @@
-/** The last output of the nodes in a violation, in collapsed sections. */
+/** The most recent output of the nodes involved in a violation, in collapsed sections. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { atSeconds } from '../data/format.ts';

@@ -1,4 +1,7 @@
-/** Why the program could not be tested: the requests that it did not understand, or its output if it failed to start. */
+/**
+ * Shows why the program could not be tested: the requests that it did not handle, or its output if it failed to
+ * start.
+ */
 import type { JSX } from 'preact';
 import { visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';

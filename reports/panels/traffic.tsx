@@ -6,7 +6,7 @@ import { count } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { FactProps } from './fact.tsx';
 
-/** A sentence for the challenge, and all thresholds that were missed. */
+/** States the challenge's outcome and lists the missed thresholds. */
 export function Challenge({
   results: { traffic },
 }: {

@@ -1,4 +1,4 @@
-/** A verdict as icon, word and colour: each of the three alone must be enough. */
+/** Shows a verdict as an icon, a word and a colour. Each must convey the verdict on its own. */
 import type { JSX } from 'preact';
 import type { Validity } from '../../harness/contract/verdict.ts';
 

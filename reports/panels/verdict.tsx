@@ -14,12 +14,12 @@ import { ProblemText } from './problem.tsx';
 
 interface VerdictProps {
   readonly view: HistoryView;
-  /** Of the first violation, if there is one. */
+  /** The explanation of the first violation, if there is one. */
   readonly explanation: Explanation | undefined;
 }
 
 interface HeaderProps extends VerdictProps {
-  /** What was tested. */
+  /** Describes the system or history under test. */
   readonly facts: readonly FactProps[];
   readonly isRun: boolean;
 }
@@ -95,7 +95,7 @@ function Advice({ explanation: { rows, definition } }: { readonly explanation: E
   );
 }
 
-/** The guarantees that were checked, and the checkers that stand in for those that this workload cannot check. */
+/** The guarantees that were checked, plus the substitute checkers for guarantees that this workload cannot check. */
 function checksOf({ results }: HistoryView): readonly string[] {
   const { judged, instead = {} } = results.guarantee;
   return [...new Set([...judged, ...Object.values(instead).flat()])];
@@ -108,7 +108,7 @@ const claimStatuses = new Map<Validity | null | undefined, string>([
   [null, 'not checked'],
 ]);
 
-/** What was checked, what held, and the metrics of the run. A claim that was not checked comes last. */
+/** The checked guarantees, the guarantees that held, and the run's metrics. An unchecked claim comes last. */
 function factsOf(view: HistoryView, isRun: boolean): readonly FactProps[] {
   const { claimed, claimHeld, strongestHeld } = view.results.guarantee;
   // Older results have no `claimHeld`.
@@ -127,7 +127,7 @@ function factsOf(view: HistoryView, isRun: boolean): readonly FactProps[] {
   ];
 }
 
-/** Convergence time, lost writes and stale reads. The checks panel says why one is missing. */
+/** Convergence time, lost writes and stale reads. If a metric is missing, the checks panel gives the reason. */
 function metricsOf({ results: { figures } }: HistoryView): readonly FactProps[] {
   const { convergedMs = null, lost = null, staleReads = null } = figures ?? {};
   return [
@@ -147,7 +147,7 @@ function optionsText({ config, results }: ReportView): string {
   return [...options, ...(config.bug === null ? [] : [`bug=${config.bug}`])].join(' ');
 }
 
-/** A pass is never called "correct": a history can only fail to show a violation. */
+/** A pass is never called "correct": a history can reveal a violation, but cannot prove that there is none. */
 export function headline({ view: { results }, explanation }: VerdictProps): string {
   const { ok, fail, info } = results.operations;
   if (explanation) return visible(explanation.headline);

@@ -30,7 +30,7 @@ export function Violation({ view, found, faults }: ViolationProps): JSX.Element 
   );
 }
 
-/** The header of the page already describes the first violation. The checker's own text adds processes and event numbers. */
+/** The page header already describes the first violation. The checker's own text adds processes and event numbers. */
 function Description({ view, found }: Omit<ViolationProps, 'faults'>): JSX.Element {
   const isDescribed = found.diagnosis.witness.kind !== 'other';
   const { explanation } = found.anomaly;
@@ -50,7 +50,7 @@ function Description({ view, found }: Omit<ViolationProps, 'faults'>): JSX.Eleme
   );
 }
 
-/** Opens the operation to blame in the explorer, among the others on its key. */
+/** A link that opens the culprit in the explorer, with the other operations on its key. */
 export function ExplorerLink({ found }: { readonly found: FoundAnomaly }): JSX.Element | null {
   const blamed = blamedIn(found);
   if (blamed === undefined) return null;
@@ -64,7 +64,10 @@ export function ExplorerLink({ found }: { readonly found: FoundAnomaly }): JSX.E
   );
 }
 
-/** The minimal counterexample if there is one small enough to draw, and otherwise the proof among its neighbours. */
+/**
+ * Draws the minimal counterexample if it is small enough, and otherwise the offending operations with their
+ * neighbours.
+ */
 function Diagram({ view, found, faults }: ViolationProps): JSX.Element {
   const minimal = minimalWindowOf(found);
   const window = minimal ?? violationWindowOf(view, found);

@@ -8,7 +8,7 @@ import type { HistoryView } from '../data/view.ts';
 import { anomalyName } from '../story/explanation.ts';
 import { ExplorerLink, Violation } from './violation.tsx';
 
-/** How many anomalies get a diagram, and how many get at least a line. */
+/** Maximum number of anomalies that get a diagram, and that are listed at all. */
 export const detailedMax = 5;
 const listedMax = 50;
 

@@ -1,4 +1,4 @@
-/** When each fault was active: one row a fault, one band an entry, named by what it hit. */
+/** Plots when each fault was active: one row per fault and one band per schedule entry, labelled with its target. */
 import type { JSX } from 'preact';
 import type { Band } from '../data/bands.ts';
 import { atSeconds, duration, plural } from '../data/format.ts';
@@ -83,7 +83,7 @@ function BandShape({ stage, band, y }: BandProps): JSX.Element {
   );
 }
 
-/** About seven units a character; a label that does not fit its band is left to the band's title. */
+/** Assumes about seven units per character. If no label fits, the band has only its tooltip. */
 function BandLabel({ stage, band, y }: BandProps): JSX.Element {
   const [from, to] = [stage.x(band.fromNs), stage.x(band.toNs)];
   const text = [band.label, band.shortLabel].find((label) => label.length * 6.6 + 10 <= to - from);

@@ -1,4 +1,4 @@
-/** The faults above the lanes of a violation's diagram, one row for each. */
+/** Draws the faults above the lanes of a violation's diagram, one per row. */
 import type { JSX } from 'preact';
 import { activeIn, type Band } from '../data/bands.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
@@ -7,16 +7,16 @@ import type { ViolationWindow } from '../data/violationWindow.ts';
 import { round } from './frame.tsx';
 import type { LaneLayout } from './lanes.ts';
 
-/** The space above the first row, for times. */
+/** Space above the first row, for the time labels. */
 export const head = 26;
 export const bandHeight = 24;
-/** An upper bound. */
+/** An upper bound on the width of a character. */
 const characterWidth = 6.6;
 
 type Bands = readonly Band[];
 
 /**
- * The fault that bears on the violation, even if it had ended, then the faults active during the diagram. At most six.
+ * The fault relevant to the violation, even if it had ended, then the faults active during the diagram. At most six.
  */
 export function bandRows(all: Bands, window: ViolationWindow, relevant: Band | undefined): Bands {
   const [first] = window.shown;

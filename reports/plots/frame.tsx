@@ -1,29 +1,29 @@
 /**
- * What the stacked plots of a run share: their size, the x axis in seconds, the shading of active faults, the lines of
- * violations. The data of a plot is drawn into an inner picture of its own, so that the page's script can zoom all of
- * them together by changing one viewBox each; texts stay outside, because they must not be stretched.
+ * The frame shared by a run's stacked plots: their size, the x axis in seconds, the shading of active faults, and the
+ * violation lines. Each plot draws its data into a nested SVG, so that the page's script can zoom all plots together
+ * by changing their viewBoxes. Text stays outside the nested SVG, because it must not be stretched.
  */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import type { HistoryView } from '../data/view.ts';
 
-/** In units of the picture; the page scales it to the width of the window. */
+/** In SVG units. The page scales the plot to the window's width. */
 export const width = 1160;
 /** Wide enough for the longest fault name. */
 export const left = 108;
 export const right = 74;
 export const plotWidth = width - left - right;
 
-/** What every plot of a page is drawn with. */
+/** Drawing context shared by all plots on a page. */
 export interface Stage {
   readonly view: HistoryView;
   readonly faults: ReadonlyMap<string, FaultPlot>;
   /** Nanoseconds → x inside the plot. */
   readonly x: ScaleLinear<number, number>;
-  /** When the violations ended. */
+  /** The time at which each violation's last operation completed. */
   readonly violationsNs: readonly number[];
-  /** When everything was healed; null when it never was. */
+  /** When the cluster was healed; null if it never was. */
   readonly healedNs: number | null;
 }
 
@@ -52,15 +52,15 @@ export interface FrameProps {
   readonly description: string;
   readonly height: number;
   readonly yTicks: readonly YTick[];
-  /** Drawn stretched when the page is zoomed. */
+  /** The plot's data, which is stretched when the user zooms. */
   readonly children: ComponentChildren;
-  /** Texts, drawn at the right of the plot. */
+  /** Labels, drawn to the right of the plot. */
   readonly labels?: ComponentChildren;
 }
 
 export const headroom = 22;
 
-/** One plot of the stack: heading, grid, faults behind, data, violations on top. */
+/** One plot in the stack. From back to front: heading, grid, faults, data and violations. */
 export function Frame(props: FrameProps): JSX.Element {
   const { stage, id, title, description, height, yTicks, children, labels } = props;
   return (
@@ -132,7 +132,7 @@ function FaultShading({ stage, height }: { readonly stage: Stage; readonly heigh
   );
 }
 
-/** Lines across all plots: where everything was healed, and where violations ended. */
+/** Vertical lines across all plots that mark the final heal and each violation. */
 export function Moments({ stage, height }: { readonly stage: Stage; readonly height: number }): JSX.Element {
   const path = stage.violationsNs.map((timeNs) => `M${round(stage.x(timeNs))} 0V${height}`).join('');
   return (
@@ -145,7 +145,7 @@ export function Moments({ stage, height }: { readonly stage: Stage; readonly hei
   );
 }
 
-/** Two decimals are below what anyone sees, and keep the page small. */
+/** Rounds to two decimals. More precision would be invisible and would only enlarge the page. */
 export function round(value: number): number {
   return Math.round(value * 100) / 100;
 }

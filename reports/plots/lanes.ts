@@ -1,11 +1,11 @@
 /**
- * Where operations lie in a picture of lanes. The x axis keeps the order of all events, hence who overlaps whom, and
- * squeezes or stretches the time between them so that labels have room. A label may reach beyond the end of its bar, but
- * not into the next bar of its lane:
+ * Lays out operations in a lane diagram. The x axis preserves the order of all events, and therefore which operations
+ * overlap, but compresses or stretches the time between events to fit the labels. A label may extend past the end of
+ * its bar, but not into the next bar in its lane:
  *
- *   x(event) ≥ x(event before) + gap,   x(completion) ≥ x(invocation) + bar,   x(next of the lane) ≥ x(invocation) + label
+ *   x(event) ≥ x(previous event) + gap,   x(completion) ≥ x(invocation) + bar,   x(next in lane) ≥ x(invocation) + label
  *
- * One pass in the order of the history satisfies all three, because each bound looks only to the left.
+ * A single pass in history order satisfies all three constraints, because each depends only on earlier events.
  */
 import type { TimedOperation } from '../data/view.ts';
 
@@ -13,9 +13,9 @@ export interface LaneBar {
   readonly operation: TimedOperation;
   readonly lane: number;
   readonly from: number;
-  /** Where it was completed; the right edge when its effect may still come. */
+  /** The x of the completion, or the right edge if the operation may still take effect. */
   readonly to: number;
-  /** Whether its effect may come at any time after the picture. */
+  /** Whether the operation may still take effect after the diagram ends. */
   readonly unending: boolean;
 }
 
@@ -24,16 +24,16 @@ export interface LaneLayout {
   /** The process of each lane. */
   readonly lanes: readonly number[];
   readonly width: number;
-  /** x of a time, between the events of the picture; of what comes after the last one, the right edge. */
+  /** Maps a time to x by interpolating between events. Times after the last event map to the right edge. */
   xOf(timeNs: number): number;
 }
 
 export const laneHeight = 56;
-/** Of a bar, in its lane. */
+/** Vertical offset of a bar within its lane. */
 export const barTop = 18;
 
 const gap = 16;
-/** Beyond this much empty time the axis is squeezed. */
+/** Maximum width of an idle period. Longer periods are compressed. */
 const gapMax = 44;
 const edge = 16;
 
@@ -55,7 +55,7 @@ export function layOut(operations: readonly TimedOperation[], options: LaneOptio
   const nsPerUnit = typicalGapNs(events) / gap;
   const starts = new Map<TimedOperation, number>();
   const ends = new Map<TimedOperation, number>();
-  /** Where the next bar of a lane may begin. */
+  /** The leftmost x at which each lane's next bar may start. */
   const free = new Map<number, number>();
   const knots: { timeNs: number; x: number }[] = [];
   let [x, timeNs] = [edge - gap, events[0]?.timeNs ?? 0];
@@ -87,7 +87,9 @@ export function layOut(operations: readonly TimedOperation[], options: LaneOptio
   };
 }
 
-/** An unknown outcome may take effect at any later time; its completion bounds nothing. */
+/**
+ * An operation with an unknown outcome may take effect at any later time, so its completion is not an upper bound.
+ */
 export function isUnending({ outcome }: TimedOperation): boolean {
   return outcome === 'info' || outcome === 'open';
 }
@@ -106,7 +108,7 @@ function eventsOf(operations: readonly TimedOperation[]): LaneEvent[] {
   return events.sort((a, b) => a.at - b.at);
 }
 
-/** The median of the times between events: what one gap of the picture stands for. */
+/** The median time between events, which maps to one `gap` in the diagram. */
 function typicalGapNs(events: readonly LaneEvent[]): number {
   const gaps = events.slice(1).map((event, at) => event.timeNs - (events[at]?.timeNs ?? 0));
   const ascending = Float64Array.from(gaps).sort();

@@ -1,4 +1,4 @@
-/** How long successful operations took, window by window: median, 95th and 99th percentile, and the slowest. */
+/** Plots the latency of successful operations per time window: median, 95th and 99th percentiles, and maximum. */
 import { line } from 'd3-shape';
 import type { JSX } from 'preact';
 import { duration } from '../data/format.ts';
@@ -18,7 +18,7 @@ const quantiles = [
 
 interface Point {
   readonly timeNs: number;
-  /** Null where no operation succeeded: the line is interrupted. */
+  /** Null if no operation succeeded in the window, which leaves a gap in the line. */
   readonly latencyNs: number | null;
 }
 
@@ -82,7 +82,7 @@ function describe(stage: Stage): string {
   return `Latency percentiles of successful operations over time. Whole run: ${figures.join(', ')}.`;
 }
 
-/** The names of the lines at their right ends, moved apart where they would cover each other. */
+/** Labels each line at its right end, spreading out labels that would overlap. */
 function LineLabels({
   y,
   lines,

@@ -1,6 +1,6 @@
 /**
- * The latency of every operation over the time at which it was invoked, on a logarithmic scale; colour and shape say
- * how it ended. The marks here are at most two thousand; the page's script puts a canvas with all operations over them.
+ * Plots each operation's latency against its invocation time, on a logarithmic scale. Colour and shape show the
+ * outcome. The SVG has at most 2,000 marks; the page's script overlays a canvas with all operations.
  */
 import { scaleLog, type ScaleLogarithmic } from 'd3-scale';
 import type { JSX } from 'preact';
@@ -11,7 +11,7 @@ import type { TimedOperation } from '../data/view.ts';
 import { Frame, headroom, left, plotWidth, width, round, type Stage, type YTick } from './frame.tsx';
 
 const height = 260;
-/** For browser/scatter.ts. */
+/** Passed to browser/scatter.ts. */
 const geometry = { left, top: headroom, width: plotWidth, height, page: width };
 
 /** The mark of each outcome, as path commands around a point: a dot, a cross, a triangle, an open circle. */
@@ -26,7 +26,10 @@ const drawingOrder: readonly Outcome[] = ['ok', 'fail', 'info', 'open'];
 
 export type LatencyScale = ScaleLogarithmic<number, number>;
 
-/** From a little below the fastest to a little above the slowest, in nanoseconds; at least a factor of thirty. */
+/**
+ * A scale in nanoseconds, from just below the lowest latency to just above the highest. Spans at least a factor of
+ * 30.
+ */
 export function latencyScaleOf(operations: readonly TimedOperation[], plotHeight: number): LatencyScale {
   let [least, most] = [Infinity, 0];
   for (const { startNs, endNs } of operations) {
@@ -40,7 +43,7 @@ export function latencyScaleOf(operations: readonly TimedOperation[], plotHeight
     .clamp(true);
 }
 
-/** The powers of ten of the scale. */
+/** One tick at each power of ten in the scale's domain. */
 export function latencyTicks(scale: LatencyScale): YTick[] {
   const [from = 1, to = 1] = scale.domain();
   const ticks: YTick[] = [];
@@ -54,7 +57,7 @@ export function LatencyScatter({
   kept,
 }: {
   readonly stage: Stage;
-  /** Operations that must be among the marks. */
+  /** Operations that the sample must include. */
   readonly kept: ReadonlySet<TimedOperation>;
 }): JSX.Element {
   const { operations, endNs } = stage.view;

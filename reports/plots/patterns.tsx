@@ -1,4 +1,4 @@
-/** Hatchings that tell faults apart without colour; one `pattern` for each fault of the page. */
+/** Hatch patterns that distinguish faults without relying on colour: one SVG `pattern` per fault on the page. */
 import type { JSX } from 'preact';
 import type { FaultPlot, PatternName } from '../data/faultPlots.ts';
 
@@ -33,7 +33,7 @@ export function Patterns({ faults }: { readonly faults: readonly FaultPlot[] }):
   );
 }
 
-/** What did not end in ok is hatched in bars: crossed for fail, in stripes for info. */
+/** Hatching for the bars of outcomes other than ok: a grid for fail, stripes for info. */
 function OutcomeHatching({ name, path }: { readonly name: string; readonly path: string }): JSX.Element {
   return (
     <pattern id={`hatch-${name}`} width={6} height={6} patternUnits="userSpaceOnUse">
@@ -43,7 +43,7 @@ function OutcomeHatching({ name, path }: { readonly name: string; readonly path:
   );
 }
 
-/** The small sample of a fault's pattern beside its name. */
+/** A small sample of a fault's pattern, shown next to its name. */
 export function Swatch({ fault }: { readonly fault: FaultPlot }): JSX.Element {
   return (
     <svg class="swatch" width="22" height="14" viewBox="0 0 22 14" aria-hidden="true">

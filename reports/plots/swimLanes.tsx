@@ -1,7 +1,8 @@
 /**
- * The operations around a violation: a lane for each process, a bar for each operation from its invocation to its
- * completion, the offending ones outlined, and through the bars the longest order that is still legal, numbered, with
- * the state after each step. Bars that overlap ran at the same time; the legal order may take those either way.
+ * Draws the operations around a violation: one lane per process, and one bar per operation from invocation to
+ * completion, with offending operations outlined. The longest legal order is drawn through the bars, numbered and
+ * with the state after each step. Overlapping bars ran concurrently, so a legal order may place them either way
+ * round.
  */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
@@ -28,7 +29,7 @@ export interface SwimLanesProps {
   readonly found: FoundAnomaly;
   readonly window: ViolationWindow;
   readonly faults: ReadonlyMap<string, FaultPlot>;
-  /** What the picture shows: what surrounds the violation with the legal order, or the minimal sub-history alone. */
+  /** Whether to draw the violation's surroundings with the legal order, or only the minimal sub-history. */
   readonly of?: 'surroundings' | 'minimal';
   /** Translates labels into the language of the page. */
   readonly said?: (english: string) => string;
@@ -38,7 +39,10 @@ type Translating = Required<Pick<SwimLanesProps, 'said'>>;
 
 const untranslated = (english: string): string => english;
 
-/** A minimal counterexample gets a second layout for phones if all of it fits, since a part of it proves nothing. */
+/**
+ * A minimal counterexample gets a second layout for phones, but only if all of it fits, since a partial one proves
+ * nothing.
+ */
 export function SwimLanes(props: SwimLanesProps): JSX.Element {
   const { window, of } = props;
   const narrow = of === 'minimal' ? layoutOf(window, 0) : undefined;
@@ -59,7 +63,7 @@ function layoutOf({ shown }: ViolationWindow, widthMin: number): LaneLayout {
 
 interface DrawingProps extends SwimLanesProps {
   readonly layout: LaneLayout;
-  /** The screens that show it, if not all do. */
+  /** Restricts the drawing to wide or narrow screens. By default it is shown on both. */
   readonly screen?: 'wide' | 'narrow';
 }
 
@@ -125,10 +129,10 @@ function Drawing(props: DrawingProps): JSX.Element {
   );
 }
 
-/** A picture of long labels is wide and empty: the tooltip of a bar and the table below have all of it. */
+/** Long labels would make the diagram wide and sparse. A bar's tooltip has a longer description. */
 const labelLengthMax = 48;
 
-/** Room for the label with its node, or for the state above it. */
+/** Width needed for the label and its node name, or for the state above the bar. */
 function labelWidth(operation: TimedOperation): number {
   return Math.max(
     96,
@@ -172,7 +176,9 @@ function Names({
   );
 }
 
-/** The start and end times of the offending operations; the first mark wins where two would overlap. */
+/**
+ * Marks the start and end times of the offending operations. If two labels would overlap, only the first is shown.
+ */
 function Times({
   layout,
   window,

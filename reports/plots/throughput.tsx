@@ -1,4 +1,4 @@
-/** Operations completed per second, stacked by outcome, window by window. */
+/** Plots completed operations per second for each time window, stacked by outcome. */
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import { count, duration } from '../data/format.ts';
@@ -64,7 +64,7 @@ function barsPath(
     if (own === 0) continue;
     const [from, to] = [stage.x(window.fromNs), stage.x(window.toNs)];
     const [bottom, top] = [y(perSecond(window, below)), y(perSecond(window, below + own))];
-    // A hair's breadth between bars, so that windows can be told apart.
+    // Leave a thin gap between bars, so that adjacent windows are distinguishable.
     bars.push(
       `M${round(from + 0.5)} ${round(bottom)}H${round(Math.max(from + 1, to - 0.5))}V${round(top)}H${round(from + 0.5)}Z`,
     );

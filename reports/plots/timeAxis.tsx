@@ -1,4 +1,4 @@
-/** The x axis under the stack of plots: seconds since the start of the run. Redrawn by the script when the page is zoomed. */
+/** The x axis below the stacked plots, in seconds since the start of the run. The script redraws it on zoom. */
 import type { JSX } from 'preact';
 import { left, plotWidth, round, width, type Stage } from './frame.tsx';
 
@@ -24,7 +24,7 @@ export function TimeAxis({ stage }: { readonly stage: Stage }): JSX.Element {
   );
 }
 
-/** Round numbers of seconds, about twelve of them. */
+/** About twelve ticks, at round values in seconds. */
 function secondTicks(stage: Stage): number[] {
   return stage.x
     .copy()

@@ -1,4 +1,4 @@
-/** Where the violations lie in time: a diamond with a number each, which leads to its counterexample. */
+/** Marks each violation on the timeline with a numbered diamond that links to its counterexample. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { atSeconds, plural } from '../data/format.ts';
@@ -6,7 +6,7 @@ import { visible } from '../data/text.ts';
 import { anomalyName } from '../story/explanation.ts';
 import { left, plotWidth, round, width, type Stage } from './frame.tsx';
 
-/** More diamonds than this lie on top of each other. */
+/** More diamonds than this would only overlap. */
 const marksMax = 100;
 
 export function ViolationMarks({
@@ -16,7 +16,7 @@ export function ViolationMarks({
 }: {
   readonly stage: Stage;
   readonly anomalies: readonly FoundAnomaly[];
-  /** How many of them have a panel of their own. */
+  /** Number of anomalies that have their own panel. */
   readonly detailed: number;
 }): JSX.Element | null {
   const located = anomalies.filter(({ timeNs }) => timeNs !== null).slice(0, marksMax);

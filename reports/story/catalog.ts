@@ -4,12 +4,12 @@
  */
 
 /**
- * Pairs of English and translated templates, the more specific first. `{a}` matches any text and `{1}` a number, and both
- * are copied; `<a>` matches a phrase that is translated in turn.
+ * Pairs of English and translated templates, most specific first. `{a}` matches any text and `{1}` a number, and both
+ * are copied unchanged; `<a>` matches a phrase that is translated recursively.
  */
 export type Catalog = readonly (readonly [english: string, other: string])[];
 
-/** Longer lines are data. */
+/** Longer lines are assumed to be data, and are not translated. */
 const lengthMax = 1000;
 const gap = /\{([a-z])\}|\{(\d)\}|<([a-z])>/g;
 

@@ -1,6 +1,6 @@
 /**
- * The likely cause of a violation. A cause is named only if the history shows its mechanism and rules out the other
- * common ones. Otherwise there is none: a wrong hint costs the reader more time than no hint.
+ * Infers the likely cause of a violation. A cause is reported only if the history shows its mechanism and rules out
+ * the other common causes, because a wrong hint costs the reader more time than no hint.
  */
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
@@ -11,7 +11,7 @@ import { writesOf } from './registers.ts';
 import { crashesBetween, faultNearWrite, hits, skewDuring } from './relevantFault.ts';
 import type { Divergence, Observation, StaleRead, Witness, WrongOutcome, WrongSum } from './witness.ts';
 
-/** Ordered by how directly each leads to the bug. The first violation of a run is the one with the earliest cause. */
+/** Ordered by how directly each cause points to the bug. A run's violations are ranked in this order. */
 export const causes = [
   'uncaught-error',
   'type-changed',
@@ -56,7 +56,7 @@ export function causeOf(witness: Witness, proof: Proof, context: RunContext): Ca
   }
 }
 
-/** Operations on one key. */
+/** Minimum number of operations on one key for its history to count as long. */
 const longHistory = 10;
 
 function ofStaleRead(witness: StaleRead, { ofKey }: Proof, context: RunContext): Cause | undefined {
@@ -86,13 +86,13 @@ function ofStaleRead(witness: StaleRead, { ofKey }: Proof, context: RunContext):
     return context.architecture === 'quorum' && context.needsMajority && hasWriterCrashed
       ? 'volatile-state'
       : undefined;
-  // The write was late if it shows up afterwards. Without faults it also cannot have been lost.
+  // The write was merely late if it is read afterwards. Without faults, it also cannot have been lost.
   const isCalm = !bands.some(({ fromNs }) => fromNs < read.operation.endNs);
   const isSafe = isKept || (isCalm && (read.value === null || witness.isElement || sightings.length > 0));
   const isLate = isSafe && read.node !== newer.node;
   if (order !== 'real-time') return isLate ? 'missing-dependency' : undefined;
   const isAcknowledged = writesOf(newer.value, ofKey).some((write) => isBefore(write, read.operation));
-  // A write that a sweep interrupted may equally have been acknowledged without its quorum.
+  // If a sweep interrupted the write, it may instead have been acknowledged without a quorum.
   const isInterrupted = context.breakpoints?.some(
     ({ key }) => key === read.operation.operation.invocation.key,
   );
@@ -109,7 +109,7 @@ function hasLeader({ architecture }: RunContext): boolean {
   return architecture === 'raft' || architecture === 'leader-follower' || architecture === 'database';
 }
 
-/** No node has the write at the end of the run. */
+/** The cause of a write that no node has at the end of the run. */
 function ofLostWrite({ read, newer, isElement }: StaleRead, context: RunContext): Cause | undefined {
   const { bands, isSingleCopy } = context;
   const crashed = crashesBetween(newer, read, bands);
@@ -135,7 +135,7 @@ function ofDivergence({ read, other, missing, write }: Divergence, context: RunC
     return undefined;
   const isAbsent = read.value === null || missing.length > 0;
   const fault = faultNearWrite(write, read, bands)?.band;
-  // If other writes got across the same partition, this one probably did too, and then lost a conflict.
+  // If other writes crossed the same partition, this write probably did too, and then lost a conflict.
   if (fault) return isAbsent || context.wasResent(fault) !== true ? 'no-retransmission' : undefined;
   if (isAbsent || other.value === null) return undefined;
   return crashesBetween(write, read, bands).length === 0 ? 'no-total-order' : undefined;
@@ -158,7 +158,7 @@ function ofSum(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): Cause | 
   return isCalm && (sum.isLocal || sum.isFinal) ? 'lost-update' : undefined;
 }
 
-/** What a client sees when a request handler throws. */
+/** Errors that a client sees when a request handler throws. */
 const handlerFailure = /^(?:connection broken|client error|500)\b/;
 
 function ofOutcome({ expected, request }: WrongOutcome, { bands }: RunContext): Cause | undefined {
@@ -169,7 +169,7 @@ function ofOutcome({ expected, request }: WrongOutcome, { bands }: RunContext): 
   return bands.some(({ fromNs, toNs }) => fromNs <= endNs && toNs >= startNs) ? 'waits-for-all' : undefined;
 }
 
-/** Anomalies in which two operations both obtain what only one may have. */
+/** Anomalies in which two operations both obtain something exclusive. */
 const doubleGrants: readonly string[] = [
   'two-holders',
   'token-reused',
@@ -197,7 +197,7 @@ function ofOther(
   const local = rivals.filter(({ node }) => node === blamed.node);
   if (local.some((rival) => crashesBetween(rival, blamed, bands).some((band) => hits(band, blamed.node))))
     return 'volatile-state';
-  // Unique ids need no coordination, so only a node that collides with itself shows a race.
+  // Unique ids need no coordination, so only a duplicate from the same node indicates a race.
   const isCoordinated = anomaly.kind !== 'duplicate-id';
   if (isCoordinated && context.isSingleCopy && [blamed, ...rivals].some((each) => isolationOf(each, bands)))
     return 'minority-write';

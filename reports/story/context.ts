@@ -1,4 +1,4 @@
-/** What the whole run shows about the system under test. All violations of a run are diagnosed against it. */
+/** Properties of the system under test, inferred from the whole run and used to diagnose each of its violations. */
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { Band } from '../data/bands.ts';
@@ -7,7 +7,7 @@ import { emptyNodes, needsMajority, wasReplicated } from './observations.ts';
 
 const models = ['raft', 'leader-follower', 'quorum', 'eventual', 'crdt', 'causal'] as const;
 
-/** How the system replicates, as far as that is known. It decides which causes are possible and which fix applies. */
+/** The system's replication scheme, if known. It determines which causes are possible and which fix applies. */
 export type Architecture = (typeof models)[number] | 'database' | 'unknown';
 
 /** The parts of the results that a diagnosis needs. */
@@ -25,7 +25,10 @@ export interface RunContext extends Pick<Happenings, 'breakpoints'> {
   readonly needsMajority: boolean;
   /** Whether no node ever returned another node's write, although no fault separated them. */
   readonly isUnreplicated: boolean;
-  /** Whether a write made during this partition later appeared on its other side; undefined if that cannot be seen. */
+  /**
+   * Whether a write made during this partition later appeared on the other side; undefined if the history cannot show
+   * that.
+   */
   readonly wasResent: (partition: Band) => boolean | undefined;
 }
 
@@ -46,7 +49,7 @@ export function contextOf(
     );
   return {
     architecture,
-    // Applications treat a database as a single copy, whatever it promises.
+    // Applications treat a database as a single copy, regardless of its documented guarantees.
     isSingleCopy:
       architecture === 'database' || [...guarantee.judged, ...guarantee.claimed].some(isSingleCopy),
     bands,

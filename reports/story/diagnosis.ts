@@ -1,4 +1,4 @@
-/** The diagnosis of one violation: its witness, the fault that bears on it, and the likely cause. */
+/** Diagnoses one violation: its witness, the relevant fault and the likely cause. */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
@@ -24,20 +24,20 @@ export function diagnose(proof: Proof, context: RunContext): Diagnosis {
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
     return { witness, fault, breakpoint, cause: causeOf(witness, proof, context), architecture };
   } catch (error) {
-    // Comparing deeply nested values overflows the stack. The checker's explanation still stands.
+    // Comparing deeply nested values overflows the stack. Fall back to the checker's explanation.
     if (!(error instanceof RangeError)) throw error;
     return { witness: { kind: 'other', observations: [] }, fault: undefined, cause: undefined, architecture };
   }
 }
 
-/** Only which operation to blame. The checker's own explanation stands. */
+/** A diagnosis that only identifies the culprit. Reports then use the checker's own explanation. */
 export function undiagnosed(proof: Proof): Diagnosis {
   return { witness: plainWitness(proof), fault: undefined, cause: undefined, architecture: 'unknown' };
 }
 
 /**
- * Lower is more informative. A missing write-back ranks below a stale read of unknown cause, because it cannot explain
- * that read: a system that has both has a more basic bug.
+ * Lower ranks are more informative. A missing write-back sorts after a stale read of unknown cause, because it cannot
+ * explain that read: a system with both has a more basic bug.
  */
 export function rankOf({ witness, cause }: Diagnosis): number {
   if (cause !== undefined) return causes.indexOf(cause);

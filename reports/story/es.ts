@@ -85,7 +85,7 @@ function witness(seen: Described): string {
   }
 }
 
-/** Names the operations as the diagram labels them. Checkers compose their proofs freely, so those stay in English. */
+/** Refers to operations by their diagram labels. Checkers' proofs are free-form text, so they stay in English. */
 function otherAnomaly({ observations }: OtherWitness, explanation: string): string {
   const [wrong, ...rest] = observations
     .slice(0, 4)

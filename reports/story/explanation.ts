@@ -1,4 +1,4 @@
-/** Puts a violation into words: a headline, what happened, the likely cause and the fix. */
+/** Builds the explanation of a violation: a headline, what happened, the likely cause and the fix. */
 import { guarantees } from '../../nodes/kernel/model.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Op } from '../../harness/contract/event.ts';
@@ -25,7 +25,7 @@ export function explainRun(
 
 type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis'>;
 
-/** The same for violations that are already diagnosed and ranked. */
+/** Like `explainRun`, for violations that are already diagnosed and ranked. */
 export function explainFirst(
   sentences: Sentences,
   { guarantee, system }: Pick<Checked, 'guarantee' | 'system'>,
@@ -39,7 +39,7 @@ export function explainFirst(
   const fitted = (text: ByArchitecture): string =>
     typeof text === 'string' ? text : (text[diagnosis.architecture] ?? text.any);
   const rows: Row[] = advice ? [{ label: labels.cause, text: fitted(advice.cause) }] : [];
-  // The user of a database cannot fix it, but needs to know whether it ever promised this.
+  // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
     const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
     rows.push({ label: labels.promised, text: sentences.promised(isPromised, system.promise) });
@@ -60,7 +60,7 @@ export function explainFirst(
   };
 }
 
-/** The usual name of what the witness shows, in English. */
+/** The standard English name of the anomaly that the witness shows. */
 export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation, 'checkers'>): string {
   switch (witness.kind) {
     case 'stale':
@@ -79,7 +79,7 @@ export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation,
   }
 }
 
-/** One sentence for the witness, one for the fault if a fault bears on it, and one for the message boundary of a sweep. */
+/** One sentence for the witness, plus one each for the relevant fault and a sweep's breakpoint, if any. */
 export function describeViolation(
   sentences: Sentences,
   { anomaly, diagnosis }: Omit<Violation, 'checkers'>,

@@ -1,6 +1,6 @@
 /**
- * Derives a witness from a checker's proof. The operations that it blames come from the proof and are on the anomaly's
- * key, so the explanation never contradicts the checker. It uses the anomaly's data, never its text.
+ * Derives a witness from a checker's proof. The witness's operations come from the proof and are on the anomaly's
+ * key, so the explanation never contradicts the checker. Uses only the anomaly's data, never its text.
  */
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
@@ -13,11 +13,11 @@ import { faultNearWrite } from './relevantFault.ts';
 import { wrongSumOf } from './sums.ts';
 import type { Divergence, Observation, StaleRead, Witness, WrongOutcome } from './witness.ts';
 
-/** Anomalies of guarantees under which a read must see everything that completed before it started. */
+/** Anomaly kinds for guarantees under which a read must see every operation that completed before it started. */
 const realTimeKinds: readonly string[] = ['non-linearizable', 'stale-read'];
-/** Anomalies of final reads. */
+/** Anomaly kinds found by final reads. */
 const finalKinds: readonly string[] = ['lost-write', 'lost', 'resurrected'];
-/** Anomalies of directed tests. */
+/** Anomaly kinds from directed tests, with the outcome that the test expected. */
 const expectations: Readonly<Partial<Record<string, WrongOutcome['expected']>>> = {
   unanswered: 'success',
   'not-refused': 'rejection',
@@ -25,7 +25,7 @@ const expectations: Readonly<Partial<Record<string, WrongOutcome['expected']>>> 
 
 export interface Proof {
   readonly anomaly: Anomaly;
-  /** The operations that the checker names, in invocation order. */
+  /** The operations in the checker's proof, in invocation order. */
   readonly offending: readonly TimedOperation[];
   /** All operations on the anomaly's key, in invocation order. */
   readonly ofKey: readonly TimedOperation[];
@@ -45,7 +45,7 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
   return (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? plainWitness(proof);
 }
 
-/** The operations of the proof, starting with the one to blame. */
+/** A generic witness: the proof's operations, culprit first. */
 export function plainWitness(proof: Proof): Witness {
   const culprit = culpritOf(proof);
   const operations = culprit ? [culprit, ...proof.offending.filter((each) => each !== culprit)] : [];
@@ -56,7 +56,8 @@ function wrongRead(
   read: Observation,
   { anomaly: { kind, key }, offending, ofKey }: Proof,
 ): Witness | undefined {
-  // The checker explains a wrong element of a list better, and also a value that was written only after the read.
+  // Leave two cases to the checker, which explains them better: a wrong list element, and a value written only after
+  // the read.
   const isUnwritten = typeof read.value !== 'object' && writesOf(read.value, ofKey).length === 0;
   const rejected = ofKey.find(
     (each) =>
@@ -86,7 +87,10 @@ function processOf({ operation }: Observation): unknown {
   return operation.operation.invocation.process;
 }
 
-/** The node that is behind is the one that lacks a value, else the one that a fault kept from a write, else the one with the older write. */
+/**
+ * Decides which node is behind: the node that lacks a value, else the node that a fault cut off from a write, else
+ * the node with the older write.
+ */
 function divergenceOf(
   one: Observation,
   two: Observation,

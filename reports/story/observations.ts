@@ -1,4 +1,4 @@
-/** Operations viewed as observations of nodes, and what a whole history shows about those nodes. */
+/** Views operations as observations of nodes, and infers properties of those nodes from the whole history. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { activeIn, type Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
@@ -6,12 +6,12 @@ import type { Observation } from './witness.ts';
 
 export const readNames: readonly string[] = ['read', 'get'];
 
-/** Whether it is a read that succeeded. */
+/** Whether the operation is a successful read. */
 export function isRead({ operation: { invocation }, outcome }: TimedOperation): boolean {
   return outcome === 'ok' && readNames.includes(invocation.f);
 }
 
-/** The value is the result of a read, and the argument of any other operation. */
+/** The observed value is the result for a read, and the argument for any other operation. */
 export function observationOf(operation: TimedOperation): Observation {
   const { invocation, completion } = operation.operation;
   return {
@@ -26,7 +26,7 @@ export function isBefore(one: TimedOperation, other: TimedOperation): boolean {
   return endOf(one) < other.index;
 }
 
-/** The index of its completion; infinite if it may still take effect. */
+/** The index of the operation's completion; Infinity if it may still take effect. */
 export function endOf({ operation: { completion }, outcome }: TimedOperation): number {
   return outcome === 'info' || completion === undefined ? Infinity : completion.index;
 }
@@ -38,7 +38,7 @@ export function missingFrom(lacking: Json, having: Json): readonly Json[] {
   return (having as readonly Json[]).filter((element) => !present.has(JSON.stringify(element)));
 }
 
-/** The partition that kept the node from a majority for the whole duration of the operation. */
+/** The partition that cut the node off from a majority for the whole duration of the operation. */
 export function isolationOf({ node, operation }: Observation, bands: readonly Band[]): Band | undefined {
   return bands.find(
     ({ cutOff, fromNs, toNs }) =>
@@ -73,7 +73,7 @@ export function emptyNodes(
 const rejectionsMin = 5;
 
 /**
- * Whether nodes that otherwise serve requests served none while cut off from a majority, which shows that they consult
+ * Whether nodes that normally serve requests served none while cut off from a majority, which shows that they consult
  * their peers. O(operations × partitions).
  */
 export function needsMajority(operations: readonly TimedOperation[], bands: readonly Band[]): boolean {

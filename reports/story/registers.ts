@@ -6,8 +6,8 @@ import { endOf, isBefore, isRead, observationOf, readNames } from './observation
 import type { Observation } from './witness.ts';
 
 /**
- * The candidate which shows that a read of a register is stale: it started after the value read was in place, and
- * completed before the read started. Writes are preferred to reads, and later operations to earlier ones.
+ * Finds the candidate that proves a register read stale: it started after the returned value had taken effect, and
+ * completed before the read started. Prefers writes to reads, and later operations to earlier ones.
  */
 export function newerThan(
   read: Observation,
@@ -24,7 +24,10 @@ export function newerThan(
   return newer.findLast(({ operation }) => !isRead(operation)) ?? newer.at(-1);
 }
 
-/** The candidate that added an element which the read lacks, completed before the read, and was never undone. */
+/**
+ * Finds a candidate that completed before the read and added an element that the read lacks and that was never
+ * removed.
+ */
 export function addedBefore(
   read: Observation,
   ofKey: readonly TimedOperation[],
@@ -67,8 +70,8 @@ export function lookalikeOf(value: Json, ofKey: readonly TimedOperation[]): Json
 }
 
 /**
- * The event by which every write of a value had taken effect: all had completed, or a read had returned the only one.
- * Undefined if the value was never written, or the object is not a register.
+ * The index of the event by which every write of a value had taken effect: either all had completed, or a read had
+ * returned the value of the only write. Undefined if the value was never written, or the object is not a register.
  */
 function inPlaceSince(value: Json, ofKey: readonly TimedOperation[]): number | undefined {
   if (ofKey.some((each) => isUpdate(each) && writtenBy(each) === undefined)) return undefined;
@@ -79,7 +82,7 @@ function inPlaceSince(value: Json, ofKey: readonly TimedOperation[]): number | u
   return Math.min(...[...writes, ...reads].map(endOf));
 }
 
-/** Whether it may have changed the object. A cas that returned `false` did not. */
+/** Whether the operation may have changed the object. A cas that returned `false` did not. */
 function isUpdate({ operation: { invocation, completion }, outcome }: TimedOperation): boolean {
   if (outcome === 'fail' || readNames.includes(invocation.f)) return false;
   return !(invocation.f === 'cas' && completion?.value === false);
@@ -89,7 +92,7 @@ function isAddition({ operation: { invocation } }: TimedOperation): boolean {
   return invocation.f === 'add' || invocation.f === 'append';
 }
 
-/** The value that an update leaves, null for a delete; undefined if that depends on the previous value. */
+/** The value after an update, or null for a delete; undefined if it depends on the previous value. */
 export function writtenBy({
   operation: { invocation },
 }: TimedOperation): { readonly value: Json } | undefined {

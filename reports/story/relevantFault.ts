@@ -1,6 +1,6 @@
 /**
- * The fault that bears on a witness. It must have hit a node of the witness, at a time when it could affect one of the
- * witness's operations. Being the most recent fault of the run is not enough.
+ * Finds the fault that is relevant to a witness. It must have hit one of the witness's nodes, at a time when it could
+ * affect one of the witness's operations. Being the run's most recent fault is not enough.
  */
 import { activeIn, type Band } from '../data/bands.ts';
 import { isolationOf, isRead } from './observations.ts';
@@ -8,9 +8,9 @@ import { observationsOf, type Observation, type StaleRead, type Witness } from '
 
 export interface RelevantFault {
   readonly band: Band;
-  /** The node of the witness that it hit; for a directed test, its first target. */
+  /** The witness's node that the fault hit; for a directed test, the fault's first target. */
   readonly node: string | undefined;
-  /** The operation that it affected. */
+  /** The operation that the fault affected. */
   readonly subject: Observation;
   /** Whether the fault was active `during` that operation, ended `before` it, or started `after` it. */
   readonly when: 'during' | 'before' | 'after';
@@ -20,20 +20,20 @@ export interface RelevantFault {
 /** How long after its acknowledgement a write may still be replicating. */
 const replicationNs = 250e6;
 
-/** Faults that end a process, and with it everything that it held only in memory. */
+/** Faults that terminate a process, which loses all in-memory state. */
 const crashes: readonly string[] = ['kill', 'stop', 'restart-all', 'disk', 'rejoin-empty', 'exited'];
 
 export function isCrash({ fault }: Band): boolean {
   return crashes.includes(fault);
 }
 
-/** A fault that names no nodes, such as a ring partition, hits them all. */
+/** A fault that lists no nodes, such as a ring partition, affects all of them. */
 export function hits({ nodes, cutOff }: Band, node: string | undefined): boolean {
   const targets = cutOff.length > 0 ? cutOff : nodes;
   return node !== undefined && (targets.length === 0 || targets.includes(node));
 }
 
-/** The crashes that started between two operations; from the start of the run if there is no earlier one. */
+/** The crashes that started between two operations, or since the start of the run if `earlier` is undefined. */
 export function crashesBetween(
   earlier: Observation | undefined,
   later: Observation,
@@ -45,7 +45,9 @@ export function crashesBetween(
   );
 }
 
-/** The first fault that could keep a write from reaching a read: one at either node while the write was replicating. */
+/**
+ * The first fault that could have hidden a write from a read: a fault at either node while the write was replicating.
+ */
 export function faultNearWrite(
   write: Observation,
   read: Observation,
@@ -58,7 +60,7 @@ export function faultNearWrite(
   return band && related(band, hits(band, read.node) ? read.node : write.node, write);
 }
 
-/** A wrong clock at a node while it accepted one of these writes. */
+/** A clock fault that was active at a node while it accepted one of these writes. */
 export function skewDuring(
   writes: readonly (Observation | undefined)[],
   bands: readonly Band[],
@@ -67,7 +69,9 @@ export function skewDuring(
   return writes.flatMap((write) => (write && activeDuring(write, skews)) ?? [])[0];
 }
 
-/** Undefined if no fault bears on the witness. The order of the alternatives is the strength of the evidence. O(faults). */
+/**
+ * Returns undefined if no fault is relevant. Alternatives are tried from strongest evidence to weakest. O(faults).
+ */
 export function relevantFaultOf(witness: Witness, bands: readonly Band[]): RelevantFault | undefined {
   switch (witness.kind) {
     case 'stale':
@@ -83,7 +87,7 @@ export function relevantFaultOf(witness: Witness, bands: readonly Band[]): Relev
     case 'garbage':
       return witness.rejected && activeDuring(witness.rejected, bands);
     case 'outcome': {
-      // A directed test injects a fault to see how this very request fares, so any active fault is relevant.
+      // A directed test injects its fault specifically to affect this request, so any active fault is relevant.
       const { request } = witness;
       const band = bands.findLast((each) => timingOf(each, request).when === 'during');
       return isolation(request, bands) ?? (band && related(band, undefined, request));
@@ -118,7 +122,7 @@ function isolation(subject: Observation, bands: readonly Band[]): RelevantFault 
   return band && related(band, subject.node, subject);
 }
 
-/** The last crash of the later operation's node between the two. */
+/** The last crash of `later`'s node between the two operations. */
 function restart(
   earlier: Observation | undefined,
   later: Observation,
@@ -126,13 +130,13 @@ function restart(
 ): RelevantFault | undefined {
   const band = crashesBetween(earlier, later, bands).findLast((each) => hits(each, later.node));
   if (band === undefined) return undefined;
-  // The node responded, so it was back by then, even if the request was sent while it was down.
+  // The node responded, so it had restarted by then, even if the request was sent while it was down.
   const { startNs, endNs } = later.operation;
   const gapNs = Math.max(0, (band.toNs < startNs ? startNs : endNs) - band.toNs);
   return { ...related(band, later.node, later), when: 'before', gapNs };
 }
 
-/** A node that crashes while it is partitioned has the only copy of what it acknowledged since. */
+/** A node that crashes while partitioned holds the only copy of the updates it acknowledged during the partition. */
 function crashInIsolation(read: Observation, bands: readonly Band[]): RelevantFault | undefined {
   return crashesBetween(undefined, read, bands).flatMap((crash) => {
     const isolated = activeIn(bands, crash.fromNs, crash.fromNs).flatMap(({ cutOff }) => cutOff);
@@ -151,7 +155,7 @@ function related(band: Band, node: string | undefined, subject: Observation): Re
 }
 
 function timingOf({ fromNs, toNs }: Band, { operation }: Observation): Pick<RelevantFault, 'when' | 'gapNs'> {
-  // A directed test sends its next request at the very instant that a fault ends.
+  // Inclusive, because a directed test sends its next request at the exact time that a fault ends.
   if (toNs <= operation.startNs) return { when: 'before', gapNs: operation.startNs - toNs };
   if (fromNs > operation.endNs) return { when: 'after', gapNs: fromNs - operation.endNs };
   return { when: 'during', gapNs: 0 };

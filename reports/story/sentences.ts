@@ -25,7 +25,10 @@ export type DescribedFault =
   | 'disk'
   | 'exited';
 
-/** Predicates of one node: while a fault is active (`was down`), as it starts (`was killed`), and after a restart. */
+/**
+ * Phrases whose subject is a node: while a fault is active (`was down`), when it starts (`was killed`), and after a
+ * restart.
+ */
 export type FaultPhrases = readonly [state: string, start: string, restart?: string];
 
 /** A fault in relation to an operation of the witness. */
@@ -35,7 +38,7 @@ export interface FaultSentence {
   readonly when: 'during' | 'before' | 'after';
   readonly gapMs: number;
   readonly subject: Observation;
-  /** Whether the subject is the operation that the previous sentence blames. */
+  /** Whether the subject is the culprit, which the previous sentence describes. */
   readonly isBlamed: boolean;
 }
 
@@ -55,19 +58,22 @@ export interface Sentences {
     /** For a program that did not start, or did not understand the requests. */
     readonly unchecked: () => string;
     readonly violated: () => string;
-    /** `Not linearizable: stale read on k8`. The name of the anomaly is English; without one, the guarantee says it all. */
+    /**
+     * E.g. `Not linearizable: stale read on k8`. `anomaly` is the English name, or undefined if it adds nothing to
+     * the guarantee.
+     */
     readonly violation: (guarantee: string, anomaly: string | undefined, key: string | undefined) => string;
   };
   readonly witness: (witness: Described) => string;
-  /** For any other anomaly, given the checker's own explanation, which is in English. */
+  /** Describes any other anomaly, given the checker's own explanation in English. */
   readonly other: (witness: OtherWitness, explanation: string) => string;
   readonly faults: Readonly<Record<DescribedFault, FaultPhrases>>;
   readonly fault: (fault: FaultSentence) => string;
   readonly breakpoint: (hit: BreakpointHit) => string;
   readonly causes: Readonly<Record<Cause, { readonly cause: ByArchitecture; readonly fix: ByArchitecture }>>;
-  /** Whether a database promises the violated guarantee, with the reason that its definition gives. */
+  /** States whether a database promises the violated guarantee, with the reason from its definition. */
   readonly promised: (isPromised: boolean, because: string) => string;
   readonly labels: Readonly<Record<'cause' | 'fix' | 'guarantee' | 'promised', string>>;
-  /** Each guarantee in one line, for readers who do not know its name. */
+  /** A one-line definition of each guarantee, for readers who do not know it by name. */
   readonly guarantees: Readonly<Record<Guarantee, string>>;
 }

@@ -1,19 +1,19 @@
 /**
- * A witness is the few operations that show a violation. The headline, the explanation and the diagrams of a violation are
- * all derived from its one witness. It is plain data, so every language can describe it.
+ * A witness is a small set of operations that demonstrates a violation. The violation's headline, explanation and
+ * diagrams are all derived from the same witness. It is plain data, so it can be described in any language.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { TimedOperation } from '../data/view.ts';
 
 /** A value that a node returned to a read, or accepted in a write. */
 export interface Observation {
-  /** Undefined in imported histories, which name no nodes. */
+  /** Undefined in imported histories, which do not record nodes. */
   readonly node: string | undefined;
   readonly value: Json;
   readonly operation: TimedOperation;
 }
 
-/** A read that misses a write which it was required to see. */
+/** A read that misses a write that it was required to see. */
 export interface StaleRead {
   readonly kind: 'stale';
   readonly read: Observation;
@@ -23,7 +23,9 @@ export interface StaleRead {
   readonly overwritten: Observation | undefined;
   /** For sets and lists: `newer.value` is an element that the read lacks. */
   readonly isElement: boolean;
-  /** Why the read had to see it. `final` means that the read followed all writes and faults. */
+  /**
+   * The ordering that required the read to see `newer`. `final` means that the read followed all writes and faults.
+   */
   readonly order: 'real-time' | 'session' | 'causal' | 'final';
 }
 
@@ -33,7 +35,7 @@ export interface WrongSum {
   readonly read: Observation;
   readonly side: 'less' | 'more';
   readonly bound: number;
-  /** Whether the node's own operations are enough to prove it. */
+  /** Whether the node's own operations are enough to prove the violation. */
   readonly isLocal: boolean;
   /** For a grow-only counter: a larger value that the same node returned earlier. */
   readonly earlier: Observation | undefined;
@@ -72,13 +74,13 @@ export interface WrongOutcome {
 /** Any other anomaly. The checker's own explanation describes it. */
 export interface OtherWitness {
   readonly kind: 'other';
-  /** The operation to blame, then the rest of the checker's proof. */
+  /** The culprit, then the rest of the checker's proof. */
   readonly observations: readonly Observation[];
 }
 
 export type Witness = StaleRead | WrongSum | Divergence | GarbageRead | WrongOutcome | OtherWitness;
 
-/** The operations of a witness. The first is the one to blame. */
+/** The operations of a witness, culprit first. */
 export function observationsOf(witness: Witness): readonly Observation[] {
   switch (witness.kind) {
     case 'stale':
