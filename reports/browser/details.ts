@@ -136,5 +136,5 @@ function placeOf(row: Row, order: Order): Child[] {
     return [html('span', { class: 'bad' }, '✗ No order explains it.'), ...states];
   }
   if (row.outcome === 'fail') return ['left out'];
-  return [valid === true ? 'left out: no result depends on it' : 'not in the partial order'];
+  return [valid === true ? 'left out: no result depends on it' : 'not in the partial linearization'];
 }

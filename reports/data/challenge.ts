@@ -5,5 +5,5 @@ export function challengeOutcome({ isSolved, unmet }: NonNullable<Traffic['chall
   if (isSolved) return 'solved';
   return unmet === undefined
     ? 'not solved'
-    : `this run does not count, because it requires ${unmet.join(', ')}`;
+    : `this run does not count, because the challenge requires ${unmet.join(', ')}`;
 }

@@ -43,7 +43,7 @@ export function findingOf(trace: Trace, find: FindMessages): string | undefined 
     ({ from, to, sentNs }) => from === node && to === service && sentNs > writer.endNs,
   );
   if (service !== undefined && hasQueried)
-    return `${name} read from ${service}, which had stored ${what} but returned an earlier state. It may do that, because it is not linearizable.`;
+    return `${name} read from ${service}, which had stored ${what} but returned an earlier state. This is allowed, because ${service} is not linearizable.`;
   const lostThere = lost.filter(({ to }) => to === node);
   const others = [...new Set(told.slice(1).map((one) => visible(one.node, 30)))];
   if (others.length === 0)

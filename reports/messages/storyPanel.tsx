@@ -37,14 +37,14 @@ export const storyStyle = `
 
 export function StoryPanel({ view, trace, found, faults }: StoryProps): JSX.Element {
   const { picture, steps, omitted } = storyOf(view, trace, found);
-  const title = 'What led to it';
+  const title = 'What led to the violation';
   return (
     <section id="story" tabindex={0}>
       <h2>{title}</h2>
       <p class="note">
         Time runs downwards, in order but not to scale. Only messages sent in the causal past of the violation
-        are shown{omitted > 0 && `, without the first ${omitted}`}; “3 ×” folds repetitions, and ✕ marks a
-        message that did not arrive. Click a message, or step with <kbd>←</kbd> <kbd>→</kbd>.
+        are shown{omitted > 0 && ` (except the first ${omitted})`}. “3 ×” marks a message sent three times,
+        and ✕ marks a message that did not arrive. Click a message, or step with <kbd>←</kbd> <kbd>→</kbd>.
       </p>
       <MessageDiagram picture={picture} faults={faults} title={title} />
       <div id="story-steps" aria-live="polite">
@@ -77,7 +77,7 @@ function describeStep({ arrow: { from, to, kind, label, isStopped, startNs, endN
   if (kind === 'request') return `${sender} sends ${receiver} a request: ${label}`;
   if (kind === 'answer') return `${sender} responds to ${receiver}: ${label}`;
   if (isStopped) return `a message from ${sender} does not reach ${receiver}: ${label}`;
-  return `${receiver} receives from ${sender}, after ${duration(endNs - startNs)}: ${label}`;
+  return `${receiver} receives a message from ${sender} after ${duration(endNs - startNs)}: ${label}`;
 }
 
 /** Shows a node's state and output at one step. Changed fields come first and are highlighted. */

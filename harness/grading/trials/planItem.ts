@@ -117,7 +117,7 @@ function missingProgram({ build, run, leader, proxy, env = {} }: Manifest): stri
 
 function notInstalled(program: string): Text {
   return {
-    en: `${program} is not on the grading machine's PATH. If it is a file of the submission, write ./${program}`,
+    en: `${program} is not on the grading machine's PATH. If it is a file in the submission, refer to it as ./${program}`,
     es: `${program} no está en el PATH de la máquina de evaluación. Si es un archivo de la entrega, escribe ./${program}`,
   };
 }
