@@ -2,7 +2,7 @@
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Breakpoint, MessageLabel, ObservedMessage } from '../contract/breakpoint.ts';
 
-/** A chatty program must not flood the run with reports. */
+/** Limits the number of reports, so that a chatty program cannot flood the run. */
 const reportsMax = 1000;
 
 export class MessageGate {
@@ -16,7 +16,7 @@ export class MessageGate {
     this.onMessage = onMessage;
   }
 
-  /** The number of messages that it has counted. */
+  /** The number of messages counted so far. */
   get total(): number {
     return this.counts.sent + this.counts.received;
   }

@@ -12,7 +12,10 @@ export const isLinux: boolean = process.platform === 'linux';
 const isMac = process.platform === 'darwin';
 const isWindows = process.platform === 'win32';
 
-/** kqueue does not report the end of a named pipe. macOS can open /dev/stdout on a socket, so it needs none. */
+/**
+ * kqueue does not report EOF on a named pipe. macOS does not need named pipes, because it can open /dev/stdout on a
+ * socket.
+ */
 export const hasPollableFifos: boolean = !isMac;
 
 /** Throws UsageError on Windows. `what` is the subject of the message. */
@@ -23,7 +26,7 @@ export function requirePosix(what: string): void {
   );
 }
 
-/** Names that differ from Debian's, by package manager. */
+/** Package names that differ from Debian's, by package manager. */
 const packageNames = {
   'apt-get': {},
   dnf: {
@@ -57,9 +60,12 @@ function localManager(): PackageManager {
   return existsSync('/usr/bin/dnf') && !existsSync('/usr/bin/apt-get') ? 'dnf' : 'apt-get';
 }
 
-/** Where `pip install --user` puts packages; null if there are none. Framework builds of Python use ~/Library. */
+/**
+ * The directory where `pip install --user` puts packages; null if it does not exist. Framework builds of Python use
+ * ~/Library.
+ */
 export function pythonUserBase(home: string): string | null {
-  // Without that folder, `python3` may be the stub that offers to install Xcode.
+  // If ~/Library/Python is missing, `python3` may be the stub that offers to install Xcode.
   const hasFramework = isMac && existsSync(join(home, 'Library/Python'));
   const reported = hasFramework
     ? outputOf('python3', ['-m', 'site', '--user-base'], { HOME: home }).trim()
@@ -68,8 +74,8 @@ export function pythonUserBase(home: string): string | null {
 }
 
 /**
- * A loopback address for the node with this number. Linux has all of 127/8, so concurrent runs can differ by process id.
- * Elsewhere each address needs an alias, so they are the same in every run.
+ * A loopback address for the node with this number. Linux routes all of 127/8, so the address includes the process id
+ * to keep concurrent runs apart. Other systems need an alias for each address, so every run uses the same addresses.
  */
 export function loopbackAddress(number: number): string {
   const { pid } = process;
@@ -83,7 +89,10 @@ export function loopbackAliasCommand(addresses: readonly string[]): string {
   return addresses.map(add).join(' && ');
 }
 
-/** Whether an error of `kill` means that a group has no live member. macOS reports a group of zombies as EPERM. */
+/**
+ * Whether an error from `kill` means that the process group has no live members. macOS reports a group of zombies as
+ * EPERM.
+ */
 export function isEmptyGroupError({ code }: NodeJS.ErrnoException): boolean {
   return code === 'ESRCH' || (isMac && code === 'EPERM');
 }
@@ -94,7 +103,7 @@ export interface ProcessState {
   readonly state: string;
   readonly parent: number;
   readonly group: number;
-  /** User and system time, its own and that of the children it has waited for. Only Linux reports it. */
+  /** User and system time, including that of waited-for children. Linux only. */
   readonly cpuTicks: number;
 }
 
@@ -121,7 +130,7 @@ export function processesWithVariables(entries: readonly string[]): readonly num
   return rows.filter(hasAll).map(([id]) => Number(id));
 }
 
-/** A file of /proc/ID; null if it cannot be read, as everywhere but on Linux. */
+/** Reads a file in /proc/ID. Returns null if it cannot be read, which is always the case outside Linux. */
 export function readProc(id: number, file: string): string | null {
   return orElse(() => readFileSync(`/proc/${id}/${file}`, 'latin1'), null);
 }
@@ -146,18 +155,21 @@ export interface TcpSocket {
   /** The local port. */
   readonly port: number;
   readonly isListening: boolean;
-  /** Only Linux reports it. */
+  /** Linux only. */
   readonly inode?: string;
-  /** The local address, if it is IPv4. Only Linux reports it. */
+  /** The local address, if it is IPv4. Linux only. */
   readonly address?: string;
 }
 
-/** The TCP sockets of a network namespace, given as its equivalent of /proc/net. Null if they cannot be listed. */
+/**
+ * The TCP sockets of a network namespace; null if they cannot be listed. `network` is the namespace's /proc/net
+ * directory.
+ */
 export function tcpSockets(network = '/proc/net'): readonly TcpSocket[] | null {
   if (!isLinux) return socketsFromNetstat();
   const tables = [`${network}/tcp`, `${network}/tcp6`].filter((table) => existsSync(table));
   if (tables.length === 0) return null;
-  // Rows are like `0: 0100007F:37F5 00000000:0000 0A 0:0 0:0 0 0 0 4711 …`.
+  // Rows look like `0: 0100007F:37F5 00000000:0000 0A 0:0 0:0 0 0 0 4711 …`.
   const rows = tables.flatMap((table) => fieldsByLine(readFileSync(table, 'utf8')).slice(1));
   return rows.map(([, address = '', , state, , , , , , inode = '']) => ({
     port: Number.parseInt(address.slice(address.lastIndexOf(':') + 1), 16),
@@ -169,7 +181,7 @@ export function tcpSockets(network = '/proc/net'): readonly TcpSocket[] | null {
   }));
 }
 
-/** Rows are like `tcp4 0 0 127.0.0.1.5000 *.* LISTEN`. */
+/** Rows look like `tcp4 0 0 127.0.0.1.5000 *.* LISTEN`. */
 function socketsFromNetstat(): readonly TcpSocket[] | null {
   const rows = rowsOf('netstat', ['-a', '-n', '-p', 'tcp']).filter(([protocol]) =>
     protocol?.startsWith('tcp'),
@@ -181,10 +193,10 @@ function socketsFromNetstat(): readonly TcpSocket[] | null {
   }));
 }
 
-/** The inodes of the open sockets of a process. Only Linux reports them. */
+/** The inodes of a process's open sockets. Linux only. */
 export function socketInodes(id: number): readonly string[] {
   const folder = `/proc/${id}/fd`;
-  // Files may be closed in the meantime.
+  // The process may close descriptors while they are being listed.
   const links = orElse(() => readdirSync(folder), []).map((name) =>
     orElse(() => readlinkSync(`${folder}/${name}`), ''),
   );
@@ -199,7 +211,7 @@ function fieldsByLine(text: string): string[][] {
   return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
 }
 
-/** Empty if the program cannot be run. */
+/** The program's stdout, or an empty string if it cannot be run. */
 function outputOf(program: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}): string {
   const env = { PATH: `${process.env['PATH'] ?? ''}:/usr/sbin`, ...variables };
   const { stdout, error } = spawnSync(program, args, {

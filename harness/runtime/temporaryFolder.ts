@@ -1,4 +1,4 @@
-/** A folder that exists only while some work runs. */
+/** Runs a function with a temporary folder, and deletes the folder afterwards. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';

@@ -1,13 +1,13 @@
 /**
- * Tells errors in a user's code from defects of the harness. Users' clients run in the harness's process, and their drivers
- * throw from sockets and timers long after the call that created them has returned.
+ * Distinguishes errors in a user's code from bugs in the harness. Users' clients run in the harness's process, and
+ * their drivers can throw from sockets and timers long after the call that created them has returned.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { projectFile } from '../build/projectFile.ts';
 import { messageOf } from '../contract/exit.ts';
 
 const context = new AsyncLocalStorage<string>();
-/** By message, so that a repeated error is reported once. */
+/** Keyed by message, so that a repeated error is reported once. */
 const errors = new Map<string, string>();
 const errorsMax = 5;
 
@@ -16,7 +16,10 @@ export function runAsUser<T>(origin: string, code: () => T): T {
   return context.run(origin, code);
 }
 
-/** For an `uncaughtException` listener. Returns whether a user's code caused the error; the run can then continue. */
+/**
+ * Call this from an `uncaughtException` listener. Returns whether a user's code caused the error, in which case the
+ * run can continue.
+ */
 export function noteUncaught(error: unknown): boolean {
   const origin = context.getStore();
   if (origin === undefined) return false;
@@ -30,14 +33,14 @@ export function noteUserError(what: string, error: unknown): void {
     errors.set(message, `${what}: ${describeUserError(error)}`);
 }
 
-/** The errors that were noted since the last call, as warnings. */
+/** Returns the errors recorded since the last call, as warnings. */
 export function takeUserErrors(): readonly string[] {
   const warnings = [...errors.values()];
   errors.clear();
   return warnings;
 }
 
-/** The message, and the innermost place in the user's own files that the stack trace names. */
+/** The error message, followed by the innermost stack frame in the user's own files. */
 export function describeUserError(error: unknown): string {
   const stack = String((error as Partial<Error> | null | undefined)?.stack);
   const frames = stack.matchAll(/^ +at (?:.*? \(|async )?(?:file:\/\/)?(\/.*:\d+):\d+\)?$/gm);

@@ -1,4 +1,4 @@
-/** Imports a file that a user wrote: TypeScript or JavaScript, ESM or CommonJS, with top-level await. */
+/** Imports a user's module: TypeScript or JavaScript, ESM or CommonJS, with top-level await. */
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
@@ -10,8 +10,8 @@ import { describeUserError, runAsUser } from './userCode.ts';
 type Importer = (file: string, library: string) => Promise<unknown>;
 
 /**
- * The default export, or all exports if there is none. This runs the file, in this process and with its rights.
- * Throws UsageError if the file is missing, does not compile, or throws.
+ * Returns the default export, or all exports if there is none. This executes the file in this process, with the same
+ * privileges. Throws UsageError if the file is missing, does not compile, or throws.
  */
 export async function importUserModule(file: string): Promise<unknown> {
   if (!existsSync(file)) throw new UsageError(`${file} does not exist`);
@@ -19,7 +19,7 @@ export async function importUserModule(file: string): Promise<unknown> {
   const { importFile } = createRequire(loader)(loader) as { readonly importFile: Importer };
   const library = await libraryFile();
   try {
-    // Twice, because a module that was compiled to CommonJS has its default export inside `module.exports`.
+    // Unwrap twice, because a module compiled to CommonJS has its default export inside `module.exports`.
     return defaultOf(defaultOf(await runAsUser(`file ${file}`, () => importFile(resolve(file), library))));
   } catch (error) {
     throw new UsageError(`${file} cannot be loaded: ${describeUserError(error)}`);

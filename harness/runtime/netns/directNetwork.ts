@@ -62,7 +62,7 @@ export class DirectNetwork implements Wiring {
     await this.namespaces.run('harness', cuts([...this.cut.values()]));
   }
 
-  /** There is one counter for all directions, reported under the first pair of nodes. */
+  /** A single drop counter covers all directions. It is reported under the first pair of nodes. */
   async traffic(): Promise<readonly LinkTraffic[]> {
     const [from, to = from] = this.ports.keys();
     if (from === undefined || to === undefined) return [];

@@ -1,28 +1,28 @@
 /**
- * Shell commands that give nodes the host names, addresses and ports that a program has hard-coded. The addresses exist
- * only inside the namespaces: whatever they are on the internet, here they lead to a link proxy or nowhere. Pure.
+ * Builds shell commands that give nodes the host names, addresses and ports hard-coded in a program. The addresses
+ * exist only inside the namespaces, where even a public address leads to a link proxy or nowhere. No I/O.
  */
 import { isIPv4 } from 'node:net';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { harnessAddress } from './veth.ts';
 
 export interface FixedAddress {
-  /** A name or an IPv4 address, as the program writes it. */
+  /** A host name or IPv4 address, as it appears in the program. */
   readonly host: string;
-  /** What `host` resolves to. */
+  /** The address that `host` resolves to. */
   readonly address: string;
   readonly port: number;
 }
 
 export type FixedAddresses = ReadonlyMap<NodeId, FixedAddress>;
 
-/** Run in a node's namespace: gives it its address, and forwards the connections that arrive to its port. */
+/** Script for a node's namespace: assigns the node's address and forwards incoming connections to its port. */
 export function takeAddress(own: FixedAddress, all: FixedAddresses): string {
   const addresses = new Set([...all.values()].map(({ address }) => address));
   const remote = [...addresses].filter((address) => address !== own.address && !isLoopback(address));
   return [
     ...(isLoopback(own.address) ? [] : [`ip address add ${own.address}/32 dev lo`]),
-    // connect() needs a route before NAT can redirect it. What NAT leaves unchanged is rejected.
+    // connect() needs a route before NAT can redirect it. Packets that NAT does not redirect are rejected.
     ...remote.flatMap((address) => [
       `ip route add ${address}/32 via ${harnessAddress}`,
       `nft add rule inet ordeal unlinked ip daddr ${address} reject`,
@@ -31,14 +31,14 @@ export function takeAddress(own: FixedAddress, all: FixedAddresses): string {
   ].join('\n');
 }
 
-/** Undefined if another node has the same address and port, so that they identify neither. */
+/** The node's address, or undefined if another node shares the same address and port. */
 export function uniqueAddress(node: NodeId, all: FixedAddresses): FixedAddress | undefined {
   const own = all.get(node);
   const same = [...all.values()].filter(({ address, port }) => address === own?.address && port === own.port);
   return same.length === 1 ? own : undefined;
 }
 
-/** Whether any node is anywhere but on 127.0.0.1. */
+/** Whether any node has an address other than 127.0.0.1. */
 export function hasHosts(all: FixedAddresses): boolean {
   return [...all.values()].some(({ address }) => address !== '127.0.0.1');
 }
@@ -53,10 +53,10 @@ export function hostsFileText(all: FixedAddresses): string {
 
 /** A command prefix that sets the host name and /etc/hosts, for this process only. It execs the command. */
 export function withHostName(node: NodeId, { host }: FixedAddress, hostsFile: string): readonly string[] {
-  // The environment is the program's, so its PATH is not used to find these tools.
+  // This script runs in the program's environment, so it must not rely on the inherited PATH.
   const script =
     '(PATH=/usr/bin:/bin; hostname "$1" && mount --bind "$2" /etc/hosts) && shift 2 && exec "$@"';
-  // The kernel accepts any name, but the tool rejects underscores, which container names often have.
+  // The kernel accepts any name, but hostname(1) rejects underscores, which are common in container names.
   const name = isIPv4(host) || host.includes('_') ? node : host;
   return ['unshare', '--uts', '--mount', 'sh', '-c', script, 'sh', name, hostsFile];
 }

@@ -1,6 +1,6 @@
 /**
- * Jobs that need the host's network, such as a build that downloads packages. Namespaces have no route out, so the process
- * inside asks its parent, over the IPC channel, to run them.
+ * Runs jobs that need the host's network, such as a build that downloads packages. The namespaces have no route out,
+ * so the process inside sends each job to its parent over the IPC channel.
  */
 import type { ChildProcess } from 'node:child_process';
 import { dirname } from 'node:path';
@@ -13,7 +13,7 @@ type Request = { readonly kind: 'job'; readonly job: Omit<Job, 'signal'> } | { r
 type Outcome = { readonly end: JobEnd } | { readonly failure: string; readonly isProgramFault: boolean };
 type Response = { readonly kind: 'job-ended' } & Outcome;
 
-/** Inside the namespaces. One job at a time. */
+/** Called inside the namespaces. Supports one job at a time. */
 export async function runOnHost({ signal, ...job }: Job): Promise<JobEnd> {
   const send = (request: Request): void => void process.send?.(request);
   const abort = (): void => send({ kind: 'abort-job' });
@@ -34,7 +34,7 @@ export async function runOnHost({ signal, ...job }: Job): Promise<JobEnd> {
   throw new (outcome.isProgramFault ? NotStarted : HarnessError)(outcome.failure);
 }
 
-/** On the host. Runs the child's jobs for as long as it lives. */
+/** Called on the host. Runs the child's jobs until the child disconnects. */
 export function serveHostJobs(child: ChildProcess): void {
   let current = new AbortController();
   child.on('message', (request: Request) => {
@@ -48,7 +48,7 @@ export function serveHostJobs(child: ChildProcess): void {
   child.once('disconnect', () => current.abort());
 }
 
-/** In a cluster without nodes, whose supervisor kills the job if this process dies. */
+/** Runs the job in an empty cluster, whose supervisor kills the job if this process dies. */
 async function supervise(job: Job): Promise<Outcome> {
   try {
     const program = (): never => {

@@ -5,8 +5,8 @@
  */
 
 /**
- * Process ids repeat between namespaces and some programs name shared memory after theirs, hence the fresh /dev/shm. The shell
- * stays as process 1, which ignores signals that it does not handle and has to reap orphans.
+ * Process ids repeat across namespaces and some programs name shared memory after their pid, hence the fresh
+ * /dev/shm. The shell remains as process 1, because that process ignores unhandled signals and must reap orphans.
  */
 const init = `ip link set lo up
 [ ! -d /dev/shm ] || mount -t tmpfs -o mode=1777 shm /dev/shm

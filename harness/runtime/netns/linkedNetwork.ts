@@ -17,7 +17,10 @@ import {
 import { Namespaces } from './namespaces.ts';
 import { nodePorts, openLinks, translation, ways, type PortMapping } from './translation.ts';
 
-/** For programs with hard-coded addresses. The harness still reaches every node on 127.0.0.1, at a port of its own. */
+/**
+ * The layout for programs with hard-coded addresses. The harness still reaches each node at a separate port on
+ * 127.0.0.1.
+ */
 export interface FixedLayout {
   readonly addresses: FixedAddresses;
   /** Where to write the nodes' /etc/hosts. */

@@ -1,6 +1,6 @@
 /**
- * Probes whether namespaces and sandboxes work here. It tries them, because some systems have the tools but
- * forbid their use.
+ * Detects whether namespaces and sandboxes work on this machine by creating them, because some systems have the tools
+ * but forbid their use.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -23,7 +23,7 @@ const packages: Readonly<Record<string, string>> = {
 const ofNamespaces = ['setpriv', 'unshare', 'nsenter', 'ip', 'nft'];
 const ofSandboxes = ['bwrap', 'prlimit'];
 
-/** How reports name the isolation of `--network netns --sandbox`. */
+/** The name that reports use for the isolation provided by `--network netns --sandbox`. */
 export const sandboxName = 'bubblewrap, network namespaces';
 
 const probeMs = 10_000;
@@ -37,7 +37,10 @@ const forbidding = [
   { name: 'kernel.apparmor_restrict_unprivileged_userns', allowed: '0' },
 ] as const;
 
-/** Uses every flag that sandbox/bubblewrap.ts does. Otherwise each program would fail to start, and be blamed for it. */
+/**
+ * Uses every flag that sandbox/bubblewrap.ts uses. Otherwise an unsupported flag would make every program fail to
+ * start, and the programs would be blamed.
+ */
 const sandboxProbe =
   'prlimit --core=0 bwrap --unshare-user --unshare-pid --unshare-ipc --unshare-uts --uid 1000 --gid 1000 --die-with-parent ' +
   '--ro-bind / / --proc /proc --dev /dev --size 1048576 --tmpfs /dev/shm --remount-ro /dev --chdir / -- true';

@@ -1,7 +1,4 @@
-/**
- * A long-lived shell inside a namespace. It keeps the namespace alive and runs commands there, which saves
- * entering it for each one.
- */
+/** A long-lived shell inside a namespace. It keeps the namespace alive and avoids re-entering it for each command. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { HarnessError } from '../../contract/exit.ts';
 import { systemPath } from './systemPath.ts';
@@ -14,7 +11,7 @@ export class NamespaceShell {
   private printed = '';
   private onPrinted: () => void = () => undefined;
   private hasEnded = false;
-  /** The last script; the next one waits for it. */
+  /** The most recently queued script. The next script waits for it. */
   private tail: Promise<unknown> = Promise.resolve();
 
   /** `enter` is a command prefix that creates or enters the namespace. */

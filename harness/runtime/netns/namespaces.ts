@@ -41,7 +41,7 @@ export class Namespaces {
     return ['nsenter', `--net=${this.processFolder(node)}/ns/net`];
   }
 
-  /** The /proc folder with the node's socket tables. */
+  /** The /proc directory that contains the node's socket tables. */
   tablesOf(node: NodeId): string {
     return `${this.processFolder(node)}/net`;
   }

@@ -1,12 +1,12 @@
 /**
- * Shell commands that route traffic between nodes through the harness's namespace, and drop it in the
- * directions that are cut. Pure.
+ * Builds shell commands that route traffic between nodes through the harness's namespace and drop it in the
+ * directions that are cut. No I/O.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { addressOf, harnessAddress } from './veth.ts';
 import type { Rules } from './namespaces.ts';
 
-/** What `from` sends to `to`. */
+/** The traffic from one node to another. */
 export interface Direction {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -41,10 +41,10 @@ ${settings}`,
 ${settings}`,
 };
 
-/** Run in the harness's namespace: prints the dropped packets, as `packets 12 bytes 720`. */
+/** Command for the harness's namespace: prints the drop counter in the form `packets 12 bytes 720`. */
 export const countSwallowed = ['nft', 'list', 'counter', 'inet', 'ordeal', 'swallowed'] as const;
 
-/** Run in the harness's namespace: atomically replaces the set of cut directions. */
+/** Script for the harness's namespace: atomically replaces the set of cut directions. */
 export function cuts(directions: readonly Direction[]): string {
   const pairs = directions.map(({ from, to }) => `${addressOf(from)} . ${addressOf(to)}`);
   const added = pairs.length === 0 ? '' : `\nadd element inet ordeal cut { ${pairs.join(', ')} }`;

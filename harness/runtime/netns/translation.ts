@@ -1,6 +1,6 @@
 /**
- * NAT rules that let programs on both sides of a veth pair use 127.0.0.1, as they do without namespaces.
- * Pure.
+ * Builds NAT rules that let programs on both sides of a veth pair use 127.0.0.1, as they do without namespaces. No
+ * I/O.
  *
  *   node n1, 10.77.0.1                harness, 10.77.0.254
  *   127.0.0.1:LINK ──NAT── veth ──NAT──▶ 127.0.0.1:LINK, a link of n1
@@ -85,7 +85,7 @@ ${settings}`;
 
 export const translation: Rules = { ofHarness, ofNode };
 
-/** Run in the harness's namespace: forwards each port to its node. */
+/** Script for the harness's namespace: forwards each port to its node. */
 export function nodePorts(ports: ReadonlyMap<NodeId, number>): string {
   return added(
     'nodes',
@@ -93,7 +93,7 @@ export function nodePorts(ports: ReadonlyMap<NodeId, number>): string {
   );
 }
 
-/** Run in the harness's namespace: opens each link to its source node. */
+/** Script for the harness's namespace: lets each link's source node connect to the link. */
 export function openLinks(links: readonly Pick<LinkAddress, 'from' | 'port'>[]): string {
   return added(
     'links',
@@ -101,7 +101,7 @@ export function openLinks(links: readonly Pick<LinkAddress, 'from' | 'port'>[]):
   );
 }
 
-/** Run in a node's namespace: forwards local ports to the harness. */
+/** Script for a node's namespace: forwards local ports to the harness. */
 export function ways(found: readonly PortMapping[]): string {
   return added(
     'links',

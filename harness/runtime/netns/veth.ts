@@ -1,6 +1,6 @@
 /**
- * Shell commands that connect the harness's namespace (10.77.0.254) to node i (10.77.0.i) with a veth pair.
- * The harness's end is named after the node. Pure.
+ * Builds shell commands that connect the harness's namespace (10.77.0.254) to node i (10.77.0.i) with a veth pair.
+ * The harness's end is named after the node. No I/O.
  */
 import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
 
@@ -10,7 +10,7 @@ export function addressOf(node: NodeId): string {
   return `10.77.0.${nodeNumber(node)}`;
 }
 
-/** Run in the harness's namespace: creates a veth pair into the namespace of a process. */
+/** Script for the harness's namespace: creates a veth pair whose other end is in the namespace of `processId`. */
 export function hostVeth(node: NodeId, processId: number): string {
   return `ip -batch - <<'END'
 link add ${node} type veth peer name eth0 netns ${processId}
@@ -19,7 +19,7 @@ link set ${node} up
 END`;
 }
 
-/** Run in the node's namespace: configures its end. */
+/** Script for the node's namespace: configures the node's end of the pair. */
 export function nodeVeth(node: NodeId): string {
   return `ip -batch - <<'END'
 link set lo up

@@ -104,7 +104,10 @@ export class ClusterConsole {
     }
   }
 
-  /** `done` runs afterwards and reports the actual state, because resuming a dead node or starting a paused one does nothing. */
+  /**
+   * `done` is called afterwards so that it can report the actual state: resuming a dead node or starting a paused
+   * node does nothing.
+   */
   private async act(actions: readonly ClusterAction[], done: () => string): Promise<string> {
     const problems = await this.cluster.perform(actions);
     return problems.length === 0 ? done() : problems.join('\n');
@@ -206,7 +209,7 @@ export class ClusterConsole {
 
 const leaderRequest: WireRequest = { method: 'GET', path: '/leader' };
 
-/** The request had no effect, and another node may accept it. */
+/** Whether the request had no effect and may succeed on another node. */
 function isRetryable(outcome: WireOutcome): boolean {
   if (outcome.kind === 'refused') return true;
   return outcome.kind === 'answer' && (outcome.status === 421 || field(outcome, 'code') === 11);

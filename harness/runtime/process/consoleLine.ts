@@ -38,7 +38,7 @@ const menuWords: Readonly<Record<MenuChoice, readonly string[]>> = { write: ['ke
 interface Verb {
   readonly usage: string;
   readonly meaning: string;
-  /** null: the words do not fit the usage. */
+  /** Returns null if the arguments do not match the usage. */
   parse(words: readonly string[]): ConsoleCommand | null;
 }
 

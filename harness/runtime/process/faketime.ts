@@ -32,7 +32,7 @@ const sourceFile = (): string => fileURLToPath(new URL('monotonic.c', import.met
 const compiler = 'cc';
 const compileTimeoutMs = 60_000;
 
-/** The file of the library; null where it is not installed. */
+/** The path of libfaketime; null if it is not installed. */
 export function faketimeLibrary(): string | null {
   if (!isLinux) return null;
   return libraries.find((file) => existsSync(file)) ?? null;
@@ -53,7 +53,7 @@ export function lackingForFaketime(): readonly string[] {
 /** LD_PRELOAD splits on these characters and has no quoting. */
 const splits = /[\s:]/;
 
-/** For run folders with spaces, such as those named after students. Removed on exit. */
+/** Used when the run folder's path contains spaces, as when it is named after a student. Removed on exit. */
 function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-clock-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -75,11 +75,11 @@ export async function prepareFaketime(folder: string): Promise<string> {
   } catch (error) {
     throw new HarnessError(`${sourceFile()} could not be compiled: ${(error as Error).message}`);
   }
-  // jemalloc and libfaketime each call the other while they initialize. Naming the C library keeps its own malloc.
+  // jemalloc and libfaketime call each other during initialization. Preloading the C library keeps its malloc in use.
   return `${ours}:${library}:libc.so.6`;
 }
 
-/** Why clock faults do not reach some process of this group; null if they reach all. */
+/** Why clock faults cannot affect some process in this group; null if they affect every process. */
 export function whyClockIgnored(group: number, node: string): string | null {
   const members = membersOf(group);
   if (members.some((id) => orElse(() => isGoProgram(`/proc/${id}/exe`), false)))
@@ -90,7 +90,7 @@ export function whyClockIgnored(group: number, node: string): string | null {
   return `some processes of ${node} run without libfaketime, so clock faults do not affect them: statically linked programs cannot load it`;
 }
 
-/** Looks for Go's section in the section names of a 64-bit ELF file; the offsets are those of elf(5). */
+/** Looks for Go's build info among the section names of a 64-bit ELF file. See elf(5) for the offsets. */
 export function isGoProgram(path: string): boolean {
   const file = openSync(path, 'r');
   const read = (position: bigint, length: number): Buffer => {
@@ -109,7 +109,10 @@ export function isGoProgram(path: string): boolean {
   }
 }
 
-/** What a program under libfaketime makes for its children, and leaves behind when it is killed. */
+/**
+ * Removes the shared memory and semaphore that libfaketime creates for child processes. A killed program leaves them
+ * behind.
+ */
 export function clearFaketime(processId: number): void {
   for (const name of [`faketime_shm_${processId}`, `sem.faketime_sem_${processId}`])
     rmSync(join('/dev/shm', name), { force: true });

@@ -16,7 +16,7 @@ const attemptsMax = 50;
 /** How long to wait for one of our ports to become free again. */
 const reopenMs = 2_000;
 
-/** Makes `server` listen on a port that is free, and returns the port. */
+/** Makes `server` listen on a free port and returns the port. */
 export async function listenOnFreePort(server: Server): Promise<number> {
   const end = firstOutgoingPort();
   for (let attempt = 0; attempt < attemptsMax; attempt++) {

@@ -24,12 +24,12 @@ export interface GrpcMethod {
   /** Throws if the message is malformed. */
   readonly answer: (message: Buffer) => Json;
 }
-/** By path. */
+/** Keyed by path. */
 export type GrpcMethods = ReadonlyMap<string, GrpcMethod>;
 
-/** Before every message: whether it is compressed, and its length (gRPC over HTTP/2, "Length-Prefixed-Message"). */
+/** Each message is prefixed with a compression flag and its length (gRPC over HTTP/2, "Length-Prefixed-Message"). */
 const prefixBytes = 5;
-/** What an HTTP/1.1 server's reaction to the HTTP/2 preface is reported as. */
+/** The error reported when an HTTP/1.1 server responds to the HTTP/2 preface. */
 const otherProtocol = 'the response was not HTTP/2, which gRPC requires';
 
 export class GrpcClient implements NodeClient {
@@ -41,7 +41,7 @@ export class GrpcClient implements NodeClient {
     this.methods = methods;
   }
 
-  /** One connection to a node carries all its calls. */
+  /** All calls to a node share one connection. */
   send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
     const method = this.methods.get(request.path);
     if (method === undefined) return this.http.send(endpoint, request, timeoutMs);
@@ -94,7 +94,7 @@ class Connection {
     return new Promise((resolve) => {
       const stream = this.session.request(headersOf(request, timeoutMs), { endStream: false });
       const call = new Call(stream, method, {
-        // A request that fails before the connection opens has certainly not reached the node.
+        // A request that fails before the connection opens cannot have reached the node.
         lost: (why, error) => (this.hasStood ? this.broken(why, error) : { kind: 'refused' }),
         resolve,
       });

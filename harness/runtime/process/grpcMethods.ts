@@ -1,4 +1,4 @@
-/** The methods that a gRPC client can call: those of kv.proto, or of a submission's own .proto file. */
+/** The methods that a gRPC client can call, loaded from kv.proto or from a submission's own .proto file. */
 import { Long } from '@grpc/proto-loader';
 import protobuf from 'protobufjs';
 import { fieldsOf, messageOf, type Fields } from '../../../nodes/host/grpc/messages.ts';

@@ -18,7 +18,7 @@ export async function postToHost(
   return outcome.kind === 'answer' && outcome.status === 200 ? null : describeOutcome(outcome);
 }
 
-/** Describes an outcome for a message. */
+/** Formats an outcome for display. */
 export function describeOutcome(outcome: WireOutcome): string {
   switch (outcome.kind) {
     case 'answer':

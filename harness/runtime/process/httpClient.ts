@@ -1,11 +1,12 @@
 /**
- * The harness's HTTP/1.1 client. It uses plain sockets, which take less than half the CPU time of
- * `node:http`, because the harness shares its cores with the cluster. Each connection carries one request at
- * a time and is pooled.
+ * The harness's HTTP/1.1 client. It uses plain sockets, which take less than half the CPU time of `node:http`,
+ * because the harness shares its cores with the cluster. Connections are pooled, and each carries one request at a
+ * time.
  *
- * Simple servers close after every response without saying so (contrary to RFC 9112 §9.3). A request that
- * races with the close may have been read, so it cannot be resent and its outcome is unknown. Connections are
- * therefore reused only if the node announces keep-alive, or after one has been seen to stay open.
+ * Simple servers close after every response without sending `Connection: close` (contrary to RFC 9112 §9.3). A
+ * request that races with the close may have been read, so it cannot be resent and its outcome is unknown.
+ * Connections are therefore reused only if the node announces keep-alive, or after a connection has been seen to stay
+ * open.
  */
 import { STATUS_CODES } from 'node:http';
 import { connect, type Socket } from 'node:net';
@@ -24,7 +25,10 @@ const idleMsMax = 1_000;
 /** The idle connections to one node. */
 interface Pool {
   readonly idle: Connection[];
-  /** Whether the node keeps connections open. While one is on trial, the others are closed after use. */
+  /**
+   * Whether the node keeps connections open. While one connection is being tested for this, the others are closed
+   * after use.
+   */
   habit: 'unknown' | 'onTrial' | 'keeps';
 }
 /** How much of a response is kept for error messages. */
@@ -51,7 +55,7 @@ export class HttpClient implements NodeClient {
     const key = `${endpoint.host}:${endpoint.port}`;
     let pool = this.pools.get(key);
     if (pool === undefined) this.pools.set(key, (pool = { idle: [], habit: 'unknown' }));
-    // Take the most recent one, so that surplus connections expire.
+    // Take the most recently used connection, so that surplus connections expire.
     const last = pool.idle.pop();
     if (last === undefined || last.idleMs() < idleMsMax) return last ?? this.open(endpoint, pool);
     for (const old of [last, ...pool.idle]) old.break('it was idle');
@@ -147,7 +151,7 @@ class Connection {
     else this.break(parsed?.malformed ?? 'the connection ended');
   }
 
-  /** A request that fails before the connection opens has certainly not reached the node. */
+  /** A request that fails before the connection opens cannot have reached the node. */
   private onError(error: NodeJS.ErrnoException): void {
     if (this.isConnected) this.break(error.code ?? error.message);
     else this.finish({ kind: 'refused' }, 'close');
@@ -172,7 +176,9 @@ class Connection {
   }
 }
 
-/** JSON that cannot be stored in a history, for example because it is nested too deeply, counts as no JSON. */
+/**
+ * A body that cannot be stored in a history, for example because it is nested too deeply, is treated as invalid JSON.
+ */
 export function outcomeOf(
   { status, body: text }: Pick<Answer, 'status' | 'body'>,
   head: string,

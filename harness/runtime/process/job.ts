@@ -14,12 +14,12 @@ export interface Job {
   readonly name: string;
   readonly command: readonly string[];
   readonly workingDirectory: string;
-  /** The whole environment. */
+  /** The complete environment; nothing is inherited. */
   readonly env: Readonly<Record<string, string>>;
-  /** The file that receives its output. */
+  /** The file that receives stdout and stderr. */
   readonly output: string;
   readonly timeoutMs: number;
-  /** As in a Launch. */
+  /** See `Launch.sandbox`. */
   readonly sandbox?: Launch['sandbox'];
   /** Aborts the job. */
   readonly signal?: AbortSignal | undefined;

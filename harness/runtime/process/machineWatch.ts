@@ -1,27 +1,29 @@
-/** Whether the machine had time for a measurement: how late the event loop was, and what a host took from its guest. */
+/** Detects an overloaded machine during a measurement, from event loop delay and CPU steal time. */
 import { readFileSync } from 'node:fs';
 import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';
 
-/** While something was measured. */
+/** Machine load over the course of a measurement. */
 export interface MachineState {
-  /** How late the event loop came round, 99th percentile. */
+  /** The 99th percentile of event loop delay. */
   readonly loopDelayMs: number;
-  /** Processor time that a virtual machine wanted and did not get, as a share; 0 where nobody tells. */
+  /** The fraction of CPU time stolen by the hypervisor; 0 if the system does not report it. */
   readonly stealShare: number;
 }
 
 const resolutionMs = 5;
 
-/** Even on a quiet machine with two cores operations begin some milliseconds late, since the nodes use them, too. */
+/**
+ * Even on an idle two-core machine, operations start a few milliseconds late, because the nodes use the same cores.
+ */
 const lagMinMs = 5;
 const lagShare = 0.1;
 const loopDelayMaxMs = 20;
 const stealMax = 0.1;
 
 /**
- * Whether a run says more about the machine than about the system. Who drives the load waits for a processor as long as every
- * node does, with every message: so its lag, the 99th percentile, must be small. `quickMs` is how long the quickest tenth of
- * the operations took: less of that is due to the machine than of the median.
+ * Whether a run measured the machine's load rather than the system under test. The load generator waits as long for a
+ * CPU as each node does for every message, so its 99th-percentile lag (`lagMs`) must be small. The lag is compared
+ * with `quickMs`, the 10th-percentile operation latency, which machine load affects less than the median.
  */
 export function isDisturbed(machine: MachineState, lagMs: number, quickMs: number): boolean {
   return (
@@ -53,7 +55,10 @@ export class MachineWatch {
   }
 }
 
-/** proc(5): user nice system idle iowait irq softirq steal, and two more that are parts of the first ones. */
+/**
+ * The columns are user, nice, system, idle, iowait, irq, softirq and steal (proc(5)). The two guest columns that
+ * follow are already included in user and nice.
+ */
 function processorTicks(): { readonly all: number; readonly stolen: number } {
   try {
     const [first = ''] = readFileSync('/proc/stat', 'utf8').split('\n', 1);

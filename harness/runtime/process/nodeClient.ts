@@ -11,7 +11,7 @@ export interface NodeClient {
   close(): void;
 }
 
-/** Where a node listens. */
+/** The address that a node listens on. */
 export interface Endpoint {
   readonly host: string;
   readonly port: number;

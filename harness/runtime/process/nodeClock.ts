@@ -42,16 +42,16 @@ export class NodeClock {
   async settle(endpoint: Endpoint): Promise<void> {
     const { wantedMs } = this;
     if (wantedMs === this.currentMs) return;
-    // After a timeout the offset is unknown, so the next one must be sent in any case.
+    // After a timeout the node's offset is unknown, so the next offset must be sent even if it is unchanged.
     this.currentMs = null;
     const problem = await postToHost(endpoint, '/host/clock', { offsetMs: wantedMs });
     if (problem !== null) throw new Error(`the node did not change its clock: ${problem}`);
     this.currentMs = wantedMs;
   }
 
-  /** What a program that is about to start needs in its environment. */
+  /** The environment variables for a program that is about to start. */
   environment(program: Pick<NodeProgram, 'clock'>): Readonly<Record<string, string>> {
-    // A reference node has it from its command line.
+    // A reference node reads the offset from its command line.
     this.currentMs = this.wantedMs;
     this.isPreloaded = typeof program.clock === 'object';
     if (program.clock === undefined || program.clock === 'told') return {};

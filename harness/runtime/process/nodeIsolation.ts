@@ -26,7 +26,7 @@ export interface SandboxedProgram {
   /** Variables that are set only inside the sandbox. */
   readonly env?: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
-  /** Folders that it may write to, and those that it may read besides. */
+  /** The writable folders, and additional read-only folders. */
   readonly writable: readonly string[];
   readonly readable: readonly string[];
 }

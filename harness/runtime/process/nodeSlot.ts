@@ -27,9 +27,9 @@ import { tailOf } from './tailOf.ts';
 
 export interface SlotOptions {
   readonly program: ProgramOf;
-  /** nodes/<id>/ of the run. */
+  /** The run's nodes/<id>/ folder. */
   readonly folder: string;
-  /** Environment of every node of the cluster. */
+  /** Environment variables shared by all nodes. */
   readonly env: Readonly<Record<string, string>>;
   readonly readyMs: number;
   readonly stopGraceMs: number;
@@ -45,7 +45,7 @@ export interface SlotOptions {
 /** How many ports a new node tries. */
 const portsMax = 5;
 const portRetryMs = 250;
-/** How often a node is paused to look for unsynced data, and how long it runs in between. */
+/** How many times a node is paused to check for unsynced data, and how long it runs between checks. */
 const looksMax = 40;
 const betweenLooksMs = 3;
 /** How long to wait for the exit event of a killed process. */
@@ -66,9 +66,9 @@ export class NodeSlot {
   private isPaused = false;
   /** The process id of the last incarnation. */
   private group = 0;
-  /** By process id, because an exit event may arrive after the next incarnation has started. */
+  /** Keyed by process id, because an exit event may arrive after the next incarnation has started. */
   private readonly exits = new Map<number, Exit>();
-  /** The last action; the next one waits for it. */
+  /** The most recently queued action. The next action waits for it. */
   private tail: Promise<unknown> = Promise.resolve();
 
   constructor(supervisor: SupervisorClient, place: NodePlace, options: SlotOptions) {
@@ -195,7 +195,7 @@ export class NodeSlot {
     this.clock.clear(processId);
   }
 
-  /** How the last incarnation ended; null while it lives. */
+  /** How the last incarnation exited; null while it is running. */
   private exit(): Exit | null {
     return this.exits.get(this.group) ?? null;
   }
@@ -211,8 +211,8 @@ export class NodeSlot {
   }
 
   /**
-   * A port cannot be reserved for a program that binds it itself. A new node whose port is in use gets
-   * another. A restarted node waits for its own, because peers and clients know it.
+   * A port cannot be reserved for a program that binds it itself. If the port is in use, a new node gets a different
+   * port. A restarted node waits for its old port, because peers and clients already use it.
    */
   private async startOnFreePort(signal: AbortSignal | undefined): Promise<void> {
     const end = performance.now() + this.options.readyMs;

@@ -7,7 +7,7 @@ export function foundPortTaken(stderrTail: string): boolean {
   return /EADDRINUSE|address already in use|port \d+ is in use/i.test(stderrTail);
 }
 
-/** Why a node cannot have a port that it wants to open. */
+/** Why a node cannot bind its port. */
 export type PortTrouble = 'none' | 'taken' | 'old-connections' | 'another-port';
 
 /** Finds the cause of a reported bind error in the socket tables of the node's network. */
@@ -20,7 +20,7 @@ export function portTrouble(stderrTail: string, port: number, network?: string):
   return onPort.length > 0 ? 'old-connections' : 'another-port';
 }
 
-/** The ports that a process group listens on. Only Linux reports them. */
+/** The ports that a process group listens on. Linux only. */
 export function listeningPorts(group: number, network?: string): readonly number[] {
   if (!isLinux) return [];
   const own = new Set(membersOf(group).flatMap(socketInodes));
@@ -32,7 +32,7 @@ export function listeningPorts(group: number, network?: string): readonly number
 
 /** The polling interval. Each poll takes a few milliseconds. */
 const lookMs = 250;
-/** A program may open another port first, so wait at least this long for the right one. */
+/** A program may open another port first, so wait at least this long for the expected port. */
 const patienceMinMs = 3_000;
 
 /** Detects a program that keeps listening only on other ports, without waiting for all of `readyMs`. */

@@ -35,7 +35,7 @@ export interface ClusterOptions {
   /** How many nodes start first; the rest (proxies) start once those are ready. Default: all. */
   readonly first?: number;
   readonly program: ProgramOf;
-  /** Where nodes/<id>/ are made: the run's folder. */
+  /** The run folder, in which nodes/<id>/ are created. */
   readonly folder: string;
   /** Seeds the links' latencies, jitter, resets and duplicates. */
   readonly seed: string | number;
@@ -64,7 +64,7 @@ export interface ClusterOptions {
 const readyDefaultMs = 10_000;
 const stopGraceDefaultMs = 2_000;
 
-/** Starts everything and resolves when all nodes are ready; if one is not, nothing is left behind. */
+/** Starts a cluster and resolves when all nodes are ready. If any node fails to start, the cluster is closed. */
 export async function startCluster(options: ClusterOptions): Promise<ProcessCluster> {
   const cluster = await ProcessCluster.open(options);
   try {
@@ -94,7 +94,7 @@ export class ProcessCluster implements DrivenCluster {
     this.diskPrng = createPrng(options.seed).fork('disks');
   }
 
-  /** A cluster with its supervisor, and no node yet. */
+  /** Creates a cluster with a running supervisor and no nodes. */
   static async open(options: ClusterOptions): Promise<ProcessCluster> {
     const cluster = new ProcessCluster(options);
     const folder = join(cluster.options.folder, 'nodes');
@@ -150,8 +150,8 @@ export class ProcessCluster implements DrivenCluster {
   }
 
   /**
-   * Applies all link changes together, then the node actions: concurrently across nodes, in order on each.
-   * Resolves when all have taken effect, with a message for each that failed.
+   * Applies all link changes together, then the node actions: concurrently across nodes, in order on each node.
+   * Resolves when all have taken effect, with an error message for each failed action.
    */
   async perform(actions: readonly ClusterAction[]): Promise<readonly string[]> {
     const settings = actions.filter((action) => action.kind === 'link');
@@ -170,7 +170,7 @@ export class ProcessCluster implements DrivenCluster {
     this.hasGrown = true;
     await this.addSlots([node]);
     await this.slot(node).start();
-    // Nodes that are down or paused are told when they come back.
+    // Nodes that are down or paused get the new peer list when they start or resume.
     const running = this.nodes.filter((other) => this.slot(other).state === 'up');
     const problems = await Promise.all(running.map((other) => this.introducePeers(other)));
     return problems.filter((problem) => problem !== null);
@@ -190,19 +190,19 @@ export class ProcessCluster implements DrivenCluster {
     return this.state(node) === 'down';
   }
 
-  /** What every link has done so far. */
+  /** The traffic counters of every link. */
   traffic(): Promise<readonly LinkTraffic[]> {
     return this.wiring.traffic();
   }
 
-  /** The address under which `from` reaches `to`. */
+  /** The URL through which `from` reaches `to`. */
   linkUrl(from: NodeId, to: NodeId): string {
     const link = this.wiring.peersOf(from).find(({ node }) => node === to);
     if (link === undefined) throw new HarnessError(`there is no link from ${from} to ${to}`);
     return link.url;
   }
 
-  /** Kills every node and waits until nothing is left. May be called more than once. */
+  /** Kills every node and waits until all processes are gone. Idempotent. */
   close(): Promise<void> {
     return (this.closing ??= this.closeAll());
   }
@@ -273,7 +273,7 @@ export class ProcessCluster implements DrivenCluster {
     if (what !== null) this.watchers.forEach((watcher) => watcher.onDamaged?.(node, what));
   }
 
-  /** A node that starts again knows only the peers of its command line. */
+  /** Sends a node the current peer list. A restarted node only has the peers from its command line. */
   private async introducePeers(node: NodeId): Promise<string | null> {
     const urls = Object.fromEntries(this.wiring.peersOf(node).map(({ number, url }) => [number, url]));
     const problem = await postToHost(this.endpoint(node), '/host/peers', urls);

@@ -1,7 +1,6 @@
 /**
- * Drives a run on real processes: it feeds the run events, stamped by one monotonic clock, and executes the
- * commands that the run returns. The simulator does the same in virtual time, and a run cannot tell the
- * difference.
+ * Drives a run on real processes. It passes events to the run, timestamped by a single monotonic clock, and executes
+ * the commands that the run returns. The simulator does the same in virtual time, through the same interface.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
@@ -13,10 +12,10 @@ import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 import type { Wiring } from './wiring.ts';
 
-/** What the driver needs from a cluster. ProcessCluster implements it. */
+/** The cluster interface that the driver needs. ProcessCluster implements it. */
 export interface DrivenCluster {
   endpoint(node: NodeId): Endpoint;
-  /** Resolves when the actions have taken effect, with a message for each that failed. */
+  /** Resolves when the actions have taken effect, with an error message for each failed action. */
   perform(actions: readonly ClusterAction[]): Promise<readonly string[]>;
   isDown(node: NodeId): boolean;
   readonly wiring?: Pick<Wiring, 'setBreakpoint'>;
@@ -27,7 +26,7 @@ export interface DrivenCluster {
 
 export interface ClusterWatcher {
   readonly onExited: (node: NodeId, why: string) => void;
-  /** A kill damaged what was not synced. */
+  /** Called when a kill has damaged unsynced data. */
   readonly onDamaged?: (node: NodeId, what: string) => void;
   readonly onFailed: (error: Error) => void;
 }
@@ -56,8 +55,8 @@ export interface DriverResult {
 }
 
 /**
- * Resolves when the run has finished. If it fails (the run throws, the history cannot be written, the supervisor dies,
- * nothing happens any more), the cluster is closed first and the promise rejects.
+ * Resolves when the run has finished. On failure (the run throws or gets stuck, the history cannot be written, or the
+ * supervisor dies), closes the cluster and then rejects.
  */
 export async function driveRun(options: DriverOptions): Promise<DriverResult> {
   const driver = new ProcessDriver(options);
@@ -87,7 +86,7 @@ class ProcessDriver {
   private reject: (error: unknown) => void = () => undefined;
   private wakeAtNs: number | null = null;
   private wakeTimer: NodeJS.Timeout | undefined;
-  /** Sends and performs whose end has not been reported yet. */
+  /** The number of `send` and `perform` commands in flight. */
   private openCount = 0;
   private isOver = false;
   private isInterrupted = false;
@@ -211,7 +210,7 @@ class ProcessDriver {
     else this.wakeTimer = setTimeout(() => this.onTimer(atNs), Math.min(leftMs, timerMsMax));
   }
 
-  /** The alarm may have rung for an earlier wake that was replaced meanwhile. */
+  /** The alarm may have fired for an earlier deadline that has since been replaced. */
   private onRing(): void {
     if (this.wakeAtNs !== null && this.nowNs() >= this.wakeAtNs) this.onTimer(this.wakeAtNs);
   }

@@ -4,15 +4,15 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 /** A node's identity and addresses. */
 export interface NodePlace {
   readonly node: NodeId;
-  /** From 1; the number in its name. */
+  /** The number in the node's name, starting at 1. */
   readonly number: number;
   readonly host: string;
   readonly port: number;
-  /** Where this node reaches each of the others: the addresses of its own directed links. */
+  /** The addresses of this node's outgoing links, through which it reaches its peers. */
   readonly peers: readonly { readonly node: NodeId; readonly number: number; readonly url: string }[];
-  /** Kept across its restarts. */
+  /** Preserved across restarts. */
   readonly dataDirectory: string;
-  /** Its wall-clock offset at start-up. Default: 0. */
+  /** The wall-clock offset at start-up. Default: 0. */
   readonly clockOffsetMs?: number;
 }
 
@@ -20,24 +20,26 @@ export interface NodeProgram {
   readonly command: readonly string[];
   /** Added to the clean environment. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Default: its data directory. */
+  /** Default: the node's data directory. */
   readonly workingDirectory?: string;
-  /** Where it listens inside its own network, if NAT makes that differ from its place. */
+  /** The address that the program listens on inside its own network, if NAT makes it differ from the NodePlace. */
   readonly listens?: Pick<NodePlace, 'host' | 'port'>;
   /**
-   * The IPv4 address that it should listen on, if readiness should be read from the socket table. Hand-written TCP servers
-   * often crash on a connection that closes without a request.
+   * The IPv4 address that the program should listen on. If set, readiness is read from the socket table instead of
+   * probed, because hand-written TCP servers often crash on a connection that closes without a request.
    */
   readonly watchedAddress?: string;
   /** Extra paths to expose in a sandbox, read-only. */
   readonly reads?: readonly string[];
-  /** Written to its standard input. */
+  /** Written to the program's standard input. */
   readonly stdin?: string;
-  /** The reference model that it runs, if any. Links can split such a node's message batches. */
+  /** The reference model that the program runs, if any. Links can split such a node's message batches. */
   readonly model?: string;
-  /** How clock faults reach it: by `POST /host/clock` (`told`) or libfaketime. Absent if they are unsupported. */
+  /**
+   * How clock faults are applied: by `POST /host/clock` (`told`) or by libfaketime. Absent if they are unsupported.
+   */
   readonly clock?: 'told' | { readonly preload: string };
-  /** It keeps a reference host's journal, which records what is durable. */
+  /** Set if the program keeps a reference host's journal, which records how much data is durable. */
   readonly hasJournal?: true;
 }
 

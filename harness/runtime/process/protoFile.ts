@@ -1,13 +1,13 @@
 /**
- * Reads the methods of a .proto file and its imports. Errors name the file and line, which the parser gives
- * only for some.
+ * Reads the methods of a .proto file and its imports. Errors include the file and line, which the parser itself often
+ * omits.
  */
 import protobuf, { type Method, type Root, type Service } from 'protobufjs';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { closest } from '../../../nodes/kernel/options.ts';
 
-/** By request path, such as `/node.Proxy/Leer`. */
+/** Keyed by request path, such as `/node.Proxy/Leer`. */
 export type ProtoMethods = ReadonlyMap<string, Method>;
 
 /** A problem in a .proto file, with its location. */
@@ -17,7 +17,7 @@ export class ProtoError extends Error {
 
 const bytesMax = 1024 * 1024;
 const filesMax = 100;
-/** In longer files, the failing line is not searched for. */
+/** Longer files are not searched for the failing line. */
 const searchedLinesMax = 2000;
 const options = { keepCase: true };
 
@@ -107,7 +107,7 @@ function failure(text: string): string | null {
   }
 }
 
-/** Types are looked up when all files have been read. */
+/** Resolves type references. Call it after all files have been read. */
 function resolveTypes(root: Root, sources: readonly Source[]): void {
   try {
     root.resolveAll();

@@ -11,7 +11,7 @@ import { closest } from '../../../nodes/kernel/options.ts';
 
 type Members = Readonly<Record<string, Json>>;
 
-/** A body does not fit its message type. */
+/** A body does not match its message type. */
 export class EncodingError extends HarnessError {
   override name = 'EncodingError';
   readonly problems: readonly string[];
@@ -35,7 +35,7 @@ export function decoded(type: Type, bytes: Uint8Array): Members {
   return membersOf(type, type.decode(bytes) as unknown as Record<string, unknown>, []);
 }
 
-/** The named field, or an error message that lists the existing ones. */
+/** The named field, or an error message that lists the valid field names. */
 export function fieldNamed(type: Type, name: string): Field | string {
   const fields = type.fieldsArray.map((field) => field.name);
   const field = Object.hasOwn(type.fields, name) ? type.fields[name] : undefined;
@@ -76,7 +76,7 @@ function fieldOf(field: Field, value: Json, where: string, problems: string[]): 
   return [];
 }
 
-/** One value of a field that may be a list. */
+/** Converts a single value: a plain field, or one element of a repeated or map field. */
 function one({ type, resolvedType }: Field, value: Json, where: string, problems: string[]): unknown {
   if (resolvedType instanceof protobuf.Type) return messageOf(resolvedType, value, where, problems);
   const isEnum = resolvedType instanceof protobuf.Enum;
@@ -94,7 +94,7 @@ function nameOf({ values }: protobuf.Enum, value: Json): Json | undefined {
     : undefined;
 }
 
-/** undefined: a field of this type cannot hold it. */
+/** Returns undefined if a field of this type cannot hold the value. */
 function scalarOf(type: string, value: Json): unknown {
   switch (type) {
     case 'string':
@@ -125,7 +125,7 @@ function textOf(value: Json): string {
   return typeof value === 'string' && valueOf(text) !== value ? JSON.stringify(text) : text;
 }
 
-/** Every JSON value starts with one of these. */
+/** Every JSON value starts with one of these characters. */
 const mayBeJson = /^[-\d"[{tfn]/;
 
 function valueOf(text: string): Json {
@@ -158,7 +158,7 @@ function mapped(map: Record<string, unknown>, read: (item: unknown) => Json): Me
 
 function read({ type, resolvedType }: Field, value: unknown, outer: readonly Type[]): Json {
   if (resolvedType instanceof protobuf.Type) {
-    // Defaults of a recursive message type would never end.
+    // Expanding the defaults of a recursive message type would never terminate.
     if (value === null && outer.includes(resolvedType)) return null;
     return membersOf(resolvedType, (value ?? resolvedType.create()) as Record<string, unknown>, outer);
   }

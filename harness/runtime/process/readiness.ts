@@ -1,6 +1,6 @@
 /**
- * Waits for a node to become ready, and explains why it did not. Ready means that its port accepts a
- * connection, which needs no cooperation from the program.
+ * Waits for a node to become ready, and explains failures. A node is ready when its port accepts a connection, which
+ * needs no cooperation from the program.
  */
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -38,8 +38,8 @@ export async function listensWithin(
 }
 
 /**
- * Like `accepts`, but connects only if the socket tables of the node's `network` leave it unclear. `inside` is the node's
- * IPv4 address and port in that network.
+ * Like `accepts`, but connects only if the socket tables of the node's `network` are inconclusive. `inside` is the
+ * node's IPv4 address and port in that network.
  */
 export async function listensUnprobed(
   place: Pick<NodePlace, 'host' | 'port'>,
@@ -100,7 +100,7 @@ export function describeNeverReady(failure: NeverReady): string {
 
 const untold = 'the program is never given its port: add {port} to "run", "env" or "stdin"';
 
-/** Whether it uses another port because it was never given its own. */
+/** Whether the program uses the wrong port because its command, environment and stdin never mention the right one. */
 function isPortUnspecified({ place: { port }, program, portTrouble, listensOn }: NeverReady): boolean {
   const isElsewhere = listensOn.length > 0 && !listensOn.includes(port);
   const { command, env, stdin } = program;
@@ -112,7 +112,7 @@ function isPortUnspecified({ place: { port }, program, portTrouble, listensOn }:
 const greeting = 'init (or topology, if the workload sends it)';
 
 function describeFailure({ place: { host, port }, exit, readyMs, listensOn }: NeverReady): string {
-  // Port 0 means that it talks over stdin and stdout.
+  // Port 0 means that the node communicates over stdin and stdout.
   if (port === 0)
     return exit === null
       ? `did not respond to ${greeting} within ${readyMs} ms`
@@ -128,7 +128,7 @@ export function describeExit({ code, signal, broken }: Pick<Exit, 'code' | 'sign
   return signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
 }
 
-/** The line with the error message. Interpreters print a stack trace and their version after it. */
+/** Finds the line that contains the error message. Interpreters print a stack trace and their version after it. */
 export function errorLineIn(printed: string): string {
   const lines = printed.split('\n').filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
   return lines.findLast((line) => /error|exception|panic|fatal/i.test(line)) ?? lines.at(-1) ?? '';

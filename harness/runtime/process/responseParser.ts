@@ -13,13 +13,13 @@ export interface Answer {
   readonly next: Next;
 }
 
-/** `null`: more bytes are needed. `malformed`: this is not HTTP, or too much of it. */
+/** `null`: more bytes are needed. `malformed`: the response is not valid HTTP, or is too large. */
 export type Parsed = Answer | { readonly malformed: string } | null;
 
 interface OpenAnswer {
   readonly status: number;
   readonly next: Next;
-  /** Bytes of the head, with its empty line. */
+  /** The length of the head, including the terminating empty line. */
   readonly headBytes: number;
   readonly body: number | 'chunked' | 'until-close';
 }
@@ -51,7 +51,9 @@ export class ResponseParser {
     return this.parseBody(this.open, bytes) ?? this.keep(bytes, chunk);
   }
 
-  /** The connection closed. This completes a response without a length and truncates any other. */
+  /**
+   * Called when the connection closes. This completes a response without a length and truncates any other response.
+   */
   end(): Parsed {
     const { open, bytes } = this;
     if (open === null && bytes !== null) return { malformed: whatElse(bytes) };
@@ -119,7 +121,7 @@ function readHead(bytes: Buffer): OpenAnswer | { malformed: string } | null {
   return { status, next, headBytes: end + mark.length, body };
 }
 
-/** Reads all chunks from `start`, with the trailer (RFC 9112 §7.1). Linear in the bytes. */
+/** Reads all chunks from `start`, including the trailer (RFC 9112 §7.1). O(bytes). */
 function readChunks(
   bytes: Buffer,
   start: number,

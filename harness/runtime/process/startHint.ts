@@ -6,15 +6,15 @@ import { portHint, type PortTrouble } from './portTrouble.ts';
 import type { NodePlace } from './program.ts';
 import type { Exit } from './supervisor/control.ts';
 
-/** What is known of a node that did not get ready. */
+/** The evidence collected from a node that did not become ready. */
 export interface Unready {
   readonly place: NodePlace;
-  /** How it ended; null when it had to be killed. */
+  /** How the node exited; null if it had to be killed. */
   readonly exit: Exit | null;
   /** The tail of stderr or, if that is empty, of stdout. */
   readonly printed: { readonly text: string; readonly file: string };
   readonly portTrouble: PortTrouble;
-  /** The ports on which it listens. */
+  /** The ports that the node listens on. */
   readonly listensOn: readonly number[];
   readonly isUnderFaketime?: boolean;
 }

@@ -1,9 +1,9 @@
 /**
- * The supervisor process. It spawns nodes and runs the link proxies on behalf of the harness. When its stdin
- * closes, however the harness died, it kills every process group and exits.
+ * The supervisor process. It spawns nodes and runs the link proxies on behalf of the harness. When its stdin closes,
+ * which happens no matter how the harness dies, it kills every process group and exits.
  *
- * It has its own session, so terminal signals do not reach it. As the parent of every node, it registers each
- * one in the same step that spawns it.
+ * It has its own session, so terminal signals do not reach it. As the parent of every node, it registers each node in
+ * the same step that spawns it.
  */
 import { writeFileSync } from 'node:fs';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
@@ -102,7 +102,7 @@ class Supervisor {
     }
   }
 
-  /** Kills every group, paused ones too, and waits until they are gone. */
+  /** Kills every group, including paused groups, and waits until they are gone. */
   async sweep(): Promise<void> {
     this.isClosing = true;
     this.mesh.close();

@@ -28,12 +28,12 @@ export interface SupervisorOptions {
   readonly program: string;
   readonly seed: string;
   readonly latency?: NetworkLatency;
-  /** Unique among all clusters of this machine. */
+  /** Unique among all clusters on this machine. */
   readonly mark: string;
-  /** Receives its stderr, which is empty unless it crashes. */
+  /** Receives the supervisor's stderr, which is empty unless it crashes. */
   readonly logFile: string;
   readonly onExit: (exit: Exit) => void;
-  /** Called if it dies unexpectedly, after its nodes have been killed. */
+  /** Called if the supervisor dies unexpectedly, after its nodes have been killed. */
   readonly onDeath: (error: HarnessError) => void;
 }
 
@@ -84,7 +84,7 @@ export class SupervisorClient {
     this.child.on('exit', (code, signal) => this.onEnd(signal ?? `exit code ${code}`));
   }
 
-  /** Starts the process and waits until it takes orders. */
+  /** Starts the supervisor and waits until it is ready. */
   static async start(options: SupervisorOptions): Promise<SupervisorClient> {
     requirePosix('running a cluster');
     const client = new SupervisorClient(options);
@@ -118,7 +118,7 @@ export class SupervisorClient {
     });
   }
 
-  /** Ends the supervisor and with it every node. Resolves when all are gone. */
+  /** Stops the supervisor and every node. Resolves when all have exited. */
   async close(): Promise<void> {
     if (this.isClosing) return;
     this.isClosing = true;
@@ -161,7 +161,7 @@ export class SupervisorClient {
     void this.sweep().finally(() => this.options.onDeath(error));
   }
 
-  /** Kills what carries our mark, until nothing does. */
+  /** Kills processes that carry this cluster's mark until none remain. */
   private async sweep(): Promise<void> {
     const marked = new Marked(this.options.mark);
     await within(sweepMs, () => marked.kill());

@@ -5,7 +5,7 @@ import { orElse } from '../../contract/orElse.ts';
 const tailBytes = 4096;
 const tailLines = 20;
 
-/** Its last lines; empty where nothing can be read. */
+/** Returns an empty string if the file cannot be read. */
 export function tailOf(file: string): string {
   return textBefore(file, Infinity, tailBytes).trimEnd().split('\n').slice(-tailLines).join('\n');
 }

@@ -1,6 +1,6 @@
 /**
- * How nodes reach each other and how faults affect that: through link proxies, a routed network or the
- * Maelstrom switchboard.
+ * The connections between nodes, and the network faults applied to them. Implemented by link proxies, a routed
+ * network and the Maelstrom switchboard.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Breakpoint, ObservedMessage } from '../../contract/breakpoint.ts';
@@ -10,17 +10,17 @@ import type { NodePlace } from './program.ts';
 import type { NodeNetwork } from './nodeIsolation.ts';
 
 export interface Wiring {
-  /** Where a node listens, for clients. */
+  /** The host at which clients reach a node. */
   hostOf(node: NodeId): string;
   /** Adds nodes, with their ports. */
   add(ports: ReadonlyMap<NodeId, number>): Promise<void>;
-  /** Where a node reaches the others. */
+  /** The addresses at which a node reaches its peers. */
   peersOf(node: NodeId): NodePlace['peers'];
-  /** Changes what these links do with messages, and leaves the others as they are. */
+  /** Sets the rules of these links. Other links are unchanged. */
   set(settings: readonly LinkSetting[]): Promise<void>;
-  /** Absent if it cannot observe messages. Null removes the breakpoint. */
+  /** Absent if this wiring cannot observe messages. Passing null removes the breakpoint. */
   setBreakpoint?(breakpoint: Breakpoint | null, onMessage: (message: ObservedMessage) => void): Promise<void>;
-  /** What every link has done so far. */
+  /** The traffic counters of every link. */
   traffic(): Promise<readonly LinkTraffic[]>;
   /** Set if each node has its own network. */
   readonly network: Pick<NodeNetwork, 'enter' | 'tablesOf'> | undefined;

@@ -1,5 +1,5 @@
 /**
- * Sandboxes a program with bubblewrap. It sees the machine's tools read-only, its own folders and only its
+ * Sandboxes a program with bubblewrap. The program sees only the machine's tools (read-only), its own folders and its
  * own processes. It shares the caller's network.
  */
 import { existsSync, lstatSync, mkdirSync, readdirSync, readlinkSync, writeFileSync } from 'node:fs';
@@ -31,7 +31,7 @@ const further = [
   '/etc/ssl/openssl.cnf',
   '/etc/pki/tls/certs',
   '/etc/pki/ca-trust',
-  // Runtimes count the processors there.
+  // Language runtimes read the CPU count from here.
   '/sys/devices/system/cpu',
 ];
 /** Credential files that package managers keep next to their tools. */
@@ -83,7 +83,9 @@ export class Bubblewrap implements Sandbox {
     ];
   }
 
-  /** Private folders to mask. In container images a project is often under /usr, which is exposed whole. */
+  /**
+   * Private folders to mask. In container images a project is often under /usr, all of which is otherwise exposed.
+   */
   private coveredFolders(): readonly string[] {
     const path = (this.machine.env['PATH'] ?? '').split(delimiter);
     return this.machine.hidden.filter(

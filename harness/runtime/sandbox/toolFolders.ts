@@ -10,7 +10,7 @@ import { userPackages } from './userPackages.ts';
 export interface Machine {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly home: string;
-  /** Private paths. A folder that contains one is never exposed whole. */
+  /** Private paths. A folder that contains a private path is never exposed in full. */
   readonly hidden: readonly string[];
 }
 
@@ -37,7 +37,7 @@ export function programFolders(program: string, machine: Machine): readonly stri
   );
 }
 
-/** Where Node looks for packages on its way up from a folder. */
+/** The existing node_modules folders that Node searches in the ancestors of `folder`. */
 export function packagesAbove(folder: string): readonly string[] {
   const parent = dirname(folder);
   const packages = join(parent, 'node_modules');
@@ -70,7 +70,7 @@ function isPrivate(folder: string, { hidden }: Machine): boolean {
   return hidden.some((place) => holds(folder, place));
 }
 
-/** Whether the place is in the folder, or the folder itself. */
+/** Whether `place` is `folder` or is inside it. */
 export function holds(folder: string, place: string): boolean {
   const [first] = relative(folder, place).split('/', 1);
   return first !== '..';

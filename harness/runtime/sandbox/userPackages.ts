@@ -33,7 +33,7 @@ const places: Readonly<Record<string, string | null>> = {
   LD_LIBRARY_PATH: null,
 };
 
-/** Has a folder for each version of Ruby. */
+/** Each of these has a subfolder per Ruby version. */
 const gems = ['.gem/ruby', '.local/share/gem/ruby'];
 
 /** The variables that are set, or whose default folder exists. */

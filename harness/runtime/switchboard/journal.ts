@@ -7,12 +7,12 @@ import type { CarriedMessage } from '../../contract/carriedMessage.ts';
 
 /** A message in transit. */
 export interface Letter extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs'> {
-  /** JSON, as it was written. */
+  /** The message's original JSON text. */
   readonly line: string;
 }
 
 const fileBytesMax = 64 * 1024 * 1024;
-/** Longer messages keep both ends, because the newest entries are usually near the end. */
+/** Longer messages are truncated in the middle, because the newest entries are usually near the end. */
 const messageLengthMax = 2048;
 const beginningLength = 256;
 const flushAtLength = 64 * 1024;
@@ -55,7 +55,7 @@ export class Journal {
     this.file = undefined;
   }
 
-  /** Writes whole lines, and stops for good at the size limit. */
+  /** Writes whole lines. Logging stops permanently at the size limit. */
   private flush(): void {
     clearTimeout(this.timer);
     this.timer = undefined;

@@ -12,7 +12,7 @@ export interface Message {
 }
 
 export interface ClientRequest {
-  /** `c` and a number. */
+  /** The client id: `c` followed by a number. */
   readonly src: string;
   readonly dest: NodeId;
   readonly body: JsonObject & { readonly msg_id: number };

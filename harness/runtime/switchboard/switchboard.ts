@@ -29,7 +29,7 @@ export interface SwitchboardParts {
   readonly time: Pick<RealTime, 'scheduler' | 'now'>;
   /** Null for no latency. */
   readonly latency: NetworkLatency | null;
-  /** In the simulator: the network that the seed chose. Timeouts then pass in virtual time. */
+  /** Set in the simulator: the network chosen by the seed. Timeouts then use virtual time. */
   readonly simulated?: NetworkPersonality;
 }
 
@@ -46,7 +46,7 @@ export interface SwitchboardReport {
 
 interface Seat {
   readonly tell: Tell;
-  /** Messages held until `init`, which must be the first one that a node reads. */
+  /** Messages held until `init`, which must be the first message that a node reads. */
   held: string[] | null;
 }
 
@@ -62,7 +62,7 @@ export class Switchboard {
   private readonly parts: SwitchboardParts;
   private readonly seats = new Map<string, Seat>();
   private readonly services: ReadonlyMap<string, Service>;
-  /** The latest request of each client. `end` is set while it is open. */
+  /** The latest request of each client. `end` is set while the request is pending. */
   private readonly requests = new Map<string, { readonly id: number; end?: (answer: Answer) => void }>();
   private lastId = 0;
   private asked = 0;
@@ -101,7 +101,7 @@ export class Switchboard {
     this.seats.set(node, { tell, held: held ?? [] });
   }
 
-  /** Sends a client request. The client must have no other one open. */
+  /** Sends a client request. The client must have no other request pending. */
   ask({ src: client, dest: node, body }: ClientRequest, timeoutMs: number): Promise<Answer> {
     const id = body.msg_id;
     this.asked += 1;
@@ -124,7 +124,7 @@ export class Switchboard {
     });
   }
 
-  /** Takes a line that a node has printed. */
+  /** Routes a line that a node has printed. */
   hear(node: NodeId, line: string): void {
     const message = messageIn(line);
     if (typeof message === 'string') return this.complain(message, `${node} printed ${line}`);
@@ -245,7 +245,7 @@ export class Switchboard {
   }
 }
 
-/** Services have no location, so they use the local latency of the first one. */
+/** Services have no location, so they use the latency within the first location. */
 function anyLegs({ places: [place = ''], between }: NetworkLatency): Legs | undefined {
   return between[place]?.[place];
 }

@@ -1,24 +1,23 @@
 /**
- * Delivers messages to a reference node with `POST /peer`, as its peer would (nodes/host/hostApi.ts).
- * Messages that are due together share a request. Later ones use another connection instead of waiting for
- * the response.
+ * Delivers messages to a reference node with `POST /peer`, as its peer would (nodes/host/hostApi.ts). Messages that
+ * are due together share a request. Later messages use another connection instead of waiting for the response.
  */
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import { PeerConnection } from '../../../../nodes/host/peerConnection.ts';
 
 const limits = {
-  /** A paused node ties up this many; further messages wait. */
+  /** A paused node can tie up this many connections; further messages are queued. */
   connectionsMax: 64,
   batchMessagesMax: 1000,
   /** The same limit as in the host. The oldest messages are dropped first. */
   waitingMax: 10_000,
-  /** After a failed request, drop messages for this long instead of dialling a dead node for each. */
+  /** After a failed request, drop messages for this long instead of dialling a dead node for each message. */
   restMs: 20,
 } as const;
 
 export interface CourierParts {
   readonly from: NodeId;
-  /** Where the node listens now. */
+  /** The node's current port. */
   readonly port: () => number;
   /** Receives the messages that the node sends back in its responses. */
   readonly onMessages: (messages: readonly unknown[]) => void;
@@ -75,7 +74,7 @@ export class Courier {
     });
   }
 
-  /** Null when all are busy. */
+  /** An idle or new connection; null if the maximum number of connections are busy. */
   private connection(): PeerConnection | null {
     const port = this.parts.port();
     for (let idle = this.idle.pop(); idle !== undefined; idle = this.idle.pop()) {

@@ -18,7 +18,7 @@ import type { Frame } from './frameParser.ts';
 import { headEnd } from './httpHead.ts';
 import type { RealTime } from './realTime.ts';
 
-/** Whether a message asks its receiver to store something (nodes/kernel/model.ts). */
+/** Whether a message makes its receiver store data (nodes/kernel/model.ts). */
 export type Stores = (message: unknown) => boolean;
 
 export interface DatagramParts {

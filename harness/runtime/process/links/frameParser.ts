@@ -16,7 +16,7 @@ export interface Frame {
 /** A larger message makes the parser opaque. */
 export const frameBytesMax = 16 * 1024 * 1024;
 const headBytesMax = 64 * 1024;
-/** Enough to tell a method or a protocol from anything else. */
+/** Enough bytes to recognize an HTTP method or version. */
 const startBytes = 24;
 
 /** The length of the body that follows a header, or `opaque`. */
@@ -48,12 +48,12 @@ export class FrameParser {
     return this.isOpaque;
   }
 
-  /** Whether it is buffering what may be an incomplete header. */
+  /** Whether the parser is buffering what may be an incomplete header. */
   get waitsForHead(): boolean {
     return !this.isOpaque && this.pendingBytes > 0 && this.expectedBytes === null;
   }
 
-  /** Takes bytes and returns what is complete, in order. No byte is lost or changed. */
+  /** Consumes a chunk and returns the completed frames in order. No byte is lost or changed. */
   push(chunk: Buffer): Frame[] {
     const frames: Frame[] = [];
     this.pending.push(chunk);
@@ -129,8 +129,8 @@ const statusLine = /^HTTP\/1\.[01] \d{3}(?: .*)?\r\n$/;
 const methods = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'PATCH', 'OPTIONS'];
 
 /**
- * Frames requests. One without a length has no body (RFC 9112 §6.3). An upgrade offer is framed normally,
- * since only a 101 response switches protocols.
+ * Frames requests. A request without a length has no body (RFC 9112 §6.3). An upgrade offer is framed normally, since
+ * only a 101 response switches protocols.
  */
 export function requestParser(): FrameParser {
   return new FrameParser({

@@ -11,15 +11,15 @@ export type BodyLength = number | 'chunked' | 'opaque' | null;
 
 export interface HttpHead {
   readonly startLine: string;
-  /** null: the head names no length. */
+  /** Null if the headers specify no length. */
   readonly body: BodyLength;
   readonly next: Next;
 }
 
-/** What the sender says about the connection. Some servers close it without notice. */
+/** The sender's stated intent for the connection. Some servers close it without notice. */
 export type Next = 'keep' | 'close' | 'unsaid';
 
-/** Bytes between the head and the body. */
+/** The separator between the head and the body. */
 export const headEnd = '\r\n\r\n';
 
 const contentLengthHeader = /\r\ncontent-length:[ \t]*([^\r\n]*)/gi;
@@ -42,8 +42,8 @@ export function parseHead(head: string): HttpHead {
 }
 
 /**
- * Conflicting lengths, or a length with an encoding, must not be guessed at: that enables request smuggling
- * (§6.3).
+ * Conflicting lengths, or a length combined with a transfer encoding, make the body opaque. Guessing would enable
+ * request smuggling (§6.3).
  */
 function bodyLength(head: string): BodyLength {
   const encoding = transferEncodingHeader.exec(head)?.[1];

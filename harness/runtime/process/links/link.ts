@@ -11,25 +11,25 @@ import { drawUs } from '../../../latency/draw.ts';
 import type { MessageGate } from '../../messageGate.ts';
 import type { RealTime } from './realTime.ts';
 
-/** What a link has done so far, in messages. A fault that changed none of these had no effect. */
+/** A link's traffic counters. A fault that changed none of them had no effect. */
 export interface LinkTraffic {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Delivered, late ones included. */
+  /** Messages delivered, including delayed messages. */
   readonly passed: number;
-  /** Had to wait for a `hold` to end. */
+  /** Messages that waited for a `hold` to end. */
   readonly held: number;
-  /** Lost to `drop`, `reset`, `refuse` or a reset ratio. */
+  /** Messages lost to `drop`, `reset`, `refuse` or a reset ratio. */
   readonly dropped: number;
-  /** Delivered late by a delay, a jitter or a bandwidth. */
+  /** Messages slowed by a delay, jitter or bandwidth limit. */
   readonly delayed: number;
-  /** Delivered a second time. */
+  /** Messages delivered twice. */
   readonly duplicated: number;
   /** Connections that the link reset or refused. */
   readonly reset: number;
 }
 
-/** Reacts to a new rule of its link: a stream of messages, or a listener. */
+/** Notified when a link's rule changes. Implemented by message streams and proxies. */
 export interface RuleWatcher {
   onRule(): void;
 }
@@ -52,10 +52,10 @@ export class DirectedLink {
   /** A separate random stream, so that faults do not change the base latencies. */
   private readonly travelPrng: Prng;
   readonly traffic: { -readonly [Count in keyof LinkTraffic]: LinkTraffic[Count] };
-  /** Set while a breakpoint is. */
+  /** Set while a breakpoint is active. */
   gate: MessageGate | null = null;
   private current: LinkRule = openLink;
-  /** When the last message that was sent at limited bandwidth has left; shared by all streams of the link. */
+  /** When the last bandwidth-limited transmission ends. Shared by all of the link's streams. */
   private busyUntilMs = 0;
   private readonly watchers = new Set<RuleWatcher>();
 
@@ -108,7 +108,7 @@ export class DirectedLink {
     if (isLate || this.current.delayMs + this.current.jitterMs > 0) this.traffic.delayed += 1;
   }
 
-  /** How long the next message travels. */
+  /** Samples the base latency of the next message. */
   travelMs(leg: Leg): number {
     return this.legs === null ? 0 : drawUs(this.legs[leg], this.travelPrng) / 1000;
   }
@@ -120,7 +120,7 @@ export class DirectedLink {
   }
 }
 
-/** Whether a connection may not even be opened while this rule is in force. */
+/** Whether this rule prevents connections from being opened at all. */
 export function closesConnections(rule: LinkRule): boolean {
   return rule.mode === 'reset' || rule.mode === 'refuse';
 }

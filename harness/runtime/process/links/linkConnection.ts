@@ -23,7 +23,7 @@ export interface ConnectionContext {
   readonly there: DirectedLink;
   /** Carries the responses. */
   readonly back: DirectedLink;
-  /** Where the peer listens now. */
+  /** The peer's current port. */
   readonly targetPort: () => number;
   /** Delivers a request on a new connection and discards the response. */
   readonly sendApart: (request: Buffer) => void;
@@ -72,7 +72,7 @@ export class LinkConnection {
     client.once('data', () => clearTimeout(this.silence));
   }
 
-  /** Ends both sides; `byReset`: the node sees a reset rather than an orderly end. */
+  /** Closes both sides. With `byReset`, the dialling node sees a reset rather than an orderly close. */
   close(byReset: boolean): void {
     if (this.isClosed) return;
     this.isClosed = true;
@@ -81,7 +81,7 @@ export class LinkConnection {
     this.answers.close();
     if (byReset) this.client.resetAndDestroy();
     else this.client.destroy();
-    // What was delivered before the break still arrives.
+    // Flush the data that was delivered before the connection broke.
     this.upstream?.destroySoon();
     this.context.onClosed(this);
   }
@@ -158,7 +158,7 @@ export class LinkConnection {
     const upstream = (this.upstream ??= this.openUpstream());
     if (upstream.readableEnded || upstream.destroyed) {
       // The peer closed the connection while the message was held. `hold` guarantees delivery, so use a new
-      // one.
+      // connection.
       if (!frame.opaque) this.context.sendApart(frame.bytes);
       return true;
     }

@@ -19,7 +19,7 @@ export class LinkProxy implements RuleWatcher {
   private readonly apart = new Set<Socket>();
   private server: Server;
   private listenPort = 0;
-  /** The last change of the listener; changes happen one after the other. */
+  /** The most recent opening or closing of the listener. These changes are serialized. */
   private settling: Promise<void> = Promise.resolve();
 
   constructor({ there, back, targetPort, takeApart }: ProxyParts) {
@@ -46,7 +46,7 @@ export class LinkProxy implements RuleWatcher {
     this.settling = this.settling.then(() => this.settle(wanted));
   }
 
-  /** Resolves when the port is open or closed as the rule says. */
+  /** Resolves once the port has been opened or closed to match the rule. */
   settled(): Promise<void> {
     return this.settling;
   }

@@ -1,6 +1,6 @@
 /**
- * The mesh: a directed link and a listening proxy for every ordered pair of nodes. It grows when nodes are added, and
- * its ports stay the same for its whole life, so a node that restarts finds its peers where they were.
+ * A directed link and a listening proxy for every ordered pair of nodes. The mesh grows when nodes are added. Its
+ * ports never change, so a restarted node can reach its peers at the same addresses.
  */
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import { createPrng, type Prng } from '../../../../nodes/kernel/prng.ts';
@@ -13,7 +13,7 @@ import { DirectedLink, type LinkTraffic } from './link.ts';
 import { LinkProxy } from './linkProxy.ts';
 import { RealTime } from './realTime.ts';
 
-/** At `port`, `from` reaches `to`. */
+/** The proxy port through which `from` reaches `to`. */
 export interface LinkAddress {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -43,7 +43,10 @@ export class Mesh {
     this.datagrams = latency === null ? null : this.openDatagrams(latency);
   }
 
-  /** Where `node` listens; known before a message is delivered to it, and free to change between incarnations. */
+  /**
+   * Sets the port that `node` listens on. Must be called before any message is delivered to it. The port may change
+   * on restart.
+   */
   setPort(node: NodeId, port: number): void {
     this.portOf.set(node, port);
   }
@@ -83,7 +86,7 @@ export class Mesh {
     await Promise.all(settings.map(async ({ from, to }) => this.proxies.get(keyOf(from, to))?.settled()));
   }
 
-  /** Null releases the messages that the last gate held. */
+  /** Passing null releases the messages held by the previous gate. */
   setGate(gate: MessageGate | null): void {
     for (const link of this.links.values()) link.setGate(gate);
     this.datagrams?.setGate(gate);

@@ -12,7 +12,7 @@ import type { Frame } from './frameParser.ts';
 /** Messages, followed by an orderly end or a broken connection. */
 export type Item = { readonly kind: 'frame'; readonly frame: Frame } | { readonly kind: 'end' | 'break' };
 
-/** Where a stream leads. */
+/** The destination of a stream. */
 export interface Outlet {
   /** Takes an item. Returns false to pause the stream until `resume` is called. */
   deliver(item: Item): boolean;
@@ -20,7 +20,7 @@ export interface Outlet {
   label(frame: Frame): MessageLabel;
   /** A message was dropped, so the connection must be reset. */
   reset(): void;
-  /** Whether the queue is over its limit. */
+  /** Signals whether the queue is over its size limit. */
   backPressure(on: boolean): void;
 }
 
@@ -28,9 +28,9 @@ interface Queued {
   readonly item: Item;
   readonly bytes: number;
   readonly arrivedMs: number;
-  /** How long it travels, on a network with latencies. */
+  /** The base latency of this message; 0 without `--latency`. */
   readonly travelMs: number;
-  /** In [0, 1): the share of the jitter that this message takes. */
+  /** The fraction of the link's jitter applied to this message, in [0, 1). */
   readonly luck: number;
   held: boolean;
   /** When its transmission ends, under a bandwidth limit. */
@@ -38,7 +38,7 @@ interface Queued {
 }
 
 const queuedBytesMax = 1024 * 1024;
-/** Where the framing is unknown, chunks that follow each other within this time count as one message. */
+/** On an unframed stream, chunks that arrive less than this far apart count as one message. */
 const burstGapMs = 10;
 const now = (): number => performance.now();
 
@@ -73,13 +73,13 @@ export class MessageStream implements RuleWatcher {
     if (this.queuedBytes > queuedBytesMax) this.outlet.backPressure(true);
   }
 
-  /** The outlet takes more again. */
+  /** Called when the outlet can accept items again. */
   resume(): void {
     this.isBlocked = false;
     this.pump();
   }
 
-  /** Forgets everything; nothing is delivered any more. */
+  /** Discards the queue and stops delivery. */
   close(): void {
     this.isClosed = true;
     this.queue.length = 0;

@@ -48,7 +48,7 @@ export class RealTime {
   private awaitNext(): void {
     const waitMs = this.waitMs();
     clearTimeout(this.timer);
-    // A pending nap reschedules by itself.
+    // A pending nap schedules the next wait itself.
     if (waitMs === null || this.nap !== undefined || this.isStopped) return;
     const isNear = this.isExact && waitMs < lateMs + 1;
     if (isNear) this.nap = setImmediate(() => this.takeNap());

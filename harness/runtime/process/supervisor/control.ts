@@ -11,23 +11,23 @@ import type { SwitchboardReport } from '../../switchboard/switchboard.ts';
 import type { LinkTraffic } from '../links/link.ts';
 import type { LinkAddress, LinkSetting } from '../links/mesh.ts';
 
-/** How to start one node, or a job that runs beside the nodes. */
+/** How to start a node or a job. */
 export interface Launch {
   readonly node: NodeId;
   readonly command: readonly string[];
-  /** The whole environment of the process. */
+  /** The complete environment of the process; nothing is inherited. */
   readonly env: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
   /** The port that links forward to. Null for a job. */
   readonly port: number | null;
-  /** The reference model that it runs; null for everything else. */
+  /** The reference model that the process runs; null for other programs. */
   readonly model: string | null;
-  /** Files that its output is appended to. */
+  /** The files that the process's output is appended to. */
   readonly stdout: string;
   readonly stderr: string;
-  /** Written to its standard input, which is closed then. */
+  /** Written to the process's standard input, which is then closed. */
   readonly stdin: string;
-  /** Its stdin and stdout carry Maelstrom messages. Otherwise output is only logged. */
+  /** Set if stdin and stdout carry Maelstrom messages. Otherwise output is only logged. */
   readonly speaksLines?: true;
   /** Resource limits and writable folders; null without a sandbox. */
   readonly sandbox: { readonly limits: Limits; readonly writable: readonly string[] } | null;
@@ -39,11 +39,11 @@ export type Order =
   | { readonly kind: 'breakpoint'; readonly breakpoint: Breakpoint | null }
   | { readonly kind: 'traffic' }
   | { readonly kind: 'launch'; readonly launch: Launch }
-  /** SIGKILL to the group; done when it is gone. */
+  /** Sends SIGKILL to the group. Completes when the group is gone. */
   | { readonly kind: 'kill'; readonly node: NodeId }
-  /** SIGTERM, after `graceMs` SIGKILL; done when it is gone. */
+  /** Sends SIGTERM, then SIGKILL after `graceMs`. Completes when the group is gone. */
   | { readonly kind: 'stop'; readonly node: NodeId; readonly graceMs: number }
-  /** SIGSTOP to the group; done when it is stopped. */
+  /** Sends SIGSTOP to the group. Completes when the group has stopped. */
   | { readonly kind: 'pause'; readonly node: NodeId }
   | { readonly kind: 'resume'; readonly node: NodeId }
   /** Sends a client request to a Maelstrom node. */
@@ -52,7 +52,7 @@ export type Order =
   | { readonly kind: 'keep-messages'; readonly file: string; readonly startedNs: string }
   /** Returns statistics and protocol errors for Maelstrom messages. */
   | { readonly kind: 'messages' }
-  /** Kill every node and end. */
+  /** Kills every node in preparation for shutdown. */
   | { readonly kind: 'close' };
 
 /** The result type of each order. */
@@ -61,7 +61,7 @@ export interface OrderResult {
   'set-links': null;
   breakpoint: null;
   traffic: LinkTraffic[];
-  /** The process id, which is the group's id too. */
+  /** The process id, which is also the process group id. */
   launch: number;
   kill: null;
   stop: null;
@@ -78,17 +78,17 @@ export interface OrderLine {
   readonly order: Order;
 }
 
-/** A node process ended, for whatever reason. */
+/** The exit of a node's process, for any reason. */
 export interface Exit {
   readonly node: NodeId;
   readonly processId: number;
   readonly code: number | null;
   readonly signal: string | null;
-  /** The limit that it was killed for, as in "using more than …"; otherwise null. */
+  /** The limit that the process was killed for exceeding, as in "using more than …"; otherwise null. */
   readonly broken: string | null;
-  /** The harness did not kill or stop it. */
+  /** True if the harness did not kill or stop the process. */
   readonly isUnexpected: boolean;
-  /** The last lines of its standard error. */
+  /** The last lines of the process's stderr. */
   readonly stderrTail: string;
 }
 
@@ -99,7 +99,10 @@ export type NewsLine =
   | { readonly kind: 'message'; readonly message: ObservedMessage }
   | { readonly kind: 'exited'; readonly exit: Exit };
 
-/** Calls `onLine` for every whole line of a stream of chunks; one that is longer than `lengthMax` comes in pieces. */
+/**
+ * Splits a stream of chunks into lines and calls `onLine` for each. A line longer than `lengthMax` may arrive in
+ * pieces.
+ */
 export function lineReader(
   onLine: (line: string) => void,
   lengthMax: number = Infinity,
@@ -117,7 +120,10 @@ export function lineReader(
   };
 }
 
-/** Batches the lines of one event-loop turn into a single write, since a write costs as much as many lines. */
+/**
+ * Batches the lines of one event-loop turn into a single write, because the cost per write far exceeds the cost per
+ * line.
+ */
 export function lineWriter(stream: Pick<Writable, 'write'>): (line: string) => void {
   let lines = '';
   const flush = (): void => {

@@ -13,7 +13,7 @@ export interface Limits {
   readonly processes: number;
   readonly cpuSeconds: number;
   readonly fileMiB: number;
-  /** Growth since the start, over all writable folders. */
+  /** The maximum growth since the start, summed over all writable folders. */
   readonly diskMiB: number;
 }
 
@@ -34,7 +34,7 @@ const ticksPerSecond = 100;
 
 export class LimitWatch {
   private readonly watched = new Set<Watched>();
-  /** What was in the folders when they were first looked at. */
+  /** The disk usage of each set of folders when it was first measured, in MiB. */
   private readonly diskAtStart = new Map<string, number>();
   private timer: NodeJS.Timeout | undefined;
 
@@ -56,7 +56,7 @@ export class LimitWatch {
   private look(): void {
     const all = allProcesses();
     for (const program of [...this.watched]) {
-      // The sandbox's init adopts orphans, so they stay in the family.
+      // The sandbox's init adopts orphans, so they remain descendants.
       const broken = brokenLimit(program.limits, familyOf(program.processId, all));
       if (broken !== null) this.end(program, broken);
     }
@@ -89,7 +89,8 @@ function brokenLimit(limits: Limits, processes: readonly ProcessState[]): string
   if (cpuSeconds > limits.cpuSeconds) return `using more than ${limits.cpuSeconds} s of CPU time`;
   const mebibytes = (file: string, field: string): number =>
     processes.reduce((sum, { id }) => sum + kibibytes(id, file, field), 0) / 1024;
-  // RSS counts shared pages once per process. PSS is accurate but slower, so it only confirms.
+  // RSS counts shared pages once per process. PSS is accurate but slower, so it is read only when RSS exceeds the
+  // limit.
   const isOver =
     mebibytes('status', 'VmRSS') > limits.memoryMiB && mebibytes('smaps_rollup', 'Pss') > limits.memoryMiB;
   return isOver ? `using more than ${limits.memoryMiB} MiB of memory` : null;

@@ -21,8 +21,8 @@ export class Marked {
   }
 
   /**
-   * Kills every marked process. Returns true once none is found and all killed ones are gone. Call it until
-   * then, since they may spawn more. O(processes on the machine).
+   * Kills every marked process. Returns true once no marked process is found and all killed processes are gone. Call
+   * it repeatedly until then, since they may spawn more. O(processes on the machine).
    */
   kill(): boolean {
     const found = new Set(processesWithVariables(this.wanted).flatMap((id) => stateOf(id)?.group ?? []));

@@ -1,6 +1,6 @@
 /**
- * One incarnation of a node. It leads its own process group and session, is signalled as a group, and takes
- * the group with it when it exits.
+ * One incarnation of a node. The process leads its own process group and session. Signals go to the whole group, and
+ * the group is killed when the leader exits.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync } from 'node:fs';
@@ -24,14 +24,14 @@ import {
   within,
 } from './processGroup.ts';
 
-/** SIGKILL takes effect within milliseconds; what lives longer is stuck in the kernel. */
+/** SIGKILL takes effect within milliseconds. A process that survives this long is stuck in the kernel. */
 const deathMs = 5_000;
 const stopMs = 2_000;
-/** How long after the exit the last output may take to arrive. */
+/** How long to wait for remaining output after the process exits. */
 const lastOutputMs = 500;
 
 export class NodeProcess {
-  /** The process id of the leader, and so the id of the group. */
+  /** The leader's process id, which is also the process group id. */
   readonly group: number;
   private readonly launch: Launch;
   private readonly child: ChildProcess;
@@ -47,10 +47,12 @@ export class NodeProcess {
   private ending: readonly number[] = [];
   private broken: string | null = null;
 
-  /** Its standard streams. */
   readonly pipes: Pick<ChildProcess, 'stdin' | 'stdout' | 'stderr'>;
 
-  /** Throws when the program cannot be started at all. `onExit` is called once, after the last output was read. */
+  /**
+   * Calls `onSpawnError` or throws if the program cannot be started. `onExit` is called once, after the last output
+   * has been read.
+   */
   constructor(
     launch: Launch,
     watch: LimitWatch,
@@ -125,7 +127,7 @@ export class NodeProcess {
     signalEach(this.escapees(), 'SIGCONT');
   }
 
-  /** Kills everything without waiting. */
+  /** Kills the group and its escaped descendants without waiting. */
   sweep(): void {
     this.isOrdered = true;
     if (!this.isRunning) return;

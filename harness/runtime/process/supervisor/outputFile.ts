@@ -15,14 +15,14 @@ export class OutputFile {
   constructor(source: Readable, path: string, bytesMax: number = outputBytesMax) {
     this.bytesLeft = Math.max(0, bytesMax - sizeOf(path));
     this.file = createWriteStream(path, { flags: 'a' });
-    // A full disk must not end the run: the output is an aid, not a result.
+    // The log is only a debugging aid, so a full disk must not end the run.
     this.file.on('error', () => (this.bytesLeft = 0));
     source.on('data', (chunk: Buffer) => this.take(chunk, bytesMax));
     source.on('error', () => this.file.end());
     source.on('close', () => this.file.end());
   }
 
-  /** The last lines, as they were printed. */
+  /** The last lines of output. */
   tail(): string {
     return this.last.trimEnd().split('\n').slice(-tailLines).join('\n');
   }

@@ -1,6 +1,6 @@
 /**
- * Process groups: every node leads a group (and session) of its own, so that a signal reaches whatever it has started.
- * A group is known by the process id of its leader, and lives until its last member is gone.
+ * Process group utilities. Every node leads its own group and session, so that a signal also reaches the processes
+ * that it spawned. A group is identified by its leader's process id, and exists until its last member exits.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { allProcesses, isEmptyGroupError, stateOf, type ProcessState } from '../../platform.ts';
@@ -18,7 +18,7 @@ export function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean 
   }
 }
 
-/** Sends a signal to every member but the leader. */
+/** Signals every member except the leader. */
 export function signalFollowers(group: number, signal: NodeJS.Signals): void {
   const followers = membersOf(group).filter((id) => id !== group);
   signalEach(followers, signal);
@@ -29,7 +29,7 @@ export function signalEach(processes: readonly number[], signal: NodeJS.Signals)
     try {
       process.kill(id, signal);
     } catch {
-      // It has ended since.
+      // The process has already exited.
     }
   }
 }
@@ -71,7 +71,7 @@ export function isGroupGone(group: number): boolean {
 
 /** Whether every member is stopped. Assumed true if processes cannot be listed. */
 export function isGroupStopped(group: number): boolean {
-  // Check the leader first: it is cheap and usually decides.
+  // Check the leader first, because that is cheap and usually conclusive.
   const leader = stateOf(group);
   if (leader !== null && !isStoppedState(leader.state)) return false;
   return statesOfGroup(group)?.every(isStoppedState) ?? true;

@@ -7,7 +7,7 @@ const replicaCount = 5;
 
 interface Stamped {
   readonly value: Json;
-  /** A Lamport clock; the replica breaks ties. */
+  /** A Lamport timestamp. The replica index, `by`, breaks ties. */
   readonly at: number;
   readonly by: number;
 }
@@ -24,7 +24,7 @@ export const lwwKv: MakeService = (prng) => {
       const key = nameOf(request['key'] ?? null);
       const by = prng.int(0, replicaCount);
       const replica = replicas[by] as Replica;
-      // Maelstrom's lww-kv ignores this field, unlike its other stores.
+      // Unlike Maelstrom's other stores, its lww-kv ignores `create_if_not_exists`.
       const { answer, written } = step(
         { ...request, create_if_not_exists: false },
         replica.held.get(key)?.value,

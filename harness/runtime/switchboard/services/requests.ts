@@ -11,7 +11,7 @@ export interface Step {
   readonly written?: Json;
 }
 
-/** `held` is undefined where the key was never written. */
+/** Applies a request to the key's current value. `held` is undefined if the key was never written. */
 export function step(request: JsonObject, held: Json | undefined): Step {
   const { type, value = null, from = null, to = null } = request;
   switch (type) {
@@ -32,7 +32,7 @@ export function step(request: JsonObject, held: Json | undefined): Step {
   }
 }
 
-/** A canonical string: equal values have equal names. */
+/** A canonical encoding: equal values produce equal strings. */
 export function nameOf(value: Json): string {
   if (Array.isArray(value)) return `[${(value as readonly Json[]).map(nameOf).join()}]`;
   if (!isObject(value)) return JSON.stringify(value);

@@ -1,6 +1,6 @@
 /**
- * `seq-kv`: a sequentially consistent store. A client may read a past state, but never one older than it has
- * seen. Updates apply to the latest state.
+ * `seq-kv`: a sequentially consistent store. A client may read a past state, but never a state older than one it has
+ * already seen. Updates apply to the latest state.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { nameOf, step } from './requests.ts';
@@ -10,14 +10,14 @@ import type { MakeService } from './service.ts';
 const pastMax = 32;
 
 interface Version {
-  /** The number of the change that wrote it. */
+  /** The sequence number of the change that wrote this version. */
   readonly at: number;
   readonly value: Json;
 }
 
 export const seqKv: MakeService = (prng) => {
   const versions = new Map<string, Version[]>();
-  /** What each client has seen. */
+  /** The sequence number of the newest state that each client has seen. */
   const seen = new Map<string, number>();
   let latest = 0;
 
@@ -26,7 +26,7 @@ export const seqKv: MakeService = (prng) => {
   const write = (key: string, value: Json): void => {
     latest += 1;
     const kept = versions.get(key) ?? [];
-    // Keep the newest version that is outside the window: the oldest readable state still shows it.
+    // Keep the newest version outside the window, because it is still visible in the oldest readable state.
     const tooOld = kept.findLastIndex(({ at }) => at <= latest - pastMax);
     versions.set(key, [...kept.slice(Math.max(0, tooOld)), { at: latest, value }]);
   };
