@@ -1,4 +1,4 @@
-/** Clock faults for programs other than the reference nodes, which need libfaketime. */
+/** Clock faults for black-box programs. Unlike the reference nodes, they need libfaketime. */
 import type { OptionValues, System } from '../../nodes/kernel/model.ts';
 import { UsageError } from '../contract/exit.ts';
 import { faultsOf, survivedBy } from '../faults/index.ts';

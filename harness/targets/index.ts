@@ -1,4 +1,4 @@
-/** The registry of targets. Each is loaded only when it is selected, because some bring database drivers or parsers. */
+/** The registry of targets. Each is loaded only when selected, because some import database drivers or parsers. */
 import { existsSync } from 'node:fs';
 import { models } from '../../nodes/index.ts';
 import { choose, namesOf } from '../contract/choice.ts';
@@ -13,13 +13,13 @@ import { submissionNetwork } from './submission/network.ts';
 import type { SystemUnderTest } from './systemUnderTest.ts';
 
 interface TargetKind {
-  /** The setting that selects it. */
+  /** The setting that selects this kind of target. */
   readonly flag: 'maelstrom' | 'bin' | 'submission' | 'system' | 'model';
   readonly network: (settings: RunSettings) => NetworkKind;
   readonly open: (value: string, settings: RunSettings) => Promise<SystemUnderTest>;
 }
 
-/** If several are selected, the first one is opened and rejects the others. */
+/** If several kinds are selected, the first is opened and reports the conflict. */
 const kinds: readonly TargetKind[] = [
   { flag: 'maelstrom', network: linkedNetwork, open: openMaelstrom },
   { flag: 'bin', network: linkedNetwork, open: openMaelstrom },
@@ -44,7 +44,8 @@ const kinds: readonly TargetKind[] = [
 export async function openTarget(settings: RunSettings): Promise<SystemUnderTest> {
   const { kind, value } = select(settings);
   const target = await kind.open(value, settings);
-  // A Maelstrom target removes these from its settings, and its arguments too.
+  // A Maelstrom target removes these flags and the program arguments from its settings, so any that remain are
+  // errors.
   const [ignored] = flagWords(target.settings, ['challenge', 'topology', 'failIf', 'latencyDist']);
   if (ignored !== undefined)
     throw new UsageError(
@@ -58,22 +59,25 @@ export async function openTarget(settings: RunSettings): Promise<SystemUnderTest
   return target;
 }
 
-/** Decided without loading the target, since a user's system definition must be loaded inside the namespaces. */
+/**
+ * Chooses the network without loading the target, since a user's system definition must be loaded inside the
+ * namespaces.
+ */
 export function networkFor(settings: RunSettings): NetworkKind {
   const { kind, value } = select(settings);
   return kind.network({ ...settings, [kind.flag]: value });
 }
 
 /**
- * Whether the target is a running cluster, which namespaces cannot reach. Only loading the user's file can tell, so call this
- * after it was rejected inside them.
+ * Whether the target is an already running cluster, which is unreachable from namespaces. This loads the user's file,
+ * so call it only after the run has been rejected inside the namespaces.
  */
 export async function needsHostNetwork({ system, network }: RunSettings): Promise<boolean> {
   if (system === undefined || network !== undefined || !existsSync(system)) return false;
   return (await import('./custom/load.ts')).namesRunningCluster(system);
 }
 
-/** With nothing selected, the target is the submission in or above the current folder. */
+/** If no flag selects a target, use the submission in or above the current folder. */
 function select(settings: RunSettings): { readonly kind: TargetKind; readonly value: string } {
   for (const kind of kinds) {
     const value = settings[kind.flag];

@@ -38,14 +38,14 @@ export function sizedFor(model: System, options: OptionValues, nodes: number): O
   return asUsage(() => model.sized?.(options, nodes) ?? options);
 }
 
-/** The options that the user set; the rest default to what the workload needs. */
+/** Parses the user's options. Unset options default to the values that the workload needs. */
 export function optionsForWorkload(model: System, set: readonly string[], workload: string): OptionValues {
   const given = new Set(set.map(optionName));
   const needed = Object.entries(model.defaultsFor?.(workload) ?? {}).filter(([name]) => !given.has(name));
   return { ...optionsOf(model, set), ...Object.fromEntries(needed) };
 }
 
-/** Of `name=value`. */
+/** The name in a `name=value` pair. */
 export function optionName(pair: string): string {
   return pair.slice(0, pair.indexOf('='));
 }

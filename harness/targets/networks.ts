@@ -9,7 +9,7 @@ import { whyNoNamespaces } from '../runtime/netns/machine.ts';
 import { isLinux } from '../runtime/platform.ts';
 import type { ClusterOptions } from '../runtime/process/processCluster.ts';
 
-/** For nodes that can be given the addresses of link proxies. */
+/** Chooses the network for nodes that can be given the addresses of link proxies. */
 export function linkedNetwork({ network = 'links', sandbox }: RunSettings): NetworkKind {
   const kinds = networkKinds.map((name) => ({ name }));
   const { name } = choose('network', kinds, network);
@@ -22,7 +22,7 @@ export function linkedNetwork({ network = 'links', sandbox }: RunSettings): Netw
   return name;
 }
 
-/** Namespaces by default, if this machine allows them, because partitions need them. */
+/** Defaults to namespaces if this machine allows them, because partitions need them. */
 export function databaseNetwork({ network }: RunSettings): NetworkKind {
   if (network === undefined) return whyNoNamespaces() === null ? 'netns' : 'loopback';
   if (network === 'links')

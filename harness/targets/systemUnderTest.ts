@@ -1,6 +1,6 @@
 /**
- * The interface between the engine and whatever it tests: a reference model, a submission, a Maelstrom program or a database.
- * Code outside a target uses these capabilities and never tests which kind it has.
+ * The interface between the engine and the system under test: a reference model, a submission, a Maelstrom program or
+ * a database. Code outside a target uses these capabilities and never branches on the kind of target.
  */
 import type { Claim, Guarantee, OptionValues, System } from '../../nodes/kernel/model.ts';
 import type { ActionKind } from '../contract/action.ts';
@@ -20,54 +20,56 @@ import type { NodeClient } from '../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../runtime/process/processCluster.ts';
 import type { DrivenCluster } from '../runtime/process/processDriver.ts';
 
-/** Methods that validate throw UsageError. */
+/** Validation methods throw UsageError. */
 export interface SystemUnderTest<Model extends System = System> {
-  /** Its options, claims and workloads. */
+  /** The system's options, claims and workloads. */
   readonly model: Model;
   /** The model whose workloads and directed tests apply. For a submission, the reference model that it names. */
   readonly baseModel: System;
-  /** The user's settings, completed with the defaults of this system. */
+  /** The user's settings, with this system's defaults filled in. */
   readonly settings: RunSettings;
   readonly network: NetworkKind;
-  /** `model` is its actual code, so it also runs in virtual time. */
+  /** Set if `model` is the system's actual implementation, so that it can also run in the simulator. */
   readonly isSimulatable?: true;
-  /** It must tolerate duplicated messages, which TCP never delivers to other programs. */
+  /**
+   * Set if the system must tolerate duplicated messages. Other programs may rely on TCP never delivering duplicates.
+   */
   readonly toleratesDuplicates?: true;
-  /** How long a node may take to start, where that extends the deadline of a run. */
+  /** How long a node may take to start. Extends the run's deadline. */
   readonly startupMs?: number;
-  /** The optional operations that it is known to implement. Default: all of its profile. */
+  /** The optional operations that the system is known to implement. Default: every operation in its profile. */
   readonly offered?: readonly ActionKind[];
 
-  /** How clients talk to it. */
+  /** The system's client API. */
   profile(options: OptionValues): ApiProfile;
-  /** The faults that it claims to survive and that this machine can inject. */
+  /** The faults that the system claims to survive and that this machine can inject. */
   survivedFaults(options: OptionValues): readonly string[];
   validateFaults(faults: readonly string[], context: FaultContext): void;
-  /** For a system that brings its own workload or checkers. `builtIn` makes the default choice. */
+  /** For a system that provides its own workload or checkers. `builtIn` selects the workload in the default way. */
   workloadFor?(requested: string | undefined, builtIn: () => Workload): Workload;
-  /** The cluster size, where its options determine one. */
+  /** The cluster size, if the options determine it. */
   requiredNodes?(options: OptionValues): number | undefined;
   validateSize?(nodes: number): void;
-  /** Replaces the claim of `model`, where the claim depends on the workload. */
+  /** Overrides the claim of `model`, for claims that depend on the workload. */
   claimFor?(options: OptionValues, workload: string): Claim;
-  /** The guarantee to check by default, where that is not the claim. */
+  /** The guarantee to check by default, if it differs from the claim. */
   defaultGuarantee?(options: OptionValues, workload: string): Guarantee | null;
-  /** The schedule as its network will carry it out. */
+  /** Adjusts a fault schedule to match the behaviour of the system's network. */
   adaptSchedule?(schedule: readonly ScheduleEntry[], nodes: number): readonly ScheduleEntry[];
-  /** The fields of config.json that identify it. `describeTarget` reads them back. */
+  /** The fields of config.json that identify the system. `describeTarget` reads them back. */
   describe(options: OptionValues, workload: string, nodes: number): TargetFields;
 
-  /** Resolves once all nodes are ready. Throws ProgramError if they do not start, and then leaves nothing running. */
+  /** Resolves once all nodes are ready. If they fail to start, stops everything and throws ProgramError. */
   start(config: RunConfig, context: StartContext): Promise<RunningSystem>;
-  /** For a user's program: how to run it in virtual time. */
+  /** Prepares a user's program to run in virtual time. */
   virtual?(): Promise<VirtualProgram>;
-  /** Timeouts that differ from the defaults, the leader if it is fixed, and the nodes that clients use if not all. */
+  /** Overrides for the runner: timeouts, a fixed leader, and the subset of nodes that clients use. */
   runnerOptions?(config: RunConfig): Pick<RunnerOptions, 'timings' | 'leader' | 'entrances'>;
-  /** For programs that may not speak the protocol that they were declared to. */
+  /** For programs that might not implement their declared protocol. */
   preflight?(run: Run, plan: RunPlan, paths: RunPaths): Preflight;
   /** Caveats that apply to any run with this configuration. */
   warnings?(config: RunConfig): readonly string[];
-  /** Adds its own metrics to the results. */
+  /** Adds target-specific metrics to the results. */
   extendResults?(
     results: Results,
     run: { readonly config: RunConfig; readonly interrupted: boolean },
@@ -77,9 +79,9 @@ export interface SystemUnderTest<Model extends System = System> {
 export type TargetFields = Partial<Pick<RunConfig, 'bug' | 'submission' | 'system' | 'maelstrom'>>;
 
 export interface FaultContext {
-  /** Clients talk to proxies in front of the nodes. */
+  /** Whether clients connect to proxies in front of the nodes. */
   readonly hasProxies: boolean;
-  /** The faults come from a schedule file or a directed test, not from the seed. */
+  /** Whether the faults come from a schedule file or a directed test, rather than from the seed. */
   readonly isScripted: boolean;
 }
 
@@ -92,19 +94,22 @@ export interface RunPlan<Model extends System = System> {
 }
 
 export interface StartContext {
-  /** Receives the nodes' data and logs. */
+  /** The folder for the nodes' data and logs. */
   readonly folder: string;
   readonly signal: AbortSignal;
   /** Runs a job on the host's network, which a build needs. Present only inside namespaces, which have no route out. */
   readonly runOnHost?: RunJob | undefined;
 }
 
-/** A `ProcessCluster`, unless the target adds to its actions or did not start the nodes. */
+/** Usually a `ProcessCluster`. Differs if the target extends the cluster's actions or did not start the nodes. */
 export type RunningCluster = DrivenCluster & Pick<ProcessCluster, 'nodes' | 'url' | 'traffic'>;
 
 export interface RunningSystem {
   readonly cluster: RunningCluster;
-  /** A client, which the caller closes. Maelstrom programs and databases have a single one, and return it each time. */
+  /**
+   * Returns a client, which the caller must close. Maelstrom programs and databases return the same client every
+   * time.
+   */
   connect(): Promise<NodeClient>;
   /** Problems noticed during the run. Call it before `close`. */
   warnings?(): Promise<readonly string[]>;
@@ -112,7 +117,7 @@ export interface RunningSystem {
 }
 
 export interface Preflight {
-  /** The original run, which now ends early if its history could not be checked. */
+  /** Wraps the original run, and ends it early if its history would be uncheckable. */
   readonly run: Run;
   /** Why the history cannot be checked, or null if it can. Call it when the run has ended. */
   diagnose(history: readonly Op[], cluster: Pick<RunningCluster, 'url'>): Problem | null;

@@ -1,4 +1,4 @@
-/** Connects to a cluster that is already running. Ordeal starts and stops nothing there. */
+/** Connects to a cluster that is already running. Ordeal does not start or stop any of its nodes. */
 import { randomBytes } from 'node:crypto';
 import { nodeId, nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -19,7 +19,7 @@ export async function attach(
   signal: AbortSignal,
 ): Promise<RunningRoles> {
   const nodes = nodesAt(urls, config);
-  // Not from the seed, because a repeated run needs other keys too.
+  // The prefix is not derived from the seed, because a rerun with the same seed also needs fresh keys.
   const prefix = `ordeal_${randomBytes(4).toString('hex')}_`;
   const client = new ClusterClient();
   const close = (): Promise<void> => Promise.resolve(client.close());
@@ -38,7 +38,7 @@ export async function attach(
     nodes: nodes.map(({ name }) => name),
     endpoint: (name) => ({ host: at(name).address, port: at(name).port }),
     url: (name) => at(name).url,
-    // After a fault has failed, the nemesis restarts and reconnects every node, which does not apply here.
+    // A no-op. When a fault fails, the nemesis tries to restart and reconnect every node, which does not apply here.
     perform: () => Promise.resolve([]),
     isDown: () => false,
     watch: () => undefined,

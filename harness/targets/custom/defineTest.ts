@@ -1,4 +1,4 @@
-/** `defineTest`, and the types of a user's own test. The library exports this file, so it imports only types. */
+/** `defineTest` and the types of a user-defined test. The library exports this file, so it imports only types. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { Checker } from '../../checkers/checker.ts';
@@ -6,51 +6,53 @@ import type { Connector, NodeAddress, Operations } from '../../contract/clientDe
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { ServerProgram } from '../database/database.ts';
 
-/** One node, as a test sees it. Nodes of a running cluster have no `folder`, `run` or `program`. */
+/**
+ * A node, as passed to a test's functions. Nodes of an already running cluster have no `folder`, `run` or `program`.
+ */
 export interface TestNode<Role extends string = string, Option extends string = string> extends NodeAddress {
-  /** Its name in the history and the report. Nodes are named n1, n2 … across all roles, in order. */
+  /** The node's name in the history and the report. Nodes are named n1, n2 … across all roles, in order. */
   readonly name: string;
   readonly role: Role;
-  /** Its position within its role, from 1. */
+  /** The node's position within its role, starting at 1. */
   readonly number: number;
   /** `http://address:port`, or the connection URL of a built-in database. */
   readonly url: string;
-  /** The addresses of all nodes of its role, including its own. */
+  /** The addresses of all nodes in this role, including this node. */
   readonly addresses: readonly string[];
-  /** An empty folder for its data, kept across restarts and deleted after the run. */
+  /** The node's data folder. It starts empty, is kept across restarts and is deleted after the run. */
   readonly folder: string;
   /** The values of the test's `options` in this run. */
   readonly options: Readonly<Record<Option, string>>;
   /** The URL of the first node of a role. */
   urlOf(role: Role): string;
   nodesOf(role: Role): readonly TestNode<Role, Option>[];
-  /** The path of one of its role's `programs`. */
+  /** The path of one of the role's `programs`. */
   readonly program: (name: string) => string;
   /** Runs a command in the node's network and data folder. Rejects with its output if it fails. */
   run(command: readonly string[]): Promise<void>;
 }
 
-/** Nodes that run your command. Each has its own address, so they share a port. */
+/** A group of nodes that run your command. Each node has its own address, so all use the same port. */
 export interface ServerRole<Node = TestNode> {
-  /** Default: 1. */
+  /** The number of nodes. Default: 1. */
   readonly count?: number;
   /** The node is up once it listens on `node.address` and this port. */
   readonly port: number;
-  /** Runs in the folder of the test file, until it is killed. */
+  /** The server's command line. It runs in the test file's folder until it is killed. */
   command(node: Node): readonly string[];
-  /** Its environment, besides PATH and HOME. */
+  /** Environment variables, in addition to PATH and HOME. */
   env?(node: Node): Readonly<Record<string, string>>;
-  /** Executables that must be installed, so that a missing one is reported with its package. */
+  /** Required executables. A missing executable is reported with the package that provides it. */
   readonly programs?: readonly ServerProgram[];
   /** Runs before each start of a node, for example to write its configuration. */
   prepare?(node: Node): unknown;
-  /** Runs after each start of a node, once it listens. */
+  /** Runs after each start of a node, once the node is listening. */
   started?(node: Node): unknown;
 }
 
 export type DatabaseName = 'postgresql' | 'mariadb' | 'redis' | 'etcd';
 
-/** A built-in database with other than its default size or options. */
+/** A built-in database with a custom size or options. */
 export interface DatabaseRole {
   readonly system: DatabaseName;
   readonly count?: number;
@@ -59,25 +61,27 @@ export interface DatabaseRole {
 
 export type FaultName = 'partition' | 'kill' | 'pause' | 'stop' | 'restart-all' | 'clock';
 
-/** A fault of your own. Each time, it hits one random node. */
+/** A user-defined fault. Each occurrence targets one random node. */
 export interface CustomFault<Role extends string = string, Node = TestNode> {
   readonly name: string;
-  /** Default: any node. */
+  /** The role to target. Default: any node. */
   readonly role?: Role;
   start(node: Node): unknown;
-  /** Undoes `start`, a second or so later. */
+  /** Undoes `start`. Called about a second later. */
   stop?(node: Node): unknown;
 }
 
-/** Seeded, so that a seed repeats the same choices. */
+/** A seeded random generator: the same seed produces the same choices. */
 export interface Random {
-  /** From `min` to `max`, both included. */
+  /** An integer from `min` to `max`, inclusive. */
   int(min: number, max: number): number;
   chance(probability: number): boolean;
   pick<T>(items: readonly T[]): T;
 }
 
-/** A method, because the parameters of methods may be narrowed: each operation declares the type of its own value. */
+/**
+ * Declared as a method so that its parameters are bivariant, which lets each operation declare its own value type.
+ */
 interface CustomOperation<Connection, Node> {
   call(connection: Connection, value: unknown, key: string, node: Node): unknown;
 }
@@ -107,11 +111,11 @@ type CallOf<Ops> = {
     : { readonly f: F; readonly value: RecordedValue<Ops[F]> };
 }[keyof Ops];
 
-/** What `defineSpec` takes, with the types of the test's operations. Each key has its own state. */
+/** The argument of `defineSpec`, typed by the test's operations. Each key has its own state. */
 export interface TestSpec<State, Ops> {
   readonly name?: string;
   readonly meaning?: string;
-  /** JSON, like every state. */
+  /** The initial state. All states must be JSON. */
   readonly init: State | (() => State);
   /**
    * The state after the operation, or `inconsistent` if it cannot return this output in this state. The output is `unknown`
@@ -124,7 +128,7 @@ export interface TestSpec<State, Ops> {
   ): NoInfer<State> | 'inconsistent';
   /** The read-only operations. Listing them makes the check much faster. */
   readonly observers?: readonly (keyof Ops)[];
-  /** False if the system is one object: then all operations get the same key. */
+  /** Set to false if the system is a single object. All operations then use the same key. */
   readonly byKey?: boolean;
   nameOf?(state: State): string;
 }
@@ -152,11 +156,11 @@ export type RecordedOperation<Ops = undefined> = Ops extends undefined
 
 export interface Violation {
   readonly message: string;
-  /** The operations that prove it, for the report. */
+  /** The operations that demonstrate the violation. They are shown in the report. */
   readonly operations?: readonly Pick<RecordedOperation, 'start'>[];
 }
 
-/** Gets all operations in the order of their invocation, and returns the violations among them. */
+/** Receives all operations in invocation order and returns the violations that it finds. */
 export type HistoryCheck<Ops = undefined> = (
   history: readonly RecordedOperation<Ops>[],
 ) => readonly Violation[];
@@ -167,15 +171,18 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
 > {
   /** Default: the name of the file. */
   readonly name?: string;
-  /** Roles, which start in this order; clients connect to the last one. Or the URLs of a cluster that is already running. */
+  /**
+   * The roles, or the URLs of an already running cluster. Roles start in the order given, and clients connect to the
+   * last role.
+   */
   readonly nodes: Readonly<Record<Role, ServerRole<Node> | DatabaseName | DatabaseRole>> | readonly string[];
-  /** Settings for `--set`, each with its possible values, the default first. */
+  /** Options for `--set`, each with its allowed values. The first value is the default. */
   readonly options?: Readonly<Record<Option, readonly string[]>>;
   /** Default: partition, kill and pause; none for a running cluster. */
   readonly faults?: readonly (FaultName | CustomFault<NoInfer<Role>, Node>)[];
-  /** For one operation, including `connect`. Default: 1000. */
+  /** The timeout for one operation, including `connect`. Default: 1000. */
   readonly timeoutMs?: number;
-  /** For a node to start, and again for `setup` and `status`. Default: 20. */
+  /** The timeout for a node to start. It also applies separately to `setup` and `status`. Default: 20. */
   readonly readySeconds?: number;
 }
 
@@ -192,24 +199,30 @@ export interface CustomTest<
   readonly workload?: undefined;
   /** An operation that throws may have taken effect, unless the error is a `NotApplied` or a `Rejected`. */
   readonly operations: Ops & CustomOperations<Connection, NodeOf<Role, Option>>;
-  /** The next operation on a key; `index` counts them from 0. Several clients share each key, for about 100 operations. */
+  /**
+   * Generates the next operation on a key. `index` counts that key's operations from 0. Several clients share each
+   * key, for about 100 operations.
+   */
   generate(random: Random, index: number): NoInfer<Call<Ops>>;
-  /** Invoked on each key after all faults are healed, until it succeeds. */
+  /** Invoked on each key after all faults are healed, and retried until it succeeds. */
   readonly final?: NoInfer<Call<Ops>>;
-  /** Inline, from `defineSpec`, or the name of a built-in spec. */
+  /** An inline spec, the result of `defineSpec`, or the name of a built-in spec. */
   readonly spec?: TestSpec<State, NoInfer<Ops>> | Pick<SequentialSpec, 'name' | 'describe'> | string;
-  /** What `spec` is checked for. Default: linearizable. */
+  /** The guarantee to check against `spec`. Default: linearizable. */
   readonly guarantee?: Guarantee;
   readonly checkers?: Readonly<Record<string, HistoryCheck<NoInfer<Ops>>>> | readonly Checker[];
 }
 
-/** A test that implements the operations of a built-in workload, which brings its generator, spec and final reads. */
+/**
+ * A test that implements the operations of a built-in workload. The workload provides the generator, spec and final
+ * reads.
+ */
 export interface WorkloadTest<
   Connection = unknown,
   Role extends string = string,
   Option extends string = string,
 > extends CommonFields<Connection, Role, Option, NodeOf<Role, Option>> {
-  /** Such as `register`, `set` or `list-append`. */
+  /** The workload's name, such as `register`, `set` or `list-append`. */
   readonly workload: string;
   readonly guarantee: Guarantee;
   readonly operations: Operations<Connection, NodeOf<Role, Option>>;
@@ -218,7 +231,10 @@ export interface WorkloadTest<
 
 export type TestDefinition = CustomTest | WorkloadTest;
 
-/** Types a test. Make it the default export of a file, and run that with `verify` or `ordeal jepsen --system FILE`. */
+/**
+ * Returns the test unchanged, with its types inferred. Make it the default export of a file, and run the file with
+ * `verify` or `ordeal jepsen --system FILE`.
+ */
 export function defineTest<
   Connection,
   Ops extends Readonly<Record<string, unknown>>,
@@ -226,7 +242,7 @@ export function defineTest<
   Role extends string = string,
   Option extends string = never,
 >(
-  // A union instead of overloads, so that a type error points to the wrong field.
+  // A union instead of overloads, so that a type error points to the offending field.
   test: CustomTest<Connection, Ops, State, Role, Option> | WorkloadTest<Connection, Role, Option>,
 ): typeof test {
   return test;

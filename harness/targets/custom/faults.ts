@@ -8,7 +8,9 @@ import { asUsageError, guarded } from './guard.ts';
 
 type CustomAction = Extract<ClusterAction, { kind: 'custom' }>;
 
-/** `limitMs` bounds each call: while one is pending, no other fault ends, including a pause that it may be waiting for. */
+/**
+ * `limitMs` bounds each call. No other fault can end while a call is pending, including a pause that blocks the call.
+ */
 export function withCustomFaults(
   { cluster, nodes }: RunningRoles,
   faults: readonly CustomFault[],

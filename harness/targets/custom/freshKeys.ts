@@ -1,6 +1,6 @@
 /**
- * Prefixes the keys of all operations. A cluster that is already running still holds the data of earlier runs, which a
- * checker would take for values that were never written. The history keeps the plain keys.
+ * Prefixes the keys of all operations. An already running cluster still holds data from earlier runs, which a checker
+ * would report as values that were never written. The history records the unprefixed keys.
  */
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 
@@ -32,7 +32,7 @@ function prefixed(action: JsonObject, prefix: string): JsonObject {
 /** Only the results of `txn` and `balances` contain keys. */
 function restored({ kind, txn }: JsonObject, result: unknown, prefix: string): unknown {
   if (kind !== 'txn' && kind !== 'balances') return result;
-  // By lookup, since the keys of transactions may be numbers.
+  // Look up the original key instead of stripping the prefix, because transaction keys may be numbers.
   const keys = new Map(((txn ?? []) as Json[][]).map(([, key]) => [`${prefix}${key as string}`, key]));
   const plain = (key: unknown): unknown =>
     typeof key === 'string' && key.startsWith(prefix) ? (keys.get(key) ?? key.slice(prefix.length)) : key;

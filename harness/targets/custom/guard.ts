@@ -1,4 +1,7 @@
-/** Wraps the functions of a user's definition, so that their errors are reported as the user's, with the node and the line. */
+/**
+ * Wraps the functions of a user's definition, so that their errors are attributed to the user's code, with the node
+ * and source line.
+ */
 import { resultOfOperation } from '../../client/userResults.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
@@ -9,15 +12,18 @@ import { describeUserError, noteUserError, runAsUser } from '../../runtime/userC
 type OnError = (origin: string, error: unknown) => unknown;
 type AnyFunction = (...args: unknown[]) => unknown;
 
-/** The definition itself is wrong, so the run cannot go on. */
+/** For errors that mean the definition is invalid, so the run cannot continue. */
 export const asUsageError: OnError = (origin, error) =>
   new UsageError(`your ${origin} threw: ${describeUserError(error)}`);
 
-/** A node cannot start. An error of `node.run` already says why. */
+/** For errors that prevent a node from starting. Errors from `node.run` are already descriptive and pass through. */
 export const asStartFailure: OnError = (origin, error) =>
   error instanceof HarnessError ? error : new NotStarted(`your ${origin} threw: ${describeUserError(error)}`);
 
-/** Clients are expected to throw. But a bug in one would pass for a network error, so those get a warning. */
+/**
+ * Clients are expected to throw, but a bug in a client would look like a network error, so likely bugs produce a
+ * warning.
+ */
 export const asOutcome: OnError = (origin, error) => {
   const isBug = [TypeError, ReferenceError, SyntaxError, RangeError].some((type) => error instanceof type);
   // `fetch` reports network errors as TypeErrors with a cause.
@@ -25,7 +31,7 @@ export const asOutcome: OnError = (origin, error) => {
   return error;
 };
 
-/** Guarded copies of those of these fields that are functions. */
+/** Returns guarded versions of the named fields, omitting any that are not functions. */
 export function guarded<T extends object, Name extends keyof T & string>(
   owner: T,
   names: readonly Name[],
@@ -39,7 +45,7 @@ export function guarded<T extends object, Name extends keyof T & string>(
   return Object.fromEntries(entries) as Pick<T, Name>;
 }
 
-/** Guarded copies of the functions of a client. A result that is not JSON counts as a bug in its operation. */
+/** Returns a copy of a client with guarded functions. A result that is not JSON counts as a bug in the operation. */
 export function guardedClient<T extends { readonly operations: object }>(client: T, isCustom = false): T {
   const hooks = ['connect', 'close', 'isOpen', 'setup', 'status'] as (keyof T & string)[];
   const operations = Object.entries(client.operations as Record<string, AnyFunction>).map(

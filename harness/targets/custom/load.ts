@@ -10,7 +10,7 @@ import { validateSystem, validateTest } from './validate.ts';
 export interface LoadedTest {
   readonly test: TestDefinition;
   readonly name: string;
-  /** The folder of its file. */
+  /** The folder that contains the test file. */
   readonly folder: string;
 }
 
@@ -18,13 +18,13 @@ export type Loaded = (LoadedTest | { readonly system: Database }) & { readonly w
 
 const entries = ['index.js', 'index.mjs', 'index.cjs', 'index.ts'];
 
-/** Runs the file. Throws UsageError. */
+/** Executes the file. Throws UsageError. */
 export async function loadDefinition(path: string): Promise<Loaded> {
   const file = fileAt(path);
   return definitionOf(await importUserModule(file), file);
 }
 
-/** Validates what `file` exports. Throws UsageError. */
+/** Validates the export of `file`. Throws UsageError. */
 export function definitionOf(exported: unknown, file: string): Loaded {
   const fields = (typeof exported === 'object' ? (exported ?? {}) : {}) as Readonly<Record<string, unknown>>;
   const isSystem = fields['nodes'] === undefined || fields['command'] !== undefined;
@@ -58,7 +58,7 @@ export function fileAt(path: string): string {
   throw new UsageError(`${path} contains no database definition; expected one of ${entries.join(', ')}`);
 }
 
-/** Whether the file is a test of a running cluster. False if it cannot be loaded. */
+/** Whether the file defines a test of an already running cluster. False if the file cannot be loaded. */
 export function namesRunningCluster(path: string): Promise<boolean> {
   return loadDefinition(path).then(
     (loaded) => 'test' in loaded && Array.isArray(loaded.test.nodes),

@@ -12,7 +12,7 @@ import { asStartFailure, guarded } from './guard.ts';
 import type { LoadedTest } from './load.ts';
 
 export interface DeclaredRole extends Omit<Role, 'options'> {
-  /** Set for a built-in database, whose size is then fixed. Other roles get the options of the test. */
+  /** Set for a built-in database, whose size is then fixed. Other roles use the test's options. */
   readonly options?: OptionValues;
 }
 
@@ -34,12 +34,12 @@ export function declaredRoles({ test, folder }: LoadedTest): readonly DeclaredRo
       readySeconds,
       ...hooks,
     };
-    // Its hooks get a `RoleNode`, which has all that `TestNode` promises.
+    // The cast is safe because the hooks receive a `RoleNode`, which has every field of `TestNode`.
     return { name, count, database: server as unknown as Database };
   });
 }
 
-/** A node is ready once it listens. */
+/** Without a client, a node is ready as soon as it listens. */
 const withoutClient = { connect: () => Promise.resolve(null), operations: {} };
 
 function databaseRole(name: string, { system, count, set = {} }: DatabaseRole): DeclaredRole {
@@ -56,7 +56,7 @@ function databaseRole(name: string, { system, count, set = {} }: DatabaseRole): 
   return { name, database, count: size, options: sizedFor(model, options, size) };
 }
 
-/** The roles of a run with this many nodes in all. `--nodes` changes the size of the last role. */
+/** Sizes the roles for a run with `nodes` nodes in total. `--nodes` changes the size of the last role. */
 export function sizedRoles(
   declared: readonly DeclaredRole[],
   nodes: number,

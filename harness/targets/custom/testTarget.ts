@@ -20,7 +20,7 @@ import type { LoadedTest } from './load.ts';
 import { countOf, declaredRoles, sizedRoles, type DeclaredRole } from './roles.ts';
 import { checkersOf, claimOf, customWorkload, customWorkloadName, withCheckers } from './workload.ts';
 
-/** The least time that the `start` or `stop` of a user's fault gets. */
+/** The minimum timeout for the `start` and `stop` of a user-defined fault. */
 const faultMs = 5000;
 
 /** Throws UsageError. */
@@ -106,7 +106,7 @@ function identify(
   };
 }
 
-/** The nodes of a role in a run with this many nodes; all of them if no role is given. */
+/** The nodes of a role in a run of this size; all nodes if no role is given. */
 function membersOf(
   roles: readonly DeclaredRole[],
   role: string | undefined,
@@ -117,7 +117,7 @@ function membersOf(
   return all.filter((_, at) => role === undefined || owners[at] === role);
 }
 
-/** A test's own operations travel as the one action `call`. */
+/** A test's custom operations are all dispatched through a single action, `call`. */
 function clientOf({ test, name }: LoadedTest): RoleClient {
   const client = guardedClient(test, test.workload === undefined);
   const own = client.operations as CustomOperations<unknown>;
@@ -127,11 +127,11 @@ function clientOf({ test, name }: LoadedTest): RoleClient {
     node: TestNode,
   ): unknown => own[action.f]?.(connection, structuredClone(action.value), action.key, node);
   const operations = test.workload === undefined ? { call } : client.operations;
-  // Its functions get a `RoleNode`, which has all that `TestNode` promises.
+  // The cast is safe because the functions receive a `RoleNode`, which has every field of `TestNode`.
   return { ...client, name, operations, operate: undefined } as unknown as RoleClient;
 }
 
-/** What planning needs to know about the whole cluster. */
+/** Describes the whole cluster as a single `Database`, for planning. */
 function summaryOf(
   { test, name }: LoadedTest,
   client: RoleClient,

@@ -12,7 +12,7 @@ export interface Findings {
 }
 
 type Fields = Readonly<Record<string, unknown>>;
-/** The kind of each field. `!` marks those that are required. */
+/** The kind of each field. `!` marks a required field. */
 type Shape<T = Fields> = Readonly<Record<keyof T, Kind | `${Kind}!`>>;
 type Kind = keyof typeof kinds;
 
@@ -124,7 +124,7 @@ function checkNodes(nodes: Fields, findings: Findings): void {
   if (Object.keys(nodes).length === 0) problems.push('nodes is empty');
   for (const [name, role] of Object.entries(nodes)) {
     if (Array.isArray(nodes)) {
-      // Not quoted, because it may contain a password.
+      // The message omits the URL, because it may contain a password.
       if (!URL.canParse(String(role)) || new URL(String(role)).hostname === '')
         problems.push(`nodes[${name}] must be the URL of one node, such as http://localhost:8080`);
     } else if (isObject(role))

@@ -26,7 +26,7 @@ export const customWorkloadName = 'custom';
 /** A key retires after about this many operations, which keeps its check cheap. */
 const operationsMax = 100;
 
-/** Without the test's `checkers`. Throws UsageError. */
+/** Builds the test's workload, excluding its `checkers`. Throws UsageError. */
 export function customWorkload(test: CustomTest, name: string): Workload {
   const spec = test.spec === undefined ? undefined : specOf(test.spec, name);
   const { generate } = guarded(test, ['generate'], asUsageError);
@@ -62,7 +62,7 @@ export function customWorkload(test: CustomTest, name: string): Workload {
   };
 }
 
-/** Accepts the name of a built-in spec, and what `defineSpec` takes or returns. Throws UsageError. */
+/** Accepts the name of a built-in spec, or the argument or result of `defineSpec`. Throws UsageError. */
 function specOf(given: object | string, name: string): SequentialSpec {
   if (typeof given === 'string') return choose('spec', specs, given);
   if ('describe' in given) return given as SequentialSpec;
@@ -73,7 +73,10 @@ function specOf(given: object | string, name: string): SequentialSpec {
   }
 }
 
-/** The other checkers depend on what operations mean, and would take a user's spec for the built-in one of the same name. */
+/**
+ * A user's spec supports only linearizability and sequential consistency. The other checkers depend on the semantics
+ * of operations, and would mistake it for a built-in spec of the same name.
+ */
 function checkerFor(spec: SequentialSpec, level: Guarantee): Checker | null {
   if (specs.includes(spec)) return checkerOf(level, { spec });
   if (level === 'linearizable') return linearizable(spec);
@@ -113,7 +116,7 @@ export function checkersOf({ checkers = [] }: TestDefinition): readonly Checker[
   return all;
 }
 
-/** `because` is empty, since no vendor's promise is at stake. */
+/** The guarantee that the test claims. `because` is empty, since there is no vendor documentation to cite. */
 export function claimOf(test: TestDefinition, workload: Workload | undefined): Claim {
   const hasSpec = workload === undefined || workload.custom?.spec !== undefined;
   const level = test.guarantee ?? (hasSpec ? 'linearizable' : undefined);
@@ -128,7 +131,7 @@ export function claimOf(test: TestDefinition, workload: Workload | undefined): C
   return { guarantees: [guarantee], because: '' };
 }
 
-/** Verdicts are stored by name, so a checker with the name of one of the workload's would never run. */
+/** Verdicts are stored by name, so a checker that shares a name with a workload checker would never run. */
 export function withCheckers(workload: Workload, checkers: readonly Checker[]): Workload {
   const builtIn = [...workload.always, ...Object.values(workload.entails ?? {}).flat()];
   const taken = checkers.find(({ name }) => builtIn.some((other) => other.name === name));
@@ -154,7 +157,7 @@ function asChecker(name: string, check: HistoryCheck): Checker {
           ])
           .sort((a, b) => a - b);
         const [key, other] = new Set(witnesses.map(({ invocation }) => invocation.key));
-        // Shrinking could remove the very write that a user's check looks for, so its witness stands as it is.
+        // Shrinking could remove the very write that a user's checker looks for, so the witness is not minimized.
         return { kind: name, explanation: message, ops, minimal: ops, ...(key && !other && { key }) };
       });
       return { valid: anomalies.length === 0, anomalies, stats: {} };

@@ -21,7 +21,7 @@ const kinds: readonly FaultKind[] = [
   'members',
 ];
 
-/** Why faults of a kind cannot be injected; undefined where they can. */
+/** Why faults of this kind cannot be injected; undefined if they can. */
 export function whyImmune(
   { immune = {} }: Pick<Database, 'immune'>,
   network: NetworkKind,

@@ -28,7 +28,7 @@ export function readyMsOf({ readySeconds = readySecondsDefault }: Pick<Database,
 }
 
 export class ClusterClient implements NodeClient {
-  /** The definition that was added last comes first. It is the one that performs the workload. */
+  /** Most recently added first. The first definition runs the workload. */
   private readonly served: Served[] = [];
 
   /** Runs the definition's `setup`, and waits until all its nodes are ready. Throws NotStarted or Interrupted. */
@@ -51,7 +51,7 @@ export class ClusterClient implements NodeClient {
       const outcomes = await Promise.all(candidates.map(query));
       return outcomes.find((outcome) => !isOk(outcome)) ?? leaderless;
     }
-    // Faults target the leader of the role that clients talk to, not that of a database behind it.
+    // Faults target the leader of the client-facing role, not the leader of a database behind it.
     const source = candidates.find(({ definition, nodes }) => definition.status && nodes === main?.nodes);
     return source === undefined ? leaderless : query(source);
   }
@@ -132,7 +132,10 @@ async function awaitFormed<Node extends NamedNode>(
   );
 }
 
-/** Whether `attempt` succeeded in time. An abort does not wait for the attempt, since `setup` may take long. */
+/**
+ * Retries `attempt` and returns whether it succeeded in time. An abort does not wait for the current attempt, since
+ * `setup` may be slow.
+ */
 async function poll(limitMs: number, signal: AbortSignal, attempt: () => Promise<boolean>): Promise<boolean> {
   let onAbort = (): void => undefined;
   const aborted = new Promise<false>((resolve) => (onAbort = () => resolve(false)));

@@ -8,28 +8,28 @@ import type { Operations as ClientOperations, Status } from '../../contract/clie
 export interface Database<Connection = unknown> {
   readonly name: string;
   readonly summary: string;
-  /** The executables it needs, the server first. */
+  /** The required executables, with the server first. */
   readonly programs: readonly ServerProgram[];
   /** The port of every node. Each node has its own address. */
   readonly port: number;
   readonly nodesDefault: number;
   /** The cluster size, if the options determine it. */
   nodesWith?(options: OptionValues): number;
-  /** `--set name=value`. */
+  /** Options for `--set name=value`. */
   readonly options?: readonly OptionSpec[];
   /** Why these options are invalid for this cluster size; null if they are valid. */
   refuses?(options: OptionValues, nodes: number): string | null;
-  /** Its main workloads, the default first. Any other workload that `operations` covers also runs. */
+  /** The main workloads; the first is the default. Any other workload that `operations` covers can also be run. */
   readonly workloads: readonly string[];
-  /** What its documentation guarantees, which may be nothing and may depend on the workload. */
+  /** The guarantees stated in the database's documentation. They may be empty, and may depend on the workload. */
   claim(options: OptionValues, workload?: string): Claim;
   /** The guarantee to check when users commonly rely on more than is documented. Default: the claim. */
   judged?(workload: string, options: OptionValues): Guarantee | null;
   /** Kinds of faults that cannot be injected, each with the reason. */
   readonly immune?: Readonly<Partial<Record<FaultKind, string>>>;
-  /** How long nodes may take until they accept connections (default: 20 s). */
+  /** The timeout for nodes to start accepting connections. Default: 20. */
   readonly readySeconds?: number;
-  /** The time limit of one operation, including `connect` (default: 1000). */
+  /** The timeout for one operation, including `connect`. Default: 1000. */
   readonly timeoutMs?: number;
   /** How many nodes start before the rest. Default: all start together. */
   readonly first?: number;
@@ -37,25 +37,25 @@ export interface Database<Connection = unknown> {
   prepare?(node: DatabaseNode): Promise<void> | void;
   /** The command that runs the server, and any companion processes, until it is killed. */
   command(node: DatabaseNode): readonly string[];
-  /** The server's environment, besides PATH and HOME. */
+  /** The server's environment variables, in addition to PATH and HOME. */
   env?(node: DatabaseNode): Readonly<Record<string, string>>;
-  /** Where `command` runs. Default: the node's folder. */
+  /** The working directory of `command`. Default: the node's folder. */
   readonly workingDirectory?: string;
-  /** Runs after every start of a node, once it listens. */
+  /** Runs after every start of a node, once the node is listening. */
   started?(node: DatabaseNode): unknown;
   /** Runs once, when all nodes listen, and is retried until it succeeds. */
   setup?(connection: Connection, node: DatabaseNode): unknown;
-  /** The connection URL for `address:port`, which other roles of a test get. Default: an HTTP URL. */
+  /** The connection URL for `address:port`, as given to the other roles of a test. Default: an HTTP URL. */
   url?(host: string): string;
   /** Starts background administration, such as failover. Returns a function that stops it. */
   operate?(nodes: readonly DatabaseNode[]): () => void;
   connect(node: DatabaseNode): Promise<Connection>;
   close(connection: Connection): void;
-  /** Whether a connection is still usable. By default it is until a request on it fails. */
+  /** Whether a connection is still usable. By default, a connection is usable until a request on it fails. */
   readonly isOpen?: (connection: Connection) => boolean;
   /**
-   * A node's view of the cluster. Without it, a node is ready once it accepts connections and there is no
-   * leader.
+   * Queries a node's view of the cluster. If absent, a node is ready once it accepts connections, and the cluster is
+   * treated as leaderless.
    */
   readonly status?: (connection: Connection, node: DatabaseNode) => Promise<Status>;
   /**
@@ -70,9 +70,9 @@ export type Operations<Connection> = ClientOperations<Connection, DatabaseNode>;
 
 export interface ServerProgram {
   readonly name: string;
-  /** The Debian package that provides it. */
+  /** The Debian package that provides the program. */
   readonly package?: string;
-  /** The command that installs it, if there is no such package. */
+  /** The install command, if there is no such package. */
   readonly install?: string;
   /** The oldest version that works, compared with the output of `--version`. */
   readonly minVersion?: string;
@@ -80,15 +80,15 @@ export interface ServerProgram {
   readonly folder?: string | readonly string[];
 }
 
-/** One node, as a definition sees it. */
+/** A node, as passed to a definition's functions. */
 export interface DatabaseNode {
-  /** From 1. */
+  /** Starts at 1. */
   readonly number: number;
   readonly address: string;
   readonly port: number;
   /** The node's data folder: an absolute path, kept across restarts. */
   readonly folder: string;
-  /** The addresses of all nodes, in their order. */
+  /** The addresses of all nodes, in node order. */
   readonly addresses: readonly string[];
   readonly options: OptionValues;
   /** The number of concurrent clients. */

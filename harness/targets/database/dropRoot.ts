@@ -1,4 +1,4 @@
-/** Some servers, such as PostgreSQL's, do not run as root. */
+/** Drops root privileges for servers that refuse to run as root, such as PostgreSQL. */
 import { spawnSync } from 'node:child_process';
 
 const nobody = 65_534;

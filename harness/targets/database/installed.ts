@@ -1,4 +1,4 @@
-/** Locates a database's executables, and says how to install missing ones. */
+/** Locates a database's executables and builds install instructions for any that are missing. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
@@ -12,10 +12,10 @@ interface Programs {
 }
 
 const versionMs = 10_000;
-/** By path. */
+/** Cached versions, keyed by executable path. */
 const versions = new Map<string, string | null>();
 
-/** Which executables are missing or too old, and how to fix that; null if all can be used. */
+/** A message that lists missing or outdated executables and how to install them; null if all are usable. */
 export function installLine({ programs }: Programs): string | null {
   const missing = programs.filter((program) => whereIs(program) === null);
   if (missing.length === 0) return programs.map(whyTooOld).find((why) => why !== null) ?? null;
@@ -37,7 +37,7 @@ function whyTooOld(program: ServerProgram): string | null {
   return `${name} ${version} is too old: put version ${minVersion} or newer first on the PATH`;
 }
 
-/** The path of a program; null where it is not installed. */
+/** The path of a program; null if it is not installed. */
 export function whereIs({ name, folder = [] }: ServerProgram): string | null {
   return findProgram(name, [folder].flat().flatMap(expandGlob));
 }

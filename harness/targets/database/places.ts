@@ -12,7 +12,7 @@ import { systemPath } from '../../runtime/netns/systemPath.ts';
 import type { Database, DatabaseNode } from './database.ts';
 import { whereIs } from './installed.ts';
 
-/** Nodes that run the same server. A database has one role; a user's test may have several. */
+/** A group of nodes that run the same server. A database has one role; a user's test may have several. */
 export interface Role {
   readonly name: string;
   readonly database: Database;
@@ -20,7 +20,7 @@ export interface Role {
   readonly options: OptionValues;
 }
 
-/** `number` and `addresses` are relative to its role, so that a definition need not know about other roles. */
+/** `number` and `addresses` are relative to the node's role, so that a definition is independent of other roles. */
 export interface RoleNode extends DatabaseNode {
   readonly name: NodeId;
   readonly role: string;

@@ -7,7 +7,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { DatabaseNode, Operations } from './database.ts';
 import { NotApplied, Rejected } from '../../contract/definiteErrors.ts';
 
-/** A connection, and the transaction that is open on it. */
+/** A connection and its current transaction. */
 export interface SqlConnection {
   /** Throws NotApplied if the node does not accept transactions. */
   begin(node: DatabaseNode): Promise<void>;
@@ -15,7 +15,7 @@ export interface SqlConnection {
   write(key: string, value: Json): Promise<void>;
   /** A single statement, so no update is lost at any isolation level. */
   append(key: string, element: Json): Promise<void>;
-  /** Throws Rejected if the transaction was certainly rolled back. After any other error the outcome is unknown. */
+  /** Throws Rejected if the transaction was definitely rolled back. After any other error the outcome is unknown. */
   commit(): Promise<void>;
   rollback(): Promise<void>;
   /** Whether the database aborted the transaction because of a conflict. */

@@ -18,9 +18,9 @@ import { LoopbackNetwork } from './loopbackNetwork.ts';
 import { nodesOf, type Role, type RoleNode } from './places.ts';
 
 export interface Deployment {
-  /** In the order in which they start. */
+  /** In start order. */
   readonly roles: readonly Role[];
-  /** Performs the workload on the last role. Default: that role's own definition. */
+  /** The client that runs the workload against the last role. Default: that role's own definition. */
   readonly client?: RoleClient;
 }
 
@@ -72,7 +72,7 @@ export async function startRoles(
     await cluster.close();
     await Promise.all(nodes.map((node) => rm(node.folder, { recursive: true, force: true })));
   };
-  /** Resumes when the nodes that it yielded are listening. */
+  /** Yields groups of nodes to start. The generator is resumed once those nodes are listening. */
   async function* waves(): AsyncGenerator<readonly NodeId[]> {
     let members: readonly RoleNode[] = [];
     for (const { name, database, count } of roles) {
@@ -124,7 +124,7 @@ function afterRestarts(cluster: ProcessCluster, onStarted: (node: NodeId) => Pro
   });
 }
 
-/** The same cluster, with another way to perform actions. */
+/** Wraps a cluster, replacing its `perform` method. */
 export function withPerform(
   cluster: RunningCluster,
   perform: (actions: readonly ClusterAction[]) => Promise<readonly string[]>,

@@ -31,7 +31,7 @@ export function rejectConflicts(settings: RunSettings): void {
   if (conflicts.length > 0) throw new UsageError(`--system cannot be used with ${conflicts.join('; ')}`);
 }
 
-/** `given` is what `--system` takes to select it again. */
+/** `given` is the `--system` argument that selects this database. */
 export function databaseTarget(database: Database, given: string, settings: RunSettings): SystemUnderTest {
   rejectConflicts(settings);
   const install = installLine(database);

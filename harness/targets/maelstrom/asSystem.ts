@@ -30,7 +30,7 @@ export function systemOf({ name, workload, claim, phrases }: Dialect, isDurable 
   };
 }
 
-/** Workloads with a single object leave the key out of their requests. */
+/** Workloads with a single object omit the key from their requests. */
 export function profileOf({ name, phrases, hasNoKeys, onlyGrows }: Dialect): ApiProfile {
   const operations = Object.entries(phrases).map(([kind, { type }]) => {
     const operation = operationsProfile.operations[kind as ActionKind] as ApiOperation;

@@ -13,7 +13,7 @@ export interface Challenge {
   readonly nodes: number;
   readonly rate: number;
   readonly timeLimit: number;
-  /** Set where the challenge specifies it: twice the number of nodes. */
+  /** Set only if the challenge specifies it, as twice the number of nodes. */
   readonly concurrency?: number;
   readonly faults: 'none' | 'partition';
   readonly latency?: string;
@@ -44,7 +44,7 @@ export const challenges: readonly Challenge[] = [
     faults: 'partition',
     failIf: [isAvailable],
   },
-  // One node has no replica to compare with, so convergence would always be unknown.
+  // A single node has no replica to compare with, so the convergence verdict would always be unknown.
   { name: '3a', title: 'Single-Node Broadcast', ...broadcast, nodes: 1, guarantee: 'no-lost-writes' },
   { name: '3b', title: 'Multi-Node Broadcast', ...broadcast },
   { name: '3c', title: 'Fault Tolerant Broadcast', ...broadcast, faults: 'partition' },
@@ -105,8 +105,8 @@ export const challenges: readonly Challenge[] = [
 const faultIntervalMax = 10;
 
 /**
- * The challenge's settings that a run did not meet. A longer run, more clients, more faults and a stronger guarantee are
- * allowed. A higher rate is not, because batching then saves more messages.
+ * The challenge's requirements that a run did not meet. A longer run, more clients, more faults and a stronger
+ * guarantee are allowed. A higher rate is not, because it would let batching save more messages.
  */
 export function unmetSettings(
   challenge: Challenge,

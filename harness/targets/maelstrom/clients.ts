@@ -1,6 +1,6 @@
 /**
- * Maelstrom's clients, without I/O: they turn requests into messages, and responses into outcomes. As in Maelstrom, a client
- * stays with one node, has one request open at a time, and counts its `msg_id` from 1.
+ * Maelstrom clients, without I/O. They convert requests to messages and responses to outcomes. As in Maelstrom, each
+ * client is bound to one node, has at most one pending request, and numbers its `msg_id` from 1.
  */
 import { errorKinds } from '../../../nodes/kernel/errors.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
@@ -13,7 +13,7 @@ import { LogConsumers } from './logConsumers.ts';
 
 export interface Call {
   readonly request: ClientRequest;
-  /** Call it once, also after a timeout. It frees the client. */
+  /** Must be called exactly once, even after a timeout. Releases the client. */
   finish(answer: Answer): WireOutcome;
 }
 
@@ -23,7 +23,7 @@ interface Client {
 }
 
 interface Pool {
-  /** The one that has waited longest comes first. */
+  /** Ordered by idle time, longest first. */
   readonly idle: Client[];
   size: number;
 }
@@ -35,13 +35,13 @@ export class MaelstromClients {
   private readonly consumers = new LogConsumers();
   private count = 0;
 
-  /** A node gets more than `clientsPerNode` if all of them are busy. */
+  /** A node gets more than `clientsPerNode` clients if all of them are busy. */
   constructor(dialect: Dialect, clientsPerNode: number) {
     this.dialect = dialect;
     this.clientsPerNode = clientsPerNode;
   }
 
-  /** A request such as `init`, from a client that sends nothing else. */
+  /** Builds a setup request such as `init`, sent by a single-use client. */
   setUp(node: NodeId, body: JsonObject): ClientRequest {
     return requestOf(this.newClient(), node, body);
   }
@@ -103,7 +103,7 @@ function resultIn(answer: JsonObject, { type, result, parse }: Phrase, action: J
   );
 }
 
-/** Maelstrom's error codes are also ours. After an unlisted code the outcome is unknown. */
+/** Ordeal uses the same error codes as Maelstrom. An unrecognized code means that the outcome is unknown. */
 function errorOutcome({ code = null, text = null }: JsonObject): WireOutcome {
   const known = errorKinds.find((kind) => kind.code === code);
   const said = text === null ? '' : `: ${typeof text === 'string' ? text : exactText(text)}`;

@@ -1,6 +1,6 @@
 /**
- * Maelstrom's workloads. Each names the workload of ours that it runs, the guarantee to check, and how
- * actions translate to messages. Message types and fields follow Maelstrom's documentation.
+ * Maelstrom's workloads. Each specifies the Ordeal workload to run, the guarantee to check, and how actions translate
+ * to messages. Message types and fields follow Maelstrom's documentation.
  */
 import type { Claim } from '../../../nodes/kernel/model.ts';
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
@@ -8,26 +8,26 @@ import type { ActionKind } from '../../contract/action.ts';
 import { plainText } from '../../contract/exactJson.ts';
 import { nameOf } from '../../runtime/switchboard/services/requests.ts';
 
-/** The messages of one action. The response type is the request type plus `_ok`. */
+/** The message format for one action. The response type is the request type plus `_ok`. */
 export interface Phrase {
   readonly type: string;
-  /** Builds the request's fields from the action's. */
+  /** Builds the request's fields from the action. */
   readonly request?: (action: JsonObject) => JsonObject;
   /** The response field that holds the result, if there is one. */
   readonly result?: string;
-  /** Converts the result to our form; returns undefined if it is malformed. */
+  /** Converts the result to Ordeal's format; returns undefined if it is malformed. */
   readonly parse?: (result: Json | undefined, action: JsonObject) => Json | undefined;
-  /** It comes from a client that has sent nothing before. */
+  /** Each such request is sent by a fresh client. */
   readonly isFromNewClient?: true;
 }
 
 export interface Dialect {
   readonly name: string;
-  /** The name of our workload. */
+  /** The name of the corresponding Ordeal workload. */
   readonly workload: string;
   readonly claim: Claim;
   readonly phrases: { readonly [Kind in ActionKind]?: Phrase };
-  /** Use short client timeouts: a response comes quickly or never. */
+  /** Use short client timeouts, because responses arrive quickly or not at all. */
   readonly isImpatient?: true;
   /** The workload has a single, unnamed object. */
   readonly hasNoKeys?: true;
@@ -54,7 +54,7 @@ const transactions: Claim = {
 const logs: Claim = {
   guarantees: ['no-lost-writes'],
   because: 'a client that reads a log to its end must see every acknowledged message',
-  // Some programs crash when a client commits an offset that this node has not returned.
+  // Some programs crash when a client commits an offset that was returned by a different node.
   sessions: 'one-node',
   converges,
 };
@@ -82,7 +82,7 @@ function elementsIn(list: Json | undefined): Json | undefined {
 const increment: Phrase = { type: 'add', request: ({ amount = 0 }) => ({ delta: amount }) };
 const sum: Phrase = { type: 'read', result: 'value' };
 
-/** `emptyValue`: a value that, like null, means that the register was never written. */
+/** `emptyValue` is a value that, like null, means that the register was never written. */
 function transaction(emptyValue?: Json): Phrase {
   return {
     type: 'txn',
@@ -185,7 +185,8 @@ export const dialects: readonly Dialect[] = [
       commit: { type: 'commit_offsets', request: atOffset },
       committed: {
         type: 'list_committed_offsets',
-        // A consumer asks this when it starts. Programs that keep offsets by client would otherwise seem to go back.
+        // A consumer sends this request when it starts. With a reused client, programs that track offsets per client
+        // would appear to move backwards.
         isFromNewClient: true,
         request: ({ key }) => ({ keys: [logOf(key)] }),
         result: 'offsets',

@@ -1,12 +1,13 @@
 /**
- * Maelstrom's consumers poll several logs at once, whereas an operation of our `kafka` workload concerns one. So requests also
- * name the logs that were last polled at the same node. Only the operation's own log is recorded in the history. Pure.
+ * Maelstrom's consumers poll several logs at once, whereas each operation of Ordeal's `kafka` workload uses one log.
+ * To match Maelstrom, requests also include the logs most recently polled on the same node. Only the operation's own
+ * log is recorded in the history. Pure.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import { jsonOf, moved, offsetOf, pageOf } from '../../specs/offsets.ts';
 
-/** Where the last poll of a log ended. Some programs crash on an offset that this node has not reached. */
+/** The end position of the last poll of a log. Some programs crash on an offset that the node has not reached. */
 interface Position {
   readonly next: Json;
   readonly hadMessages: boolean;
@@ -15,10 +16,10 @@ interface Position {
 const logsMax = 4;
 
 export class LogConsumers {
-  /** By node and log, the most recently polled log last. */
+  /** Keyed by node, then by log, with the most recently polled log last. */
   private readonly positions = new Map<NodeId, Map<string, Position>>();
 
-  /** Requests of other types are returned unchanged. */
+  /** Adds recently polled logs to `poll` and `list_committed_offsets` requests. Other requests are unchanged. */
   withOtherLogs(node: NodeId, request: JsonObject): JsonObject {
     const logs = this.positions.get(node);
     if (logs === undefined) return request;
@@ -33,7 +34,7 @@ export class LogConsumers {
     return { ...request, offsets: Object.fromEntries([...logs].map(([name, { next }]) => [name, next])) };
   }
 
-  /** `request` is the one without other logs. */
+  /** Records where a poll ended. `request` is the original request, before `withOtherLogs`. */
   learn(node: NodeId, request: JsonObject, response: JsonObject): void {
     const polled = polledIn(request);
     if (polled === undefined || response['type'] !== 'poll_ok') return;

@@ -12,7 +12,7 @@ const interpreters: Readonly<Record<string, string>> = {
   '.rb': 'ruby',
 };
 
-/** The command that starts the program at this path. */
+/** The command that runs the program at this path. */
 export function commandFor(path: string): readonly string[] {
   const interpreter = interpreters[extname(path)];
   return interpreter === undefined || startsItself(path) ? [path] : [interpreter, path];

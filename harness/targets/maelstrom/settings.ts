@@ -8,12 +8,12 @@ import { dialects, type Dialect } from './dialects.ts';
 import { topologies, type Topology } from './topology.ts';
 
 export interface MaelstromSettings {
-  /** For the planner: without the settings that only Maelstrom programs take. */
+  /** The settings for the planner, with the Maelstrom-only settings removed. */
   readonly settings: RunSettings;
   readonly challenge: Challenge | undefined;
   readonly dialect: Dialect;
   readonly topology: Topology;
-  /** The user's thresholds, without those of the challenge. */
+  /** The user's thresholds, excluding the challenge's. */
   readonly failIf: readonly string[];
   readonly isWorkloadChosen: boolean;
 }
@@ -55,14 +55,14 @@ function settingsOf({ name: _name, title: _title, failIf: _failIf, ...settings }
   return settings;
 }
 
-/** Maelstrom's latencies are milliseconds without a unit. Undefined for none. */
+/** Maelstrom's latencies are in milliseconds, written without a unit. Returns undefined for no latency. */
 function latencyOf(latency: string | undefined, distribution: string | undefined): string | undefined {
   if (latency === undefined || Number.parseFloat(latency) === 0) return undefined;
   const withUnit = /^[\d.]+$/.test(latency) ? `${latency}ms` : latency;
   return distribution === undefined ? withUnit : `${distribution}:${withUnit}`;
 }
 
-/** By Maelstrom's name or ours. With `--guarantee`, the program claims just that level. */
+/** Accepts either Maelstrom's or Ordeal's workload name. `--guarantee` replaces the claimed guarantees. */
 function dialectOf({ workload: name = 'lin-kv', guarantee }: RunSettings): Dialect {
   const dialect =
     dialects.find(({ workload }) => workload === name) ?? choose('Maelstrom workload', dialects, name);

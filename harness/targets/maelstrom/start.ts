@@ -33,7 +33,7 @@ export interface StartedProgram {
   readonly client: MaelstromNodes;
 }
 
-/** Java, npx and `go run` start slowly, also after a restart. */
+/** Java, npx and `go run` start slowly, even on a restart. */
 export const readyMs = 30_000;
 
 /** Throws ProgramError, after cleaning up, if a node does not respond to `init`. */

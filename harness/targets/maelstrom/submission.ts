@@ -7,7 +7,7 @@ import { readHandwritten } from '../submission/handwrittenJson.ts';
 import { findManifest, isForMaelstrom, readManifest } from '../submission/manifestFile.ts';
 
 export interface MaelstromSubmission {
-  /** Absolute. */
+  /** An absolute path. */
   readonly folder: string;
   readonly manifest: {
     readonly name: string;

@@ -30,7 +30,7 @@ export function neighboursIn(topology: Topology, nodes: readonly NodeId[]): Neig
   );
 }
 
-/** Parent and children, where nodes are numbered as in a heap. */
+/** The parent and children of a node, with nodes numbered as in a heap. */
 function inTree(at: number, children: number): readonly number[] {
   const below = Array.from({ length: children }, (_, child) => at * children + child + 1);
   return at === 0 ? below : [Math.floor((at - 1) / children), ...below];

@@ -21,7 +21,7 @@ export interface CourseSettings {
 /** The course protocol has no election: node 1 is the leader. */
 const leaderNumber = 1;
 
-/** `knowsPeers`: the peers were given as flags. Throws UsageError. */
+/** `knowsPeers` is true if the peers were given as flags. Throws UsageError. */
 export function courseSettings(environment: Environment, knowsPeers = false): CourseSettings {
   const problems: string[] = [];
   const read = new Reader(environment, problems);
@@ -74,7 +74,7 @@ class Reader {
     return value <= max ? value : this.expected(name, `an integer from 0 to ${max}`);
   }
 
-  /** `node_2`, `2`. */
+  /** Accepts `node_2` or `2`. */
   nodeNumber(): number | undefined {
     const text = this.text('NODE_ID');
     if (text === undefined) return undefined;
@@ -90,14 +90,14 @@ class Reader {
     return text === '0' || text === '1' ? text === '1' : this.expected('ES_LIDER', '1 or 0');
   }
 
-  /** The followers are the nodes from 2 on, in the order of the list. */
+  /** Followers are numbered from 2, in list order. */
   followers(): Record<NodeId, string> | undefined {
     const urls = this.urls('SEGUIDORES');
     if (urls === undefined) return undefined;
     return Object.fromEntries(urls.map((url, at) => [nodeId(leaderNumber + 1 + at), url]));
   }
 
-  /** A follower of the course knows only its leader. */
+  /** In the course protocol, a follower's only peer is its leader. */
   leaderAlone(): Record<NodeId, string> | undefined {
     if ((this.urls('SEGUIDORES') ?? []).length > 0) this.expected('SEGUIDORES', '[] on a follower');
     const text = this.text('URL_LIDER');
@@ -130,7 +130,7 @@ class Reader {
     ];
   }
 
-  /** Seconds, as milliseconds. */
+  /** Reads a duration in seconds and returns milliseconds. */
   private seconds(name: string): number | undefined {
     const text = this.text(name);
     if (text === undefined) return undefined;

@@ -43,7 +43,7 @@ export async function withInteractiveCluster(
     try {
       console = new ClusterConsole(cluster, {
         profile: clientProfileOf(model, options),
-        // Proxies only know the nodes that existed when they started.
+        // Proxies route only to the nodes that existed when they started, so the membership cannot change.
         membership: fronts.length > 0 ? undefined : model.membership,
         entrances: fronts,
         client: await clientOf(options),

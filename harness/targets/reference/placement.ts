@@ -1,4 +1,4 @@
-/** Works out the id, port and peers of a node that is started by hand, from flags and environment variables. */
+/** Determines the id, port and peers of a manually started node, from flags and environment variables. */
 import { frontModels } from '../../../nodes/index.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { UsageError } from '../../contract/exit.ts';
@@ -20,7 +20,7 @@ export interface PlacementOptions {
 export interface Placement {
   /** Model options, including those implied by other flags and by the environment. */
   readonly set: readonly string[];
-  /** From 1, as in the node's name. */
+  /** Starts at 1, as in the node's name. */
   readonly id: number;
   readonly port: number;
   readonly peers: Readonly<Record<NodeId, string>>;
@@ -66,7 +66,10 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
 /** The model whose ids may start at 0. */
 const modelFromZero = 'crdt';
 
-/** An id above 0 is ambiguous; the rank of the port among the peers' ports decides. */
+/**
+ * Whether ids start at 0. An id above 0 is ambiguous, so it is compared with the rank of the node's port among its
+ * peers' ports.
+ */
 function countsFromZero({
   model,
   id,

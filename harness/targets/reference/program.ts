@@ -1,6 +1,6 @@
 /**
- * How the nodes of a reference model are started, and the processes in front of them, if its options want any: the bundled
- * host program, with the flags of nodes/host/flags.ts.
+ * Builds the command line for a reference model's nodes, and for its proxies if its options enable them. Both run the
+ * bundled host program, with the flags in nodes/host/flags.ts.
  */
 import { dirname } from 'node:path';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
@@ -15,7 +15,7 @@ export interface ReferenceOptions {
   readonly config: Pick<RunConfig, 'nodes' | 'options' | 'seed' | 'bug'>;
 }
 
-/** What starts a process at any place of a cluster. */
+/** Returns a function that gives the program for each process in the cluster. */
 export function referenceProgram({ program, model, config }: ReferenceOptions): ProgramOf {
   const roster = rosterOf(model, config.options, config.nodes);
   return ({ node, number, port, peers, dataDirectory, clockOffsetMs = 0 }) => {

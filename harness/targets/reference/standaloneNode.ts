@@ -9,7 +9,7 @@ import { makeFolder } from '../../run/makeFolder.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 
 export interface StandaloneNode extends Omit<Parameters<typeof startNode<Protocol>>[0], 'disk' | 'onFatal'> {
-  /** The folder of the journal. Without it a temporary folder is used, and removed afterwards. */
+  /** The journal's folder. If undefined, a temporary folder is used and removed afterwards. */
   readonly data: string | undefined;
   /** The node stops when this resolves. */
   readonly stopped: Promise<void>;

@@ -47,7 +47,9 @@ function isRecord(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** `declared` is the profile without the adapter. Where that has a single object, such as one counter, no key is passed. */
+/**
+ * `declared` is the profile without the adapter. If it has a single object, such as one counter, no key is passed.
+ */
 export function adapterProfile({ operations, status }: Adapter<unknown>, declared: ApiProfile): ApiProfile {
   if (operations === undefined) return declared;
   const service = serviceOf(declared);

@@ -1,4 +1,4 @@
-/** Turns an adapter into a client, and provides the nodes that it is called with. */
+/** Wraps an adapter as a client, and builds the node objects that are passed to it. */
 import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';

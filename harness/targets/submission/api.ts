@@ -32,8 +32,8 @@ const optionalFields: ReadonlySet<string> = new Set(['restock region', 'sell reg
 type Spoken = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options'>;
 
 /**
- * The profile that clients use, given a valid manifest and the model's profile `usual`. A named profile only
- * sets the format of requests: the model still decides whether there is a cas or a leader.
+ * The profile that clients use, given a valid manifest and the model's profile. A named profile only sets the request
+ * format. The model still determines whether there is a cas operation or a leader.
  */
 export function spokenProfile(manifest: Spoken, usual: ApiProfile): ApiProfile {
   const { operations, contexts, leader, values } = overridesOf(manifest);
@@ -132,7 +132,7 @@ export function apiProblems(model: NodeModel, manifest: Spoken): readonly string
   });
 }
 
-/** The options decide which operations a model has. Invalid ones are reported elsewhere and ignored here. */
+/** The options determine which operations a model has. Invalid options are reported elsewhere and ignored here. */
 function optionsOf(model: NodeModel, { options = {} }: Spoken): OptionValues {
   const sound = Object.entries(options).filter(([name, value]) => {
     const spec = model.options.find((option) => option.name === name);
@@ -141,7 +141,7 @@ function optionsOf(model: NodeModel, { options = {} }: Spoken): OptionValues {
   return { ...defaultOptions(model), ...Object.fromEntries(sound) };
 }
 
-/** Without `proto` the service is that of kv.proto, so operations can be removed but not changed. */
+/** Without `proto`, the service is defined by kv.proto, so operations can be removed but not changed. */
 function grpcProblems({
   profile,
   operations = {},
@@ -179,7 +179,7 @@ function merged(
   return Object.fromEntries(Object.entries(all).filter(([, part]) => part !== null));
 }
 
-/** The placeholders that the request needs but lacks. Those that the base profile omits are not needed. */
+/** The required placeholders that the request lacks. A placeholder that the base profile omits is not required. */
 function missingPlaceholders(
   kind: ActionKind,
   usual: ApiOperation | undefined,

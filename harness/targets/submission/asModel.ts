@@ -49,15 +49,15 @@ function possibleKinds(manifest: Manifest, network: NetworkKind): readonly Fault
 }
 
 /**
- * Whether traffic between nodes goes through links: they are given the addresses, or fixed ports are
- * redirected.
+ * Whether traffic between nodes goes through links, either because nodes are given the links' addresses or because
+ * their fixed ports are redirected.
  */
 export function isCuttable(manifest: Manifest, network: NetworkKind): boolean {
   const findsLinks = network === 'netns' && manifest.ports !== undefined;
   return findsLinks || namesPeers(Object.values(templatesOf(manifest)).flat());
 }
 
-/** The model of a submission: `base` is the one that it names. */
+/** Builds a submission's model. `base` is the reference model named in the manifest. */
 export function modelOf(manifest: Manifest, base: NodeModel, network: NetworkKind = 'links'): NodeModel {
   const given = statedOptions(manifest, base);
   const possible = possibleKinds(manifest, network);
@@ -139,7 +139,7 @@ export function profileOf(manifest: Manifest, base: NodeModel, options: OptionVa
   return options['type'] === 'g-counter' ? { ...profile, onlyGrows: true } : profile;
 }
 
-/** The operations listed in `api`, plus `cas`: those beyond what every program of this model has. */
+/** The optional operations that a submission offers: `cas` and the operations listed in `api`. */
 export function offeredBy({ api }: Manifest): readonly ActionKind[] {
   const operations = typeof api === 'object' ? (api.operations ?? {}) : {};
   return ['cas', ...(Object.keys(operations) as ActionKind[])];

@@ -31,7 +31,7 @@ export const keptBuild = 'ORDEAL_KEPT_BUILD';
 
 const timeoutMs = 10 * 60_000;
 const tailLines = 20;
-/** How long the last output may take to arrive in its file. */
+/** How long to wait for remaining output to reach the log file. */
 const lastOutputMs = 500;
 
 /** Returns the folder to copy for the nodes. */
@@ -93,7 +93,7 @@ async function runSandboxed(
   }
 }
 
-/** Variables for folders that tools write to. A sandboxed program must not get the user's. */
+/** Variables that point to folders that tools write to. A sandboxed program must not inherit them. */
 const written = {
   node: [],
   'sandboxed node': ['GOCACHE'],

@@ -61,7 +61,7 @@ function declaredClient({ submission, options }: ClientSettings): Promise<NodeCl
   );
 }
 
-/** An adapter's client, and its view of the nodes that clients talk to. */
+/** Creates an adapter's client, and the node objects for the client-facing nodes. */
 async function adapted(
   adapter: Adapter<unknown>,
   settings: ClientSettings,

@@ -9,7 +9,10 @@ export interface ParsedCommand {
 const word = /(?:'[^']*'|"[^"]*"|[^\s'"])+/g;
 const quoted = /'([^']*)'|"([^"]*)"/g;
 
-/** Splits words, removes quotes and extracts leading assignments. Anything more needs a shell, and gets one. Throws UsageError. */
+/**
+ * Splits words, removes quotes and extracts leading assignments. A command with any other shell syntax is run with
+ * `sh -c`. Throws UsageError.
+ */
 export function parseCommand(text: string): ParsedCommand {
   const unquoted = text.replace(
     quoted,

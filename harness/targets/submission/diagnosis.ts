@@ -1,4 +1,7 @@
-/** Explains why a submission that started cannot be checked: it does not understand its requests, or responds to none. */
+/**
+ * Explains why a submission that started cannot be checked: its API does not match the requests, or it never
+ * responds.
+ */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import { transportOf } from '../../../nodes/kernel/transport.ts';
@@ -106,7 +109,7 @@ export function submissionPreflight(
   return { run: check, diagnose };
 }
 
-/** A program that misreads its list of peers runs as separate stores, which explains any violation that follows. */
+/** A program that misparses its peer list runs as independent stores, which would explain any resulting violation. */
 export function unusedLinkWarnings({ ports }: Manifest, traffic: readonly LinkTraffic[]): readonly string[] {
   if (
     traffic.some(({ passed, held, dropped, delayed, reset }) => passed + held + dropped + delayed + reset > 0)

@@ -1,4 +1,4 @@
-/** Waits for a program's first election, so that a slow one does not use up the time of a short run. */
+/** Waits for a program's first election, so that a slow election does not consume most of a short run. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { defersToLeader } from '../../client/foreignAnswers.ts';
 import { attemptOutcome } from '../../client/outcome.ts';
@@ -12,8 +12,9 @@ const timeoutMs = 500;
 const pauseMs = 100;
 
 /**
- * Reads a key that is never written, until not every node reports that it needs a leader, or `isOver` holds. Any other
- * trouble ends the wait too: the run will show it. The reads are not part of the history.
+ * Repeatedly reads a key that is never written, for as long as every node reports that there is no leader and
+ * `isOver` is false. Any other error also ends the wait, since the run will expose it. These reads are not recorded
+ * in the history.
  */
 export async function awaitFirstLeader(
   client: NodeClient,
@@ -35,7 +36,7 @@ function lacksLeader(profile: ApiProfile, outcome: WireOutcome): boolean {
   if (attemptOutcome(profile, probe, outcome).kind === 'ok') return false;
   const { status, body = null, raw } = outcome;
   if (defersToLeader(body)) return true;
-  // Field names alone are not evidence: a response in an unexpected format may always have one named "leader".
+  // Match only field values, because a response in an unexpected format may always have a field named "leader".
   const text = body === null ? (raw?.text ?? '') : JSON.stringify(Object.values(body));
   return status === 421 || /leader|l[ií]der|election|elecci/i.test(`${text} ${raw?.location ?? ''}`);
 }

@@ -8,11 +8,13 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 export interface Handwritten {
   /** Undefined if the text cannot be parsed. */
   readonly value: Json | undefined;
-  /** Each with its line and column. */
+  /** Syntax errors, each with its line and column. */
   readonly mistakes: readonly string[];
 }
 
-/** Includes `#` comments, which jsonc-parser does not know. Strings are matched so that their contents are skipped. */
+/**
+ * Includes `#` comments, which jsonc-parser does not support. Strings are matched so that their contents are skipped.
+ */
 const commentOrString = /"(?:[^"\\\n]|\\.)*"|\/\/[^\n]*|\/\*[^]*?(?:\*\/|$)|#[^\n]*/g;
 
 export function readHandwritten(text: string): Handwritten {
@@ -42,7 +44,7 @@ interface SyntaxProblem {
   readonly offset: number;
 }
 
-/** Valid JSON goes through JSON.parse, which needs no stack and treats `__proto__` as an ordinary name. */
+/** Valid JSON goes through JSON.parse, which cannot overflow the stack and treats `__proto__` as an ordinary name. */
 function parsed(text: string): { readonly value?: Json; readonly errors: readonly SyntaxProblem[] } {
   try {
     return { value: JSON.parse(text) as Json, errors: [] };
@@ -60,7 +62,7 @@ function parsed(text: string): { readonly value?: Json; readonly errors: readonl
   }
 }
 
-/** The offset of the trailing comma that caused this error, if one did. */
+/** The offset of the trailing comma that caused this error, if any. */
 function trailingComma(text: string, { code, offset }: SyntaxProblem): number | undefined {
   if (!['ValueExpected', 'PropertyNameExpected'].includes(code) || !/[}\]]/.test(text[offset] ?? ''))
     return undefined;

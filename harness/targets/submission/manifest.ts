@@ -45,7 +45,8 @@ export function readSubmission(
 export function underRules(submission: Submission, text: string, models: readonly NodeModel[]): Submission {
   const { value, mistakes } = readHandwritten(text);
   const given = (isObject(value) ? value : {}) as Partial<Manifest>;
-  // Absolute, so that it is never looked up in the submission and the reproduce command works from any folder.
+  // Make the adapter path absolute, so that it is never resolved inside the submission and the reproduce command
+  // works from any folder.
   const rules = { ...given, ...(typeof given.client === 'string' && { client: resolve(given.client) }) };
   const manifest = { ...submission.manifest, ...rules };
   const problems = [

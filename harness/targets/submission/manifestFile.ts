@@ -12,7 +12,7 @@ export const manifestName = 'submission.json';
 const bytesMax = 1024 * 1024;
 const listedMax = 12;
 
-/** An example that can be copied. */
+/** An example manifest for error messages. */
 export const example = `example:
   { "name": "team-7", "model": "eventual",
     "run": ["python3", "node.py", "--id", "{id}", "--port", "{port}", "--peers", "{peerPorts}"] }`;
@@ -37,7 +37,10 @@ export function findManifest(given: string): string {
   );
 }
 
-/** The program's folder and its manifest: the file given to `--manifest`, or else its own. Throws UsageError. */
+/**
+ * The program's folder and its manifest: the file given to `--manifest`, or else the program's submission.json.
+ * Throws UsageError.
+ */
 export function locateManifest(given: string, manifestFile?: string): { folder: string; file: string } {
   if (manifestFile === undefined) {
     const file = findManifest(given);
@@ -94,7 +97,7 @@ function missing(root: string, names: readonly string[]): UsageError {
   return new UsageError(`${root} has no ${manifestName}; found: ${found}${hint}\n${example}`);
 }
 
-/** The nearest folder with a submission.json, from this one upwards. */
+/** The nearest folder that contains a submission.json, searching upwards from this folder. */
 export function findSubmissionAbove(folder: string): string | undefined {
   if (existsSync(join(folder, manifestName))) return folder;
   const parent = dirname(folder);

@@ -1,4 +1,4 @@
-/** Chooses a submission's network. It runs before the manifest is validated, and outside the namespaces. */
+/** Chooses a submission's network. This happens outside the namespaces, before the manifest is validated. */
 import { fieldsOf } from '../../../nodes/kernel/wire.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';

@@ -1,6 +1,6 @@
 /**
- * Node resolves packages, and whether a `.js` file is a module, from a program's parent folders. Working
- * copies have different parents, often with `"type": "module"`, under which a program that uses `require`
+ * Node uses a program's parent folders to resolve packages and to decide whether a `.js` file is an ES module.
+ * Working copies have different parents, often with `"type": "module"`, under which a program that uses `require`
  * would not start.
  */
 import { readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * Placeholders in a submission's commands, environment and input. Peer ports and URLs are those of the node's
- * own link proxies, so a program can be partitioned without knowing about the harness. Pure.
+ * Placeholders in a submission's commands, environment and input. Peer ports and URLs point to the node's own link
+ * proxies, so an unmodified program can be partitioned. Pure.
  */
 import { closest } from '../../../nodes/kernel/options.ts';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
@@ -10,11 +10,11 @@ import type { NodePlace } from '../../runtime/process/program.ts';
 /** A node's place plus the cluster size. A proxy's peers are all the nodes. */
 export type ClusterPlace = NodePlace & {
   readonly nodes: number;
-  /** Where this process reaches the first proxy. */
+  /** The URL at which this process reaches the first proxy. */
   readonly proxyUrl?: string | undefined;
 };
 
-/** In the order in which error messages list them. */
+/** The placeholders, in the order in which error messages list them. */
 const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
   id: ({ number }) => String(number),
   index: ({ number }) => String(number - 1),
@@ -52,7 +52,7 @@ export function filled(text: string, place: ClusterPlace, options: OptionValues)
   });
 }
 
-/** Whether any of the texts passes peer addresses. */
+/** Whether any of the texts contains a peer address placeholder. */
 export function namesPeers(texts: readonly string[]): boolean {
   return texts.some((text) => namesIn(text).some((name) => peerPlaceholders.has(name)));
 }
@@ -99,7 +99,7 @@ function peerUrls({ peers }: NodePlace): string[] {
   return peers.map(({ url }) => url);
 }
 
-/** The nodes in order, including this one unless it is a proxy. */
+/** The URLs of all nodes in order, including this process unless it is a proxy. */
 function allUrls({ number, nodes, host, port, peers }: ClusterPlace): string[] {
   const own = number > nodes ? [] : [{ number, url: `http://${host}:${port}` }];
   return [...peers, ...own].sort((one, other) => one.number - other.number).map(({ url }) => url);

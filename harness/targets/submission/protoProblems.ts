@@ -1,6 +1,6 @@
 /**
- * Checks the `api` mapping against a submission's .proto file: the methods and fields must exist and be able
- * to carry each action. It does so by encoding a sample request.
+ * Checks the `api` mapping against a submission's .proto file by encoding a sample request for each action. The
+ * methods and fields must exist and have suitable types.
  */
 import protobuf, { type Field, type Method, type Type } from 'protobufjs';
 import { closest } from '../../../nodes/kernel/options.ts';
@@ -120,7 +120,7 @@ function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): 
   }
 }
 
-/** These return a value that was written earlier. */
+/** Operations that return a previously written value. */
 const returning: ReadonlySet<ActionKind> = new Set(['read', 'dequeue']);
 
 function resultProblems(response: Type, kind: ActionKind, result: string): readonly string[] {

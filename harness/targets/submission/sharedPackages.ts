@@ -36,7 +36,10 @@ export class SharedPackages {
   private readonly isOurs: boolean;
   private canClone: boolean | undefined;
 
-  /** `isOurs`: the files are in the run folder, not the user's, and can be linked directly. */
+  /**
+   * `isOurs` is true if the files are in the run folder rather than the user's folder, so they can be linked
+   * directly.
+   */
   constructor(runs: string, isOurs: boolean, nowMs = Date.now()) {
     this.folder = join(runs, '.packages');
     this.isOurs = isOurs;
@@ -65,7 +68,7 @@ export class SharedPackages {
       if (kept !== null) linkSync(kept, to);
       return kept !== null;
     } catch {
-      // Different file system, too many links, or just evicted by another run.
+      // The copy is on another file system, has too many links, or was just evicted by another run.
       return false;
     }
   }

@@ -35,7 +35,9 @@ export interface StartOptions {
   readonly hasNamespaces?: boolean;
   /** Run the build and the nodes in sandboxes. */
   readonly isSandboxed?: boolean;
-  /** Runs the build on the host's network, so that it can download packages. Default: next to the nodes. */
+  /**
+   * Runs the build on the host's network, so that it can download packages. Default: the cluster's own job runner.
+   */
   readonly runJob?: RunJob;
   /** Preload libfaketime, for clock faults. */
   readonly movesClocks?: boolean;
@@ -45,12 +47,12 @@ export interface StartOptions {
 
 const readySecondsDefault = 20;
 
-/** How long a node may take until it accepts connections. */
+/** The timeout for a node to start accepting connections. */
 export function readyMsOf({ readySeconds = readySecondsDefault }: Manifest): number {
   return readySeconds * 1000;
 }
 
-/** Resolves when all nodes are ready; if one is not, or the build fails, nothing is left behind. */
+/** Resolves when all nodes are ready. If the build fails or a node does not start, the cluster is closed. */
 export async function startSubmission(options: StartOptions): Promise<ProcessCluster> {
   const { submission, nodes, folder, seed } = options;
   const { manifest } = submission;
@@ -60,14 +62,14 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
   keepPackageScope(submission.folder, nodesFolder);
   const preload = options.movesClocks === true ? await prepareFaketime(nodesFolder) : null;
   const clock = preload === null ? {} : { clock: { preload } };
-  // The loader finds a library without a path among the system's, which every sandbox has.
+  // A library named without a path is loaded from the system folders, which every sandbox exposes.
   const libraries = preload?.split(delimiter).filter((library) => isAbsolute(library)) ?? [];
   const reads = [join(nodesFolder, 'package.json'), ...libraries];
   const isSandboxed = options.isSandboxed === true;
   const packages = packagesFor(isSandboxed ? 'sandboxed node' : 'node');
   const addresses: FixedAddresses = options.hasNamespaces === true ? fixedAddressesOf(manifest) : new Map();
   const layout = addresses.size === 0 ? undefined : { addresses, hostsFile: join(nodesFolder, 'hosts') };
-  // Where ports repeat, the harness reaches each node through a free port instead.
+  // If several nodes share a port, the harness reaches each node through a free port instead.
   const { ports } = manifest;
   const arePortsDistinct = ports !== undefined && new Set(ports).size === ports.length;
   const cluster = await ProcessCluster.open({
@@ -125,8 +127,8 @@ export function workingCopyOf({ sharedFolder }: Manifest, runFolder: string, nod
 }
 
 /**
- * The cluster as one process sees it. Fixed addresses lead to its links too, and are preferred because they are the same
- * on every node. Proxies are numbered after the nodes and are never listed as peers.
+ * The cluster's addresses as seen by one process. Fixed addresses also lead to its links, and are preferred because
+ * they are the same on every node. Proxies are numbered after the nodes and are never listed as peers.
  */
 export function viewFrom(place: NodePlace, nodes: number, addresses: FixedAddresses): ClusterPlace {
   const { host, port } = addresses.get(place.node) ?? place;

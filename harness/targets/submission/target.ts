@@ -34,7 +34,10 @@ export async function openSubmissionTarget(
   return submissionTarget(submission, settings, file === undefined ? undefined : await loadAdapter(file));
 }
 
-/** Runs none of the submission's code. Without its adapter, a submission that needs one can be planned but not started. */
+/**
+ * Runs none of the submission's code. If the submission needs an adapter and none is given, a run can be planned but
+ * not started.
+ */
 export function submissionTarget(
   submission: Submission,
   settings: RunSettings = {},

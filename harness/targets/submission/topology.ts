@@ -7,7 +7,7 @@ import { nodesDefault, proxiesOf } from './asModel.ts';
 import { leaderNumber } from './placeholders.ts';
 
 const loopback = '127.0.0.1';
-/** Addresses that no interface can have, and those of the namespaces' own network. */
+/** Addresses that no interface can have, and the range used by the namespaces' own network. */
 const reserved = /^(0\.|10\.77\.|2(2[4-9]|[3-5]\d)\.)/;
 
 /** The address that each process must have in its own namespace. Empty unless the manifest fixes its ports. */
@@ -15,14 +15,14 @@ export function fixedAddressesOf({ ports = [], hosts = [] }: Manifest): Readonly
   return new Map(
     ports.map((port, index) => {
       const host = hosts[index] ?? loopback;
-      // A name gets an address of its own, shared by all processes with that name.
+      // Each host name gets a distinct address, shared by all processes with that name.
       const named = host === 'localhost' ? loopback : `10.77.1.${hosts.indexOf(host) + 1}`;
       return [nodeId(index + 1), { host, address: isIPv4(host) ? host : named, port }];
     }),
   );
 }
 
-/** The processes, in groups. Each group starts when the one before it accepts connections. */
+/** Groups the processes in start order. Each group starts once the previous group accepts connections. */
 export function startWaves(manifest: Manifest, nodes: number): readonly (readonly NodeId[])[] {
   const { startOrder = [] } = manifest;
   const order = [...new Set<StartGroup>([...startOrder, 'nodes', 'proxy'])];

@@ -1,7 +1,7 @@
 /**
- * What a submission may decide for itself, and where the files that its manifest names are found. An adapter runs inside
- * the harness, with the user's rights and outside any sandbox, and it can make up every response. So when the program is
- * untrusted, only the user may name one: with `--manifest`, `--rules` or a rubric.
+ * Restricts the manifest fields that a submission may set, and locates the files that its manifest names. An adapter
+ * runs inside the harness, with the user's privileges and outside any sandbox, and can fabricate any response. So for
+ * an untrusted program, only the user may supply an adapter: with `--manifest`, `--rules` or a rubric.
  */
 import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
@@ -21,7 +21,9 @@ export function requireSandboxable(submission: Submission): void {
     );
 }
 
-/** Throws UsageError if the submission chooses something that only the teacher may. Apply the rubric's rules first. */
+/**
+ * Throws UsageError if the submission sets a field that is reserved for the teacher. Apply the rubric's rules first.
+ */
 export function requireGradable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
     throw new UsageError(
@@ -39,7 +41,10 @@ export function adapterFile({ folder, manifest, manifestFile }: Submission): str
   return manifest.client === undefined ? undefined : resolve(base, manifest.client);
 }
 
-/** The folder that `proto` is relative to: that of the manifest if the file is there, or else the program's. */
+/**
+ * The folder that `proto` is relative to: the manifest's folder if the file exists there, otherwise the program's
+ * folder.
+ */
 export function protoFolder({ folder, manifest, manifestFile }: Submission): string {
   const base = manifestFile === undefined ? folder : dirname(manifestFile);
   return isFile(join(base, manifest.proto ?? '')) ? base : folder;

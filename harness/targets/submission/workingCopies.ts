@@ -21,7 +21,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { HarnessError } from '../../contract/exit.ts';
 import type { SharedPackages } from './sharedPackages.ts';
 
-/** Not copied. */
+/** Names that are never copied. */
 const leftOut = new Set(['.git']);
 const filesMax = 100_000;
 const bytesMax = 2 * 1024 ** 3;
@@ -35,7 +35,7 @@ interface Copying {
   bytes: number;
 }
 
-/** Copies a folder, except `except`, preserving modes, times and symlinks. Special files are skipped. */
+/** Copies a folder, preserving modes, times and symlinks. Skips special files and the paths in `except`. */
 export function copyFolder(
   from: string,
   to: string,
@@ -44,7 +44,8 @@ export function copyFolder(
 ): void {
   try {
     mkdirSync(to, { recursive: true });
-    // Compare real paths, or a folder with two names would be copied into its own copy forever.
+    // Compare real paths. Otherwise a folder that is reachable by two paths could be copied into its own copy
+    // forever.
     const [root = '', ...rest] = [from, ...except].map((path) =>
       existsSync(path) ? realpathSync(path) : resolve(path),
     );

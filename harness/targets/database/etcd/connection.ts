@@ -24,7 +24,7 @@ export function close({ http }: Connection): void {
   http.close();
 }
 
-/** Only a request that was never sent is a definite failure: one that etcd timed out may still commit. */
+/** Only a request that was never sent is a definite failure. A request that times out in etcd may still commit. */
 export async function ask(
   { http, endpoint }: Connection,
   path: string,

@@ -1,10 +1,9 @@
 /**
- * A lock is a key attached to its holder's lease. The holder renews the lease until it releases the lock and
- * never checks whether it has expired, so it can believe that it holds a lock that another client has
- * acquired.
+ * A lock is a key attached to its holder's lease. The holder renews the lease until it releases the lock and never
+ * checks for expiry, so it can keep acting as the holder after another client has acquired the lock.
  *
- * etcd's lock service is not used: it reports success, with a key that does not exist, to a client whose
- * lease expired while it waited.
+ * etcd's lock service is not used: if a client's lease expires while it waits, the service reports success with a key
+ * that does not exist.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
@@ -36,7 +35,7 @@ export async function acquire(
   { key, owner }: Lock,
   node: DatabaseNode,
 ): Promise<number> {
-  // If the grant fails, the lock is certainly unchanged.
+  // If the grant fails, the lock was definitely not acquired.
   const granted = await ask(connection, 'lease/grant', { TTL: node.options['ttl'] ?? 0 }, grantMs).catch(
     (error: Error) => {
       throw new NotApplied(error.message);

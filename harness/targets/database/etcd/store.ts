@@ -8,7 +8,7 @@ import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import { ask, type Connection } from './connection.ts';
 
 interface Found {
-  /** Null when the key is not there. */
+  /** Null if the key does not exist. */
   readonly value: Json;
   /** The revision of the last change; 0 if the key does not exist. */
   readonly revision: string;
@@ -70,7 +70,7 @@ export async function commit(
   return Number(fieldsOf(header)['revision']);
 }
 
-/** Reads the keys and commits what `next` puts into `changes`, unless one of them has changed since. */
+/** Reads the keys and commits the values that `next` puts into `changes`, unless a key has changed since the read. */
 export async function update<Result>(
   connection: Connection,
   options: OptionValues,

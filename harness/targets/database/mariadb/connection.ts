@@ -33,7 +33,7 @@ export class Connection implements SqlConnection {
       user: name,
       database: name,
       connectTimeout: connectMs,
-      // Otherwise the server version decides whether the driver parses JSON.
+      // Without this, whether the driver parses JSON depends on the server version.
       jsonStrings: true,
       // Capturing the first stack trace takes seconds, and deadlocks are routine here.
       trace: false,

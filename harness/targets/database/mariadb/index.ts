@@ -42,7 +42,8 @@ export const mariadb: Database<Connection> = {
       name: 'snapshotIsolation',
       type: 'choice',
       choices: ['off', 'on'],
-      // The vendor's default for the installed version. A getter, so that only commands that need it run the server.
+      // The vendor's default for the installed version. This is a getter, so the server binary runs only when the
+      // value is needed.
       get default() {
         return compareVersions(versionOf({ programs }) ?? '0', '11.6.2') >= 0 ? 'on' : 'off';
       },
@@ -70,7 +71,7 @@ export const mariadb: Database<Connection> = {
   connect: (node) => Connection.to(node),
   close: (connection) => connection.close(),
   isOpen: ({ isOpen }) => isOpen,
-  // Reporting a leader lets faults target it like any primary.
+  // Report the server as the leader, so that faults can target it like any primary.
   status: (_connection, { address }) => Promise.resolve({ isReady: true, leader: address, term: 1 }),
   operations,
 };

@@ -8,14 +8,14 @@ export const port = 3306;
 /** The name of both the user and the database. */
 export const name = 'ordeal';
 
-/** Runs at every start, one statement a line. */
+/** The init file. It runs at every start and must have one statement per line. */
 const schema = `create database if not exists ${name};
 create table if not exists ${name}.store (id varchar(64) collate utf8mb4_bin primary key, value json not null);
 create user if not exists ${name}@'%';
 grant all on ${name}.* to ${name}@'%';
 `;
 
-/** Debian and Ubuntu confine the server to its usual folders since 11.8.6-4. */
+/** Since 11.8.6-4, the Debian and Ubuntu packages confine the server to its default folders with AppArmor. */
 const appArmorHint = `
   hint: AppArmor may keep mariadbd out of the run folder. Add the rule "/path/to/runs/** rwk," to /etc/apparmor.d/local/mariadbd, then run: sudo apparmor_parser -r /etc/apparmor.d/mariadbd`;
 
@@ -45,7 +45,7 @@ export function command(node: DatabaseNode): readonly string[] {
     // Faults kill processes, not the machine, so unsynced writes survive.
     'innodb-flush-log-at-trx-commit': 2,
     'transaction-isolation': String(options['isolation']).toUpperCase(),
-    // `loose` lets servers that predate the setting start, which is right only if it is off.
+    // The `loose-` prefix makes older servers ignore this setting, which is correct only when it is off.
     [`${options['snapshotIsolation'] === 'off' ? 'loose-' : ''}innodb-snapshot-isolation`]:
       options['snapshotIsolation'],
   };

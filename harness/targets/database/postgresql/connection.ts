@@ -8,7 +8,10 @@ import { port, standbyName, user } from './server.ts';
 
 const connectMs = 1_000;
 
-/** The driver takes every setting that is not given from the user's PG… variables, which are meant for another server. */
+/**
+ * The driver reads unspecified settings from the user's PG* environment variables, which are meant for another
+ * server.
+ */
 const independentOfEnvironment = {
   ssl: false,
   sslnegotiation: 'postgres',
@@ -17,7 +20,7 @@ const independentOfEnvironment = {
   replication: 'false',
 } as const;
 
-/** SQLSTATE: the transaction was rolled back, by a conflict or a deadlock. */
+/** SQLSTATEs for a transaction that was rolled back because of a conflict or deadlock. */
 const rolledBack = /^40(?!003)/;
 /** SQLSTATEs with which a standby rejects writes and serializable transactions. */
 const ofStandby: ReadonlySet<string> = new Set(['25006', '0A000']);
@@ -91,8 +94,8 @@ export class Connection implements SqlConnection {
   }
 
   /**
-   * COMMIT of a failed transaction returns ROLLBACK without an error. A commit that is cancelled while it
-   * waits for the standby succeeds with a warning, and the standby may not have it.
+   * COMMIT of a failed transaction returns ROLLBACK without an error. A commit that is cancelled while waiting for
+   * the standby succeeds with a warning, and may not have been replicated.
    */
   async commit(): Promise<void> {
     this.warning = null;
@@ -124,7 +127,7 @@ function codeOf(error: unknown): string {
 
 interface Place {
   readonly isStandby: boolean;
-  /** The address; null where a standby has no connection to its primary. */
+  /** The primary's address; null on a standby that is not connected to its primary. */
   readonly leader: string | null;
   readonly timeline: number | null;
   readonly standbys: number;

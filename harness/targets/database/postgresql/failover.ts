@@ -1,13 +1,13 @@
 /**
- * A minimal failover manager: it promotes a standby that has lost its primary, and turns the old primary into
- * a standby as soon as it can reach the new one.
+ * A minimal failover manager. It promotes a standby that has lost its primary, and turns the old primary into a
+ * standby as soon as it can reach the new primary.
  */
 import type { DatabaseNode } from '../database.ts';
 import { Connection } from './connection.ts';
 import { follow, isToldToFollow } from './server.ts';
 
 const lookMs = 200;
-/** How long a standby may be without its primary. */
+/** How long a standby must be disconnected from its primary before it is promoted. */
 const patienceMs = 1_000;
 
 /** Monitors the cluster until the returned function is called. */
@@ -55,7 +55,7 @@ class Watch {
     }
     this.lostAtMs ??= performance.now();
     if (performance.now() - this.lostAtMs < patienceMs) return;
-    // Demote first: an old primary that restarted in between would be a second primary.
+    // Demote before promoting. Otherwise an old primary that restarted in between would become a second primary.
     for (const other of this.others) follow(other, this.node.address);
     await connection.query('select pg_promote()');
   }

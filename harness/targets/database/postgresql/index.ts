@@ -6,7 +6,7 @@ import { Connection, status } from './connection.ts';
 import { operate } from './failover.ts';
 import { command, port, prepare } from './server.ts';
 
-/** Debian, PostgreSQL's own RPMs, and Homebrew on ARM and on Intel. */
+/** Install locations for Debian, PostgreSQL's own RPMs, and Homebrew on ARM and Intel. */
 const folder = [
   '/usr/lib/postgresql/*/bin',
   '/usr/pgsql-*/bin',
@@ -69,7 +69,7 @@ export const postgresql: Database<Connection> = {
     const level = reliedOn[workload];
     if (level !== undefined) return level;
     const [[isolated], isLossy] = [levelOf(options), options['standby'] === 'asynchronous'];
-    // Balances reveal nothing below snapshot isolation.
+    // The bank workload cannot check levels weaker than snapshot isolation.
     if (workload === 'bank' && (isLossy || isolated === 'read-committed')) return 'snapshot-isolation';
     return isLossy ? isolated : null;
   },

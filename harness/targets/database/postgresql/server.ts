@@ -25,7 +25,7 @@ export async function prepare(node: DatabaseNode): Promise<void> {
   appendFileSync(join(folder, 'database', 'pg_hba.conf'), 'host all,replication all all trust\n');
 }
 
-/** Tells a server to discard its data and become a standby of `leader`. */
+/** Requests that a server discard its data and become a standby of `leader`. */
 export function follow({ folder }: DatabaseNode, leader: string): void {
   writeFileSync(join(folder, 'follow'), leader);
 }

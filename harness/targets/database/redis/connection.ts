@@ -50,8 +50,8 @@ async function dial(host: string, at: number): Promise<Redis> {
 }
 
 /**
- * By default Sentinels poll every ten seconds and wait eight before demoting an old primary, which is too
- * slow for a short run. This is configurable from Redis 7.
+ * By default, Sentinels poll every ten seconds and wait eight seconds before demoting an old primary, which is too
+ * slow for a short run. These periods are configurable since Redis 7.
  */
 async function sentinelAt(address: string): Promise<Redis> {
   const sentinel = await dial(address, sentinelPort);
@@ -61,8 +61,8 @@ async function sentinelAt(address: string): Promise<Redis> {
 }
 
 /**
- * A node is ready when it replicates and its Sentinel sees all others. The config epoch increases with every
- * failover.
+ * A node is ready when replication is running and its Sentinel has discovered all other nodes. The config epoch
+ * serves as the term, since it increases with every failover.
  */
 export async function status(connection: Connection, { address, addresses }: DatabaseNode): Promise<Status> {
   connection.sentinel ??= await sentinelAt(address);

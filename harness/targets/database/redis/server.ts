@@ -5,7 +5,7 @@ import type { DatabaseNode } from '../database.ts';
 
 export const port = 6379;
 export const sentinelPort = 26_379;
-/** What Sentinels call the primary and its replicas. */
+/** The name under which the Sentinels monitor the primary and its replicas. */
 export const groupName = 'main';
 
 /** Both programs record the current primary in their configuration files, so these are written only once. */
@@ -43,7 +43,7 @@ function serverFile({ number, address, addresses, options }: DatabaseNode): read
   ];
 }
 
-/** Timeouts are a tenth of the typical ones, so that a short run has several failovers. */
+/** Timeouts are a tenth of typical values, so that a short run has several failovers. */
 function sentinelFile({ address, addresses }: DatabaseNode): readonly string[] {
   const majority = Math.floor(addresses.length / 2) + 1;
   return [
