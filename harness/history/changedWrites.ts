@@ -1,6 +1,6 @@
 /**
- * Writes that complete with another value than they were invoked with. Ordeal takes the value from the invocation and
- * Knossos from the completion, so either choice could hide a violation.
+ * Detects writes whose completion has a different value from their invocation. Ordeal takes the value from the
+ * invocation and Knossos from the completion, so either choice could hide a violation.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeValue } from '../specs/describe.ts';
@@ -11,14 +11,16 @@ import { okOutcome } from './columns/operations.ts';
 const acknowledgement =
   /^(?:|ok|success(?:ful)?|succeeded|done|stored|written|ack(?:ed|nowledged)?|20[014])$/i;
 
-/** Whether a completion could be the value written, and not an acknowledgement or a value with its version. */
+/** Whether a result could be the written value, rather than an acknowledgement or a value with its version. */
 function isAlike(argument: Json, result: Json): boolean {
   if (Array.isArray(argument) && Array.isArray(result)) return argument.length === result.length;
   const isScalar = typeof result === 'number' || typeof result === 'string';
   return isScalar && typeof argument === typeof result && !acknowledgement.test(String(result));
 }
 
-/** The completion of the first such write or cas of a register, and the problem. O(operations). */
+/**
+ * Finds the first such register write or cas, and returns its completion index and an error message. O(operations).
+ */
 export function changedWrite(
   { operations, events }: History,
   { accesses }: SequentialSpec,
@@ -34,7 +36,7 @@ export function changedWrite(
     if (input[row] === output[row] || !isWrite(row)) continue;
     const [argument, result] = [values.get(input[row] ?? 0), values.get(output[row] ?? 0)];
     if (!isAlike(argument, result)) continue;
-    // A result that several writes share, and no write lacks, is a status code.
+    // If there are several writes and all return the same result, it is a status code.
     const others = [...f.keys()].filter((other) => f[other] === f[row] && isWrite(other));
     if (others.length > 1 && others.every((other) => output[other] === output[row])) return undefined;
     return {

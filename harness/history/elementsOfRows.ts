@@ -1,6 +1,6 @@
 /**
- * Sets that are read as rows: who adds 0 reads `{val: 0, sts: 17}`, the element with what a database knows of it. One
- * field of the rows is the element; its name differs from test to test.
+ * Handles sets whose reads return database rows: after adding 0, a read returns `{val: 0, sts: 17}`. One field of
+ * each row is the element, and its name varies between tests.
  */
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { nameOfValue } from '../specs/describe.ts';
@@ -12,8 +12,8 @@ import { nullId } from './columns/interner.ts';
 import { okOutcome } from './columns/operations.ts';
 
 /**
- * The history of a set with elements in the place of rows; the same one where reads list no rows, or no field of them, or
- * more than one, can be the element. O(elements read) of rows, else O(operations).
+ * Replaces the rows in a set history with their elements. Returns the history unchanged unless reads return rows and
+ * exactly one field can be the element. O(elements read) if there are rows, otherwise O(operations).
  */
 export function withElementsOfRows(history: History, spec: SequentialSpec): History {
   if (spec.name !== set.name) return history;
@@ -35,13 +35,13 @@ export function withElementsOfRows(history: History, spec: SequentialSpec): Hist
 
 type Row = Readonly<Record<string, Json>>;
 
-/** The rows in an answer; none if it is no list of rows. */
+/** The rows in a response, or none if it is not a list of rows. */
 function rowsIn(answer: Json): readonly Row[] {
   const rows = Array.isArray(answer) ? (answer as readonly Json[]) : [];
   return rows.every(isObject) ? rows : [];
 }
 
-/** The field that an added element stands in, wherever it is shown; undefined if that is no field, or not one alone. */
+/** The field that consistently holds the added element. Undefined unless there is exactly one. */
 function fieldOfElements({ operations, events }: History): string | undefined {
   const { f, outcome, input, output } = operations;
   const { values } = events;
@@ -57,7 +57,7 @@ function fieldOfElements({ operations, events }: History): string | undefined {
     if (isObject(element)) return undefined;
     const name = nameOfValue(element);
     added.add(name);
-    // What an add answers tells best: the field has to be the element every time.
+    // The response to an add is the best evidence: the field must equal the element every time.
     const stored = isOk ? values.get(output[row] ?? nullId) : null;
     if (isObject(stored))
       fields = (fields ?? Object.keys(stored)).filter((one) => nameOfValue(stored[one] ?? null) === name);
@@ -68,7 +68,7 @@ function fieldOfElements({ operations, events }: History): string | undefined {
     if (rows.length === 0 && (!Array.isArray(answer) || answer.length > 0)) return undefined;
     for (const row of rows) {
       const known = Object.keys(row).filter((one) => added.has(nameOfValue(row[one] ?? null)));
-      // A row of which nothing was added is for the checkers to find.
+      // A row with no added value is an anomaly for the checkers to report.
       if (known.length > 0) fields = (fields ?? known).filter((one) => known.includes(one));
     }
   }

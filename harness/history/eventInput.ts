@@ -1,4 +1,4 @@
-/** Histories as callers of the library have them: events with what they care to say, lines of JSON, or columns. */
+/** The forms in which library callers can pass a history: event objects, JSON Lines text, or a columnar `History`. */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { DuplicateName } from '../contract/exactJson.ts';
@@ -12,35 +12,35 @@ import { namesOf } from './tables/roles.ts';
 import { isObserver } from './tables/cells.ts';
 import { MalformedHistory, type Op, type OpType, type Process } from '../contract/event.ts';
 
-/** An event of a history; what is left out has the value that says least. */
+/** An event of a history. Omitted fields get neutral defaults. */
 export interface EventInput<Value = Json> {
   readonly process: Process;
   readonly type: OpType;
   readonly f: string;
   readonly key?: string;
-  /** Null when absent. */
+  /** Default: null. */
   readonly value?: Value;
-  /** The position in the history, when present. */
+  /** If present, it must equal the event's position in the history. */
   readonly index?: number;
-  /** Only for reports and for levels that measure time; the position in the history when absent. */
+  /** Used only by reports and by levels that measure time. Default: the event's position. */
   readonly timeNs?: number;
   readonly error?: string;
   readonly node?: string;
 }
 
-/** A history in any form. */
+/** A history in any supported form. */
 export type HistoryInput =
   | History
-  /** What `readHistory` answered. */
+  /** The result of `readHistory`. */
   | { readonly history: History }
-  /** Its events, in their order. */
+  /** Events, in order. */
   | Iterable<EventInput<GivenValue>>
-  /** Its operations, in any order. */
+  /** Operations, in any order. */
   | Iterable<OperationInput>
   /** The text of a history.jsonl. */
   | string;
 
-/** The history in columns, to be read in this way. Throws MalformedHistory. O(events). */
+/** Converts the input to a columnar history with this reading. Throws MalformedHistory. O(events). */
 export function historyOf(input: HistoryInput, reading: Partial<Reading> = {}): History {
   const read = columnsIn(input);
   if (read !== undefined) return read.readAs({ ...read.reading, ...reading });
@@ -67,7 +67,7 @@ function historyOfEvents(events: Iterable<unknown>, reading: Partial<Reading>, i
   return builder.build({ ...usualReading, ...reading });
 }
 
-/** Not by its class: a program that imports the library and requires it has two of them. */
+/** Avoids `instanceof`, because a program that both imports and requires the library has two `History` classes. */
 function columnsIn(input: unknown): History | undefined {
   if (typeof input !== 'object' || input === null) return undefined;
   if ('history' in input) return columnsIn(input.history);
@@ -123,7 +123,7 @@ function opOf(
 
 const types = ['invoke', 'ok', 'fail', 'info'];
 
-/** What is wrong with an event, in words; undefined when nothing is. */
+/** Describes what is wrong with an event, or returns undefined if it is valid. */
 function problemOf(event: unknown, at: number): string | undefined {
   if (typeof event !== 'object' || event === null) return `expected an object, found ${excerpt(event)}`;
   const { index, process, type, f, key, timeNs, node, error } = event as Readonly<Record<string, unknown>>;
@@ -145,7 +145,10 @@ function problemOf(event: unknown, at: number): string | undefined {
   return undefined;
 }
 
-/** What would be skipped, and was meant for the value or the key; `isReceipt`: the answer says nothing. */
+/**
+ * Finds an unknown field that was probably meant as the value or key. `isReceipt` means that the event needs no
+ * value.
+ */
 function memberMeant(event: object, isReceipt: boolean): readonly [name: string, meant: string] | undefined {
   const names = Object.entries(event).flatMap(([name, member]) => (member === undefined ? [] : [name]));
   for (const meant of ['value', 'key'] as const) {

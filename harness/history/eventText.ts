@@ -1,4 +1,7 @@
-/** An event as a line of history.jsonl: what is compared is spelled without loss, times and the rest as JavaScript does. */
+/**
+ * Converts events to and from lines of history.jsonl. Fields that checkers compare are lossless; times and other
+ * fields use ordinary JSON.
+ */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Op } from '../contract/event.ts';
 import { exactText, parseExactly } from '../contract/exactJson.ts';
@@ -9,7 +12,7 @@ export function textOfEvent(op: Op): string {
   return exactText(op as unknown as Json, exactMembers);
 }
 
-/** What the line says, whatever it is. Throws SyntaxError for what is no JSON, and DuplicateName. */
+/** Parses a line without validating its shape. Throws SyntaxError or DuplicateName. */
 export function parseEvent(line: string): Json {
   return parseExactly(line, exactMembers);
 }

@@ -1,9 +1,12 @@
-/** Values as programs have them, as JSON: exactly, or refused. What JSON.stringify makes of a Date or a Map looks like others. */
+/**
+ * Converts JavaScript values to JSON losslessly, or rejects them. JSON.stringify would make a Date or Map look like
+ * other values.
+ */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { exactNumber, exactString } from '../contract/exactJson.ts';
 import { nestingMax, UnfitValue } from './columns/canonical.ts';
 
-/** JSON, and integers of any size. */
+/** JSON, plus integers of any size. */
 export type GivenValue =
   | null
   | boolean
@@ -13,7 +16,7 @@ export type GivenValue =
   | readonly GivenValue[]
   | { readonly [name: string]: GivenValue | undefined };
 
-/** Throws UnfitValue, with what to give instead. Members that are undefined are left out, as JSON.stringify does. */
+/** Throws UnfitValue with a suggested alternative. Undefined fields are omitted, as in JSON.stringify. */
 export function jsonOf(given: unknown, nesting = 0): Json {
   switch (typeof given) {
     case 'string':
@@ -48,7 +51,9 @@ const instead: Readonly<Record<string, string>> = {
   Error: 'error.message',
 };
 
-/** An object is what its fields say: one whose contents are elsewhere would equal any other of its class. */
+/**
+ * Objects are compared by their fields, so one that stores its contents elsewhere would equal any other of its class.
+ */
 function objectOf(given: object, nesting: number): Json {
   const kind = Object.prototype.toString.call(given).slice('[object '.length, -1);
   const fields = Object.entries(given);
@@ -57,7 +62,7 @@ function objectOf(given: object, nesting: number): Json {
   const isBare = prototype === null || Object.getPrototypeOf(prototype) === null;
   const isPlain =
     kind === 'Object' && (fields.length > 0 || isBare) && Object.getOwnPropertySymbols(given).length === 0;
-  // What a class says of itself as JSON is all of it; private fields show nowhere else.
+  // A class's `toJSON` is taken as its full contents, since private fields are not otherwise visible.
   const { toJSON } = given as { readonly toJSON?: unknown };
   if (kind === 'Object' && !isBare && typeof toJSON === 'function')
     return jsonOf(toJSON.call(given), nesting + 1);
@@ -71,7 +76,7 @@ function objectOf(given: object, nesting: number): Json {
   );
 }
 
-/** Whether a class has private fields, by its text: two of its objects may differ in nothing else. */
+/** Whether the source of a class declares private fields. Two instances might differ only in those. */
 function keepsSecrets(prototype: object | null): boolean {
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return false;
   const { constructor: made } = prototype;

@@ -1,10 +1,10 @@
 /**
- * history.jsonl: one event of a history a line, written while the run goes on; formats/jsonl.ts reads it.
+ * Writes history.jsonl during a run, one event per line. formats/jsonl.ts reads it.
  *
- * Lines are gathered for a few milliseconds and then written with one call. So the file may lag the wire: when the
- * harness is killed, the newest events are missing. That does no harm to any verdict. The file is always a prefix of
- * the history, and what an event shows was caused by events before it: a prefix that holds the read of a value also
- * holds the invocation that wrote it.
+ * Lines are buffered for a few milliseconds and written in one call, so the file may lag the run, and the newest
+ * events are lost if the harness is killed. That cannot cause a false violation. The file is always a prefix of the
+ * history, and causes precede effects: a prefix that contains the read of a value also contains the invocation that
+ * wrote it.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { assert } from '../../nodes/kernel/assert.ts';
@@ -12,9 +12,9 @@ import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import type { Op } from '../contract/event.ts';
 import { textOfEvent } from './eventText.ts';
 
-/** Lines are written at the latest after this time … */
+/** The buffer is flushed after at most this time … */
 const flushAfterMs = 20;
-/** … or when so many characters are gathered. */
+/** … or when it holds this many characters. */
 const flushAtLength = 1 << 16;
 
 /** Appends events to a file. */
@@ -25,16 +25,16 @@ export class HistoryWriter {
   private lines = '';
   private timer: NodeJS.Timeout | undefined;
   private isClosed = false;
-  /** What went wrong while nobody could be told; the next call tells it. */
+  /** An error from a timer-driven flush. The next call throws it. */
   private failure: Error | undefined;
   private readonly onExit = (): void => this.close();
 
-  /** Creates the file; it must not exist. `write` is for tests of full disks. */
+  /** Creates the file, which must not exist. Tests override `write` to simulate a full disk. */
   constructor(file: string, write: typeof writeSync = writeSync) {
     this.write = write;
     this.file = file;
     this.fd = openSync(file, 'ax');
-    // However the process ends, short of being killed, what was appended is written.
+    // Flush on any exit short of a kill.
     process.once('exit', this.onExit);
   }
 
@@ -46,7 +46,7 @@ export class HistoryWriter {
     else this.timer ??= setTimeout(() => this.flushLate(), flushAfterMs).unref();
   }
 
-  /** Writes what was appended so far. */
+  /** Writes all buffered lines. */
   flush(): void {
     clearTimeout(this.timer);
     this.timer = undefined;
@@ -80,11 +80,11 @@ export class HistoryWriter {
   }
 }
 
-/** A history file that cannot be used as it is: where, what was expected, what was found. */
+/** A malformed history file. The message gives the location, what was expected, and what was found. */
 export class HistoryFileError extends UsageError {
   override name = 'HistoryFileError';
   readonly file: string;
-  /** From 1. */
+  /** Starts at 1. */
   readonly line: number;
   readonly problem: string;
   constructor(file: string, line: number, problem: string) {

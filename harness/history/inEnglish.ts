@@ -1,9 +1,12 @@
 /**
- * Words as people write them in their tables: `Éxito`, `fehlgeschlagen` and `valeur` are ok, failed and value. Only
- * words that mean one thing stand here.
+ * Translates common words in tables to English: `Éxito`, `fehlgeschlagen` and `valeur` mean ok, failed and value.
+ * Only unambiguous words are listed.
  */
 
-/** By the English word: others in Spanish, Portuguese, French, German and Italian, without accents, then in other scripts. */
+/**
+ * Translations of each English word: Spanish, Portuguese, French, German and Italian without accents, then other
+ * scripts.
+ */
 const others: Readonly<Record<string, string>> = {
   // Columns.
   client: 'cliente klient',
@@ -43,7 +46,7 @@ const english = new Map(
   ),
 );
 
-/** Lower case, letters and digits alone, no accents. */
+/** Lowercases, and keeps only unaccented letters and digits. */
 function plain(text: string): string {
   return text
     .toLowerCase()
@@ -51,7 +54,7 @@ function plain(text: string): string {
     .replace(/[^\p{L}\p{N}]/gu, '');
 }
 
-/** A name or a word in English, in lower case and without accents and punctuation; itself where it is none of these words. */
+/** Normalizes case, accents and punctuation, then translates the word to English if it is listed. */
 export function inEnglish(text: string): string {
   const word = plain(text);
   return english.get(word) ?? word;

@@ -41,8 +41,9 @@ export function isOperation(element: unknown): element is OperationInput {
 }
 
 /**
- * The history of operations given in any order. Intervals are closed: if one client returns at the time at which another
- * calls, the two operations are concurrent. `build` validates events and stores them. Throws MalformedHistory.
+ * Builds a history from operations in any order. Intervals are closed: if one client returns at the same time as
+ * another calls, the two operations are concurrent. `build` validates events and stores them. Throws
+ * MalformedHistory.
  */
 export function historyOfOperations(
   given: readonly unknown[],
@@ -71,7 +72,7 @@ export function historyOfOperations(
   });
   const unordered = blamingOperations(() => build(events));
   const strict = byTime(unordered);
-  // If ties leave the order open, sessions are split rather than an order assumed.
+  // If ties make the order ambiguous, split sessions rather than assume an order.
   const ordered = (strict.isOrderChosen ? byTime(unordered, true) : strict).events;
   ordered.processes.areKnown = hasProcesses && !strict.isOrderChosen && !strict.isSplit;
   const timeNs = ordered.timeNs.map((rank, index) => {
@@ -127,7 +128,7 @@ function problemOf(operation: OperationInput): string | undefined {
     .replace('the options', 'the fields');
 }
 
-/** Each operation became two events, but the caller knows only the operations. */
+/** Reports errors by operation index, because the caller never saw the two events that each operation became. */
 function blamingOperations(build: () => History): History {
   try {
     return build();

@@ -2,7 +2,7 @@
 import type { Operation } from '../contract/event.ts';
 import type { History } from './columns/history.ts';
 
-/** The operations that these events belong to, in the order of their invocations. O(events · log operations). */
+/** The operations invoked by these events, in invocation order. O(events · log operations). */
 export function operationsAt(history: History, events: readonly number[]): Operation[] {
   const { start, length } = history.operations;
   const rows = events.flatMap((index) => {

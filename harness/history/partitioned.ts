@@ -10,7 +10,7 @@ import { noEvent } from './columns/operations.ts';
 /** Sub-histories share their events, so they are not partitioned again. */
 const partitionedBy = new WeakMap<Events, SequentialSpec>();
 
-/** The history itself if the spec has no such hook. Throws MalformedHistory if the hook fails. */
+/** Returns the history unchanged if the spec has no such hook. Throws MalformedHistory if the hook fails. */
 export function partitioned(history: History, spec: SequentialSpec): History {
   if (spec.partition === undefined || partitionedBy.get(history.events) === spec) return history;
   const { length, start, completion } = history.operations;

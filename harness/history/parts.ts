@@ -1,9 +1,12 @@
-/** Values in parts: whoever writes `{old: 1, new: 2}`, or has a column for each, means the `[1, 2]` of a cas. */
+/**
+ * Assembles compound values from named parts. For example, `{old: 1, new: 2}`, or a column for each, is the `[1, 2]`
+ * of a cas.
+ */
 import type { Json, JsonObject } from '../../nodes/kernel/wire.ts';
 
 type Parts = Readonly<Record<string, string>>;
 
-/** By operation what its parts are called, in lower case and without anything but letters; the likeliest first. */
+/** The accepted names for each part of each operation, in lowercase letters only, most likely first. */
 const cas = {
   from: 'from expected expectedvalue expect old oldvalue compare current previous',
   to: 'to new newvalue desired update next value',
@@ -22,7 +25,10 @@ const partsOf: Readonly<Record<string, Parts>> = {
 
 export const hasParts = (f: string): boolean => Object.hasOwn(partsOf, plain(f));
 
-/** What the parts of an object say together, as the specs have it; undefined where one is missing, or there are none. */
+/**
+ * Assembles an object's fields into the value that the specs expect. Undefined if a part is missing, or `f` has no
+ * parts.
+ */
 export function joinedParts(f: string, object: JsonObject): Json | undefined {
   const operation = plain(f);
   const parts = Object.hasOwn(partsOf, operation) ? partsOf[operation] : undefined;
@@ -37,7 +43,7 @@ export function joinedParts(f: string, object: JsonObject): Json | undefined {
   return parts === cas ? found.map(([, value]) => value) : Object.fromEntries(found);
 }
 
-/** The value of an operation, of which there may be no more than parts, in columns or members of their own. */
+/** The value of an operation, assembled from separate columns or fields if necessary. */
 export function wholeValue(f: string, given: Json, fields: JsonObject): Json {
   const isWhole = (typeof given === 'object' && given !== null) || typeof given === 'boolean';
   return (isWhole ? undefined : joinedParts(f, fields)) ?? given;

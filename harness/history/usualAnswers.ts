@@ -1,4 +1,7 @@
-/** Answers in the words of the specs: an empty queue says `EMPTY`, a lock that is held `denied`, and a list stands in a cell as `a, b`. */
+/**
+ * Normalizes responses to the forms that the specs expect: `EMPTY` from an empty queue, `denied` from a held lock, or
+ * `a, b` for a list.
+ */
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { exactString, plainText } from '../contract/exactJson.ts';
 import { ownerLock, reentrantLock } from '../specs/ownerLock.ts';
@@ -10,7 +13,7 @@ import { okOutcome } from './columns/operations.ts';
 import { valueOfCell } from './tables/cells.ts';
 import { joinedParts } from './parts.ts';
 
-/** What an answer means, by what was put into the objects; the same value where it is none of these words. */
+/** Normalizes a response, or returns it unchanged. `isElement` tests whether a value was ever added to an object. */
 type Meaning = (answer: Json, isElement: (value: Json) => boolean) => Json;
 
 const yes = /^(?:true|yes|ok|success(?:ful)?|succeeded|done|granted|acquired|obtained|released)$/i;
@@ -23,34 +26,37 @@ const truth: Meaning = (answer) => {
   if (typeof answer !== 'string') return answer;
   return yes.test(answer) || (no.test(answer) ? false : answer);
 };
-/** Redis and C say 1 and 0. */
+/** Redis and C return 1 and 0. */
 const found: Meaning = (answer, isElement) =>
   answer === 1 || answer === 0 ? answer === 1 : truth(answer, isElement);
-/** `100.00`, or `1,5` as spreadsheets write it in most of Europe; `1,500` may be a thousand, and nobody may guess. */
+/**
+ * `100.00`, or `1,5` as most European spreadsheets write it. `1,500` may have a thousands separator, so it does not
+ * match.
+ */
 const decimal = /^(?!-?[1-9]\d{0,2}[.,]\d{3}$)-?\d+[.,]\d+$/;
 const amount: Meaning = (value, isElement) =>
   typeof value === 'string' && decimal.test(value)
     ? Number(value.replace(',', '.'))
     : truth(value, isElement);
-/** Tables do not say whether 12 is a number: who appends to it means a text. */
+/** Tables do not distinguish 12 from "12", but values that are appended to must be strings. */
 const text: Meaning = (value) =>
   typeof value === 'number' || typeof value === 'string' ? exactString(plainText(value)) : value;
 const taken: Meaning = (answer, isElement) =>
   typeof answer === 'string' && emptiness.test(answer) && !isElement(answer) ? null : answer;
-/** Elements may have commas and spaces themselves: then a text stays what it is. */
+/** Splits text into a list only if every part is an element, because elements may contain commas and spaces. */
 const listed: Meaning = (answer, isElement) => {
-  // Nothing in braces is an empty object in JSON.
+  // An empty set, `{}`, parses as an empty JSON object.
   if (isObject(answer) && Object.keys(answer).length === 0) return [];
   if (answer === null || typeof answer === 'object') return answer;
   if (isElement(answer)) return [answer];
-  // Python says set() and {'a', 'b'}.
+  // Python prints set() and {'a', 'b'}.
   const inside = String(answer).replace(/^(?:set\(|[[({])\s*|\s*[\])}]$/g, '');
   if (inside === '' && answer !== '') return [];
   const parts = inside.split(/\s*[,;|]\s*|\s+/).map((part) => valueOfCell(part.replace(/^'([^']*)'$/, '$1')));
   return parts.every(isElement) ? parts : answer;
 };
 
-/** What stands in parts under other names than those of the specs. */
+/** Assembles a compound value whose parts have different names from those in the specs. */
 const joined =
   (f: string, otherwise: Meaning): Meaning =>
   (value, isElement) =>
@@ -58,9 +64,9 @@ const joined =
 
 interface Asking {
   readonly meaning: Meaning;
-  /** Set where what is asked has a meaning, too. */
+  /** Set if the input needs normalizing too. */
   readonly ofQuestion?: Meaning;
-  /** The operation that puts elements into such objects. */
+  /** The operation that adds elements to this kind of object. */
   readonly put?: string;
 }
 
@@ -83,7 +89,10 @@ const readAsLists: Readonly<Record<string, string>> = {
   'write-order': 'write',
 };
 
-/** The same history of logs, in which no send tells an offset where each only repeats its message. */
+/**
+ * In a log history where every send merely echoes its message, replaces those results with null, since they are not
+ * offsets.
+ */
 function withoutReceipts(history: History): History {
   const { operations, events } = history;
   const send = events.fNames.find('send');
@@ -97,7 +106,7 @@ function withoutReceipts(history: History): History {
   return new History({ ...events, value }, history.reading);
 }
 
-/** The same history of locks, in which an answer that names no owner means who asked: its name, or else its process. */
+/** In a lock history, adds the owner to responses that lack one: the name in the request, or else the process. */
 function withOwners(history: History): History {
   const { operations, events } = history;
   const value = Int32Array.from(events.value);
@@ -111,7 +120,7 @@ function withOwners(history: History): History {
   return new History({ ...events, value }, history.reading);
 }
 
-/** The same history with answers as the spec has them. O(events). */
+/** Converts a history's responses to the forms that the spec expects. O(events). */
 export function inUsualAnswers(history: History, spec: SequentialSpec): History {
   if (spec.name === 'log') return withoutReceipts(history);
   if (spec.name === ownerLock.name || spec.name === reentrantLock.name) return withOwners(history);
@@ -132,7 +141,7 @@ export function inUsualAnswers(history: History, spec: SequentialSpec): History 
     const id = name === undefined ? noName : fNames.find(name);
     elements.set(name, new Set(value.filter((_, index) => f[index] === id && type[index] === invokeType)));
   }
-  /** By id of the operation, then of what is asked or answered. */
+  /** Caches the normalized value ids, separately for the inputs and outputs of each operation. */
   const known = Array.from({ length: 2 * fNames.size }, () => new Map<number, number>());
   let isOther = false;
   const meant = value.map((id, index) => {

@@ -1,4 +1,4 @@
-/** Operations in the words of the specs: people call them `inc`, `unlock` or `SET`. */
+/** Maps common operation names, such as `inc`, `unlock` or `SET`, to the names that the specs use. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { counter, summingCounter } from '../specs/counter.ts';
 import { specs } from '../specs/index.ts';
@@ -9,7 +9,7 @@ import { History } from './columns/history.ts';
 import { Names, nullId } from './columns/interner.ts';
 import { okOutcome } from './columns/operations.ts';
 
-/** By what specs call it: what else people call it, without case and punctuation. */
+/** The aliases of each spec operation, in lowercase and without punctuation. */
 const words: Readonly<Record<string, string>> = {
   read: 'r get select balance stock members smembers',
   get: 'r read select',
@@ -30,7 +30,7 @@ const words: Readonly<Record<string, string>> = {
   sell: 'buy purchase',
 };
 
-/** What adds to a sum, or takes from it; 1 if nobody says how much. */
+/** The sign of each increment or decrement operation. The amount defaults to 1. */
 const steps: Readonly<Record<string, number>> = {
   inc: 1,
   incr: 1,
@@ -50,7 +50,7 @@ const steps: Readonly<Record<string, number>> = {
 
 const ofSpecs: ReadonlySet<string> = new Set(specs.flatMap(({ operations }) => operations.map(({ f }) => f)));
 
-/** What specs call an operation, if any has one that is called so, or could be. */
+/** The name that some spec uses for this operation or alias, if there is one. */
 export function usualWord(name: string): string | undefined {
   const meant = inEnglish(name);
   if (ofSpecs.has(meant)) return meant;
@@ -58,7 +58,7 @@ export function usualWord(name: string): string | undefined {
   return Object.keys(words).find((word) => words[word]?.split(' ').includes(meant));
 }
 
-/** What a spec calls an operation; undefined if it has none that this could be. */
+/** The name that this spec uses for an operation or alias. Undefined if it has no match. */
 function wordOf(name: string, { operations }: SequentialSpec): string | undefined {
   const has = (word: string): boolean => operations.some(({ f }) => f === word);
   if (has(name)) return name;
@@ -68,7 +68,7 @@ function wordOf(name: string, { operations }: SequentialSpec): string | undefine
   return operations.find(({ f }) => Object.hasOwn(words, f) && words[f]?.split(' ').includes(meant))?.f;
 }
 
-/** The spec's name for an operation. Increments and decrements keep their own, which gives their sign. */
+/** The spec's name for an operation. Increments and decrements keep their own names, which determine their sign. */
 export function specNameOf(name: string, spec: SequentialSpec): string {
   return (Object.hasOwn(steps, inEnglish(name)) ? undefined : wordOf(name, spec)) ?? name;
 }
@@ -85,14 +85,14 @@ export function renamed(history: History, operations: Readonly<Record<string, st
   return new History({ ...events, fNames, f: events.f.map((id) => ids[id] ?? 0) }, reading);
 }
 
-/** The counter that a history is of if something is incremented or decremented in it: whether that answers the sum. */
+/** The counter spec for a history with increments or decrements, depending on whether they return the new total. */
 export function counterIn({ operations, events }: History): SequentialSpec | undefined {
   const { f, input, output, outcome, length } = operations;
   const isStep = Array.from({ length: events.fNames.size }, (_, id) =>
     Object.hasOwn(steps, inEnglish(events.fNames.get(id))),
   );
   if (!f.some((id) => isStep[id])) return undefined;
-  // Redis has counters among its keys.
+  // Redis histories mix counters with ordinary keys.
   if ([...new Set(f)].some((id) => wordOf(events.fNames.get(id), counter) === undefined)) return undefined;
   for (let row = 0; row < length; row++) {
     const isAnswer = isStep[f[row] ?? 0] && outcome[row] === okOutcome && output[row] !== input[row];
@@ -101,14 +101,14 @@ export function counterIn({ operations, events }: History): SequentialSpec | und
   return counter;
 }
 
-/** Another spelling of a word is less than another word. */
+/** The cost of a rename. A different spelling costs less than a different word. */
 function changeOf(name: string, word: string): number {
   return Number(name !== word) + Number(inEnglish(name) !== inEnglish(word));
 }
 
 /**
- * The same history in the words of the spec that needs fewest of them changed, the first of several; as it is where none
- * has all its operations. O(events).
+ * Renames a history's operations for the spec that needs the fewest changes, preferring earlier candidates. Returns
+ * it unchanged if no spec has all of its operations. O(events).
  */
 export function inUsualWords(history: History, candidates: readonly SequentialSpec[]): History {
   const { fNames } = history.events;
@@ -130,14 +130,14 @@ export function inUsualWords(history: History, candidates: readonly SequentialSp
   return renamed(counted, Object.fromEntries(asked.map((name) => [name, wordOf(name, spec) ?? name])));
 }
 
-/** The values of all events; where `inc` and `dec` are invoked, what is to be added. */
+/** The value column, with the arguments of increments and decrements replaced by signed amounts. */
 function amounts({ events: { type, fNames, f, value, values } }: History): Int32Array {
   const signs = Array.from({ length: fNames.size }, (_, id) => {
     const name = inEnglish(fNames.get(id));
     return Object.hasOwn(steps, name) ? steps[name] : undefined;
   });
   if (!signs.some((sign) => sign !== undefined)) return value;
-  // Who writes -20 for a withdrawal of 20 means no deposit.
+  // A withdrawal of -20 means a withdrawal of 20, not a deposit.
   const amountOf = (given: Json, sign: number): Json =>
     given === null ? sign : typeof given !== 'number' ? given : sign < 0 ? -Math.abs(given) : given;
   return value.map((id, event) => {

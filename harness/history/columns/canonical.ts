@@ -1,17 +1,17 @@
-/** The one text that stands for a JSON value: equal values have equal texts, whatever their spelling. */
+/** The canonical text of a JSON value. Equal values have equal text, regardless of their original formatting. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
-/** Values nested deeper are refused: whoever walks them, by recursion as is natural, shall not run out of stack. */
+/** Deeper values are rejected, so that recursive traversals cannot overflow the stack. */
 export const nestingMax = 256;
 
-/** A value that no history can hold. */
+/** A value that cannot be stored in a history. */
 export class UnfitValue extends Error {
   override name = 'UnfitValue';
 }
 
 /**
- * The canonical text: no spaces, the names of an object in the order of their UTF-16 units, everything else as
- * `JSON.stringify` spells it. O(n log n) in the size of the value. Throws UnfitValue.
+ * Serializes like `JSON.stringify`, with no whitespace and with fields sorted by UTF-16 code unit. O(n log n) in the
+ * size of the value. Throws UnfitValue.
  */
 export function canonicalText(value: Json, nesting = 0): string {
   if (value === null || typeof value !== 'object') return textOfPrimitive(value);
@@ -24,13 +24,13 @@ export function canonicalText(value: Json, nesting = 0): string {
   const texts: string[] = [];
   for (const name of Object.keys(members).sort(byUnits)) {
     const member = members[name];
-    // An absent member may be spelt as undefined, as for JSON.stringify.
+    // Omit undefined fields, as JSON.stringify does.
     if (member !== undefined) texts.push(`${JSON.stringify(name)}:${canonicalText(member, nesting + 1)}`);
   }
   return `{${texts.join()}}`;
 }
 
-/** Throws UnfitValue for a number that JSON cannot spell, such as the one that 1e999 is read as. */
+/** Throws UnfitValue for a number that JSON cannot represent, such as the result of parsing 1e999. */
 export function refuseInfinite(value: number): void {
   if (!Number.isFinite(value))
     throw new UnfitValue('the value contains a number outside the range of a double');
@@ -39,7 +39,7 @@ export function refuseInfinite(value: number): void {
 function textOfPrimitive(value: null | boolean | number | string): string {
   if (typeof value === 'number') {
     refuseInfinite(value);
-    // As JSON.stringify spells it, and much sooner.
+    // The same result as JSON.stringify, but much faster.
     return String(value);
   }
   const text = JSON.stringify(value) as string | undefined;

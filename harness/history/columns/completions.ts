@@ -1,4 +1,4 @@
-/** Whether completions are of the operations that their processes invoked: pairing looks at processes alone. */
+/** Validates that each completion matches its invocation. Pairing alone compares only processes. */
 import { MalformedHistory } from '../../contract/event.ts';
 import type { History } from './history.ts';
 import { noName, type Values } from './interner.ts';
@@ -6,9 +6,9 @@ import { MicroScanner, readMicro } from './microScanner.ts';
 import { noEvent, okOutcome } from './operations.ts';
 
 /**
- * Throws MalformedHistory if an operation is completed as another one, or as one of another key. A completion need not
- * repeat the key; and what became of a transaction may have any name, since only its value tells that it is one. The answer
- * of a transaction has the operations that were asked, with what was read. O(operations + size of what was asked).
+ * Throws MalformedHistory if a completion has a different operation name or key from its invocation. A completion may
+ * omit the key. A transaction's completion may have any name, since only its value identifies it as a transaction,
+ * but it must list the invoked micro-operations, with read results filled in. O(operations + size of the inputs).
  */
 export function refuseOtherCompletions({ operations, events }: History): void {
   const { length, completion, f, key, input, output, outcome } = operations;
@@ -41,7 +41,10 @@ export function refuseOtherCompletions({ operations, events }: History): void {
   }
 }
 
-/** Where answers alone name keys, these must be one: operations are told apart by the keys of their invocations. */
+/**
+ * Operations are grouped by the keys of their invocations, so if only completions have keys, they must all be the
+ * same.
+ */
 function refuseUnaskedKeys(
   { length, completion, key }: History['operations'],
   events: History['events'],
@@ -70,7 +73,7 @@ function refuseUnaskedKeys(
   }
 }
 
-/** Compares transactions with their answers, as texts: making objects of them would take as long as reading the file. */
+/** Compares transaction inputs and outputs as text. Parsing them would take as long as reading the file. */
 class Transactions {
   private readonly values: Values;
   private readonly asked: MicroScanner;
@@ -83,8 +86,8 @@ class Transactions {
   }
 
   /**
-   * What was answered to something else than was asked. Histories that do not say what was asked, or have other
-   * micro-operations, are left to their checkers.
+   * Describes the first micro-operation whose completion differs from its invocation. Transactions with no recorded
+   * input, or with unknown micro-operations, are left to the checkers.
    */
   difference(input: number, output: number): string | undefined {
     const { values, asked, answered } = this;
@@ -105,7 +108,7 @@ class Transactions {
     }
   }
 
-  /** The same function and key, and of a write the same value. */
+  /** Whether the function and key match, and for a write also the value. */
   private isAnswer(): boolean {
     const { asked, answered } = this;
     if (asked.kind !== answered.kind) return false;

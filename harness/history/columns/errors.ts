@@ -1,20 +1,20 @@
-/** The texts of errors: most events have none, and of those that have one, most have the same. */
+/** Sparse storage for error messages. Most events have none, and most errors are repeats. */
 import { Growing } from './growing.ts';
 import { Names } from './interner.ts';
 
 export class Errors {
   readonly texts = new Names();
-  /** Indices of events, ascending, each with the id of its text. */
+  /** Ascending event indices. `ids` holds the id of each event's message. */
   private readonly events = new Growing(Int32Array, 16);
   private readonly ids = new Growing(Int32Array, 16);
 
-  /** Adds the text with an id of `texts` to an event, which is later than all before. */
+  /** Attaches the message with this id in `texts` to an event. Events must be added in ascending order. */
   add(event: number, id: number): void {
     this.events.push(event);
     this.ids.push(id);
   }
 
-  /** The text of an event's error. O(log n). */
+  /** The error message of an event. O(log n). */
   of(event: number): string | undefined {
     let low = 0;
     let high = this.events.length;

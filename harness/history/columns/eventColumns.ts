@@ -1,4 +1,4 @@
-/** The columns of events while they grow, all at once. */
+/** The event columns of a history under construction. They share one capacity and grow together. */
 import type { Events } from './events.ts';
 import { enlarged } from './growing.ts';
 
@@ -24,7 +24,7 @@ export class EventColumns {
     this.timeNs = new Float64Array(capacity);
   }
 
-  /** Adds a row; the codes and ids are those of `Events`. */
+  /** Appends a row. Codes and ids are as in `Events`. */
   push(
     type: number,
     process: number,
@@ -45,7 +45,7 @@ export class EventColumns {
     this.timeNs[row] = timeNs;
   }
 
-  /** What was pushed; shares memory with this. Rows that were never written take no memory, only addresses. */
+  /** Views of the filled rows, without copying. Unused capacity takes address space but no memory. */
   filled(): Pick<Events, 'type' | 'process' | 'f' | 'key' | 'value' | 'node' | 'timeNs'> {
     const { length } = this;
     return {

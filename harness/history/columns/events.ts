@@ -1,4 +1,4 @@
-/** The columns of events, and how the answers in them are to be read. */
+/** The event columns of a history, and the options for interpreting responses. */
 import type { OpType } from '../../contract/event.ts';
 import type { Errors } from './errors.ts';
 import type { Names, Values } from './interner.ts';
@@ -6,31 +6,34 @@ import type { Processes } from './processes.ts';
 
 export { nemesisProcess } from './processes.ts';
 
-/** The types of events by their code in the column. */
+/** Event types, indexed by their code in the `type` column. */
 export const opTypes: readonly OpType[] = ['invoke', 'ok', 'fail', 'info'];
 export const invokeType = 0;
 export const okType = 1;
 export const failType = 2;
 export const infoType = 3;
 
-/** How answers are to be read where schools differ. */
+/** How to interpret responses where tools use different conventions. */
 export interface Reading {
-  /** A read answered with null: it saw that nothing was there (`value`), or it did not say what it saw. */
+  /** Whether a read of null observed an absent value (`value`) or carries no information (`unknown`). */
   readonly nilRead: 'value' | 'unknown';
-  /** A cas that failed: it tells nothing (`drop`), or it saw another value than the one it expected. */
+  /**
+   * Whether a failed cas carries no information (`drop`) or observed a value other than the expected one
+   * (`constrain`).
+   */
   readonly failedCas: 'drop' | 'constrain';
-  /** Whether a transaction reads what it wrote before; it does when this is absent. */
+  /** Whether a transaction's reads see its own earlier writes. Default: `seen`. */
   readonly ownWrites?: 'seen' | 'unseen';
 }
 
 export const usualReading: Reading = { nilRead: 'value', failedCas: 'drop' };
 
-/** The columns of a history, `length` rows each; row i is the event with index i. */
+/** The columns of a history, with `length` rows each. Row i is the event with index i. */
 export interface Events {
   readonly length: number;
-  /** Codes of `opTypes`. */
+  /** Indices into `opTypes`. */
   readonly type: Uint8Array;
-  /** Codes of `processes`: `nemesisProcess`, or the number of the process unless it is huge. */
+  /** Codes in `processes`: `nemesisProcess`, or the process number itself unless it is very large. */
   readonly process: Int32Array;
   /** Ids in `fNames`. */
   readonly f: Int32Array;
@@ -49,6 +52,6 @@ export interface Events {
   readonly errors: Errors;
   /** The events marked `:final? true`: reads made after the system had time to converge. */
   readonly finalReads?: ReadonlySet<number>;
-  /** The name of two keys, if there are such: of 1 and "1". */
+  /** A key that occurs both as a string and as another type, such as "1" and 1. */
   readonly twoKeys?: string;
 }

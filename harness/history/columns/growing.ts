@@ -11,7 +11,7 @@ export class Growing<A extends NumberArray> {
   private array: A;
   private readonly make: new (length: number) => A;
 
-  /** `capacity`, at least 1, is how many numbers find room before the first copy. */
+  /** `capacity` is the initial capacity, and must be at least 1. */
   constructor(make: new (length: number) => A, capacity = 64) {
     this.make = make;
     this.array = new make(capacity);
@@ -26,13 +26,13 @@ export class Growing<A extends NumberArray> {
     return index < this.length ? this.array[index] : undefined;
   }
 
-  /** What was pushed; shares memory with this. */
+  /** A view of the pushed elements, without copying. */
   filled(): A {
     return this.array.subarray(0, this.length) as A;
   }
 }
 
-/** A copy with room for twice as much. */
+/** A copy with twice the capacity. */
 export function enlarged<A extends NumberArray>(array: A, make: new (length: number) => A): A {
   const larger = new make(2 * array.length);
   larger.set(array);

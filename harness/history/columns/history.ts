@@ -1,6 +1,6 @@
 /**
- * A history in columns: what checkers read. An event is a row of small integers, so that a history of millions of
- * events fits in memory and is scanned at memory speed; `op(index)` gives an event as an object, for explanations.
+ * The columnar history that checkers read. Each event is a row of small integers, so millions of events fit in memory
+ * and can be scanned at memory speed. `op(index)` returns an event as an object, for explanations.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Op, Operation } from '../../contract/event.ts';
@@ -11,7 +11,7 @@ import { Names, noName, Values } from './interner.ts';
 import { noEvent, pair, type Operations } from './operations.ts';
 import { Processes } from './processes.ts';
 
-/** A history. It is immutable; sub-histories keep the indices of their events. */
+/** An immutable history. Sub-histories keep the original event indices. */
 export class History {
   readonly events: Events;
   readonly reading: Reading;
@@ -23,7 +23,7 @@ export class History {
     this.reading = reading;
   }
 
-  /** The history of these events; they must be numbered from 0. */
+  /** Builds a history from events, which must be numbered from 0. */
   static of(ops: Iterable<Op>, reading: Reading = usualReading): History {
     const builder = new HistoryBuilder();
     for (const op of ops) builder.append(op);
@@ -40,8 +40,8 @@ export class History {
   }
 
   /**
-   * The event with which everything was healed, or what was done to the system last; `noEvent` (-1) when nothing was.
-   * O(events) the first time.
+   * The index of the last nemesis event, normally the final heal, or `noEvent` (-1) if there is none. O(events) the
+   * first time.
    */
   get lastNemesisEvent(): number {
     return (this.healedAt ??= this.events.process.lastIndexOf(nemesisProcess));
@@ -85,7 +85,7 @@ export class History {
     for (let index = 0; index < this.length; index++) yield this.op(index);
   }
 
-  /** The same events, their answers read in another way. */
+  /** The same events, with their responses interpreted differently. */
   readAs(reading: Reading): History {
     const { nilRead, failedCas, ownWrites = 'seen' } = this.reading;
     const isSame =
@@ -95,14 +95,14 @@ export class History {
     return isSame ? this : new History(this.events, reading);
   }
 
-  /** The same operations, as if other nodes had answered them: `node` by event. */
+  /** The same operations, attributed to other nodes. `node` is indexed by event. */
   answeredBy(nodes: Pick<Events, 'node' | 'nodeNames'>): History {
     const elsewhere = new History({ ...this.events, ...nodes }, this.reading);
     elsewhere.paired = this.operations;
     return elsewhere;
   }
 
-  /** The same operations on other keys: `key` by event. */
+  /** The same operations with other keys. `key` is indexed by event. */
   withKeys(keys: Pick<Events, 'key' | 'keyNames'>): History {
     const { start } = this.operations;
     const rekeyed = new History({ ...this.events, ...keys }, this.reading);
@@ -111,7 +111,7 @@ export class History {
     return rekeyed;
   }
 
-  /** The same history with only these of its operations (rows of `operations`); indices of events stay. */
+  /** The sub-history with only these rows of `operations`. Event indices are unchanged. */
   restrictedTo(rows: ArrayLike<number>): History {
     const part = new History(this.events, this.reading);
     part.paired = this.operations.select(rows);
@@ -119,8 +119,8 @@ export class History {
   }
 
   /**
-   * The operations as they were when the event at this index had happened: later answers are not known, except those of
-   * what failed. Their completions still stand in `operation(row)`.
+   * The history as of the event at this index: operations that succeed later are open, but failures remain known.
+   * `operation(row)` still returns the later completions.
    */
   at(index: number): History {
     const before = new History(this.events, this.reading);
@@ -129,7 +129,7 @@ export class History {
   }
 }
 
-/** Gathers events, from whatever source, into the columns of a history. */
+/** Builds the columns of a history from events. */
 export class HistoryBuilder {
   readonly fNames = new Names();
   readonly keyNames = new Names();
@@ -138,10 +138,10 @@ export class HistoryBuilder {
   readonly processes = new Processes();
   readonly errors = new Errors();
   private readonly columns: EventColumns;
-  /** By id of a key: in how many events it was no string. */
+  /** For each key id, the number of events in which the key was not a string. */
   private readonly otherKeys: number[] = [];
 
-  /** `eventsExpected`, if it is known, saves copying while the columns grow. */
+  /** An accurate `eventsExpected` avoids copying as the columns grow. */
   constructor(eventsExpected = 256) {
     this.columns = new EventColumns(Math.max(1, eventsExpected));
   }
@@ -150,7 +150,7 @@ export class HistoryBuilder {
     return this.columns.length;
   }
 
-  /** Throws UnfitValue for a value that no history can hold; then nothing is appended. */
+  /** Throws UnfitValue, and appends nothing, if the value cannot be stored. */
   append(op: Op): void {
     const value = this.values.idOf(op.value);
     if (op.error !== undefined) this.errors.add(this.length, this.errors.texts.idOf(op.error));
@@ -165,7 +165,7 @@ export class HistoryBuilder {
     );
   }
 
-  /** Appends an event that is in numbers already; codes and ids are those of this builder's tables. */
+  /** Appends an event that is already encoded with the codes and ids of this builder's tables. */
   appendIds(
     type: number,
     process: number,
@@ -178,13 +178,13 @@ export class HistoryBuilder {
     this.columns.push(type, process, f, key, value, timeNs, node);
   }
 
-  /** Says of a key with this name that it was no string in so many events: 1 is another key than "1". */
+  /** Records that a key was not a string in this many events, because 1 and "1" are different keys. */
   countOtherKey(name: string, events = 1): void {
     const id = this.keyNames.idOf(name);
     this.otherKeys[id] = (this.otherKeys[id] ?? 0) + events;
   }
 
-  /** The history so far. The builder is used up. */
+  /** Returns the history. The builder must not be used afterwards. */
   build(reading: Reading = usualReading): History {
     const { length, fNames, keyNames, nodeNames, values, processes, errors } = this;
     const columns = this.columns.filled();

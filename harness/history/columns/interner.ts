@@ -1,49 +1,46 @@
-/**
- * Numbers for things that are compared and counted often: equal things have equal numbers, and comparing numbers is
- * all that a checker's inner loop does.
- */
+/** Interns values and names. Equal items get equal ids, so a checker's inner loop compares only integers. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { canonicalText, refuseInfinite, UnfitValue } from './canonical.ts';
 import { Growing } from './growing.ts';
 import { Numbers } from './numbers.ts';
 import { Texts } from './texts.ts';
 
-/** The id of null, false and true in every table of values. */
+/** The fixed ids of null, false and true. */
 export const nullId = 0;
 export const falseId = 1;
 export const trueId = 2;
 
-/** How many values that were asked for lately are kept, so that few distinct ones are parsed once each. */
+/** The size of the cache of parsed values. A history with few distinct values parses each only once. */
 const recentMax = 1024;
 
 /**
- * JSON values, numbered when they are first seen. Values are equal if they are the same JSON, whatever its spelling:
- * `{"a":1,"b":2}` is `{"b":2,"a":1}`, 1.0 is 1, −0 is 0, and 1 is not "1".
+ * Interns JSON values, assigning ids in order of first appearance. Equality ignores formatting: `{"a":1,"b":2}`
+ * equals `{"b":2,"a":1}`, 1.0 equals 1, and −0 equals 0, but 1 does not equal "1".
  *
- * Numbers are kept as they are, all else as canonical text, parsed when somebody asks for it: of the million lists that
- * a history may hold, few are ever looked at twice.
+ * Numbers are stored directly. Everything else is stored as canonical text and parsed on demand, because a history
+ * may hold a million lists, few of which are read twice.
  */
 export class Values {
   private readonly numbers = new Numbers();
   private readonly texts = new Texts();
   private readonly idOfNumber = new Growing(Int32Array);
   private readonly idOfText = new Growing(Int32Array);
-  /** By id: the ordinal of the number, or the complement of the ordinal of the text. */
+  /** For each id, the ordinal of the number, or the bitwise complement of the ordinal of the text. */
   private readonly place = new Growing(Int32Array);
   private readonly recentId = new Int32Array(recentMax).fill(-1);
   private readonly recent: Json[] = [];
 
   constructor() {
-    // Null, false and true have ids, and stand in no table.
+    // Null, false and true have ids but no table entries.
     for (let id = nullId; id <= trueId; id++) this.place.push(0);
   }
 
-  /** How many values there are; the ids are the numbers below. */
+  /** The number of values. Ids range from 0 to `size` − 1. */
   get size(): number {
     return this.place.length;
   }
 
-  /** O(size of the value). Throws UnfitValue for what is no JSON, or is nested beyond all reason. */
+  /** O(size of the value). Throws UnfitValue if the value is not JSON or is nested too deeply. */
   idOf(value: Json): number {
     if (typeof value === 'number') return this.idOfDouble(value);
     if (value === null) return nullId;
@@ -54,14 +51,14 @@ export class Values {
   }
 
   /**
-   * The id of the string, array or object whose canonical text stands in `bytes[from, to)`. The caller knows that it
-   * is canonical: nobody looks at it before somebody asks for the value. O(to − from).
+   * The id of the string, array or object whose text is `bytes[from, to)`. The caller must ensure that the text is
+   * canonical, since it is not parsed until `get`. O(to − from).
    */
   idOfCanonical(bytes: Uint8Array, from: number, to: number): number {
     return this.named(this.texts.ordinalOf(bytes, from, to));
   }
 
-  /** The value with this id. Of an array or object it is a copy; who asks again soon gets the same one. */
+  /** The value with this id. Arrays and objects are copies, but the cache may return the same copy again. */
   get(id: number): Json {
     const place = this.place.at(id);
     if (place === undefined) throw new RangeError(`no value has the id ${id}`);
@@ -77,8 +74,8 @@ export class Values {
   }
 
   /**
-   * The canonical texts of strings, arrays and objects, for who reads them without making objects: the value with an id
-   * stands in `textBytes[textStart(id), textEnd(id))`, which is empty for null, booleans and numbers.
+   * The canonical text of all strings, arrays and objects, for scanning without allocation. A value's text is
+   * `textBytes[textStart(id), textEnd(id))`, which is empty for null, booleans and numbers.
    */
   get textBytes(): Uint8Array {
     return this.texts.allBytes;
@@ -113,15 +110,15 @@ export class Values {
   }
 }
 
-/** No name: an operation without a key, an event without a node. */
+/** The id for a missing name: an operation without a key, or an event without a node. */
 export const noName = -1;
 
-/** Strings, numbered from 0 when they are first seen. */
+/** Interns strings, assigning ids from 0 in order of first appearance. */
 export class Names {
-  /** As JSON spells them, without the quotes: so every string has its own bytes, even half of a surrogate pair. */
+  /** Stored JSON-escaped and without quotes, so that every string has distinct bytes, even a lone surrogate. */
   private readonly texts = new Texts();
   private readonly strings: string[] = [];
-  /** Of those that came as strings: the few names of a run come with every event. */
+  /** A cache for `idOf`, because a run's few names recur in every event. */
   private readonly ids = new Map<string, number>();
 
   get size(): number {
@@ -134,12 +131,12 @@ export class Names {
     return id;
   }
 
-  /** The id of the string that stands in `bytes[from, to)`, between its quotes, as JSON.stringify spells it. */
+  /** The id of the string in `bytes[from, to)`, which must be escaped as by JSON.stringify, without the quotes. */
   idOfCanonical(bytes: Uint8Array, from: number, to: number): number {
     return this.texts.ordinalOf(bytes, from, to);
   }
 
-  /** The id of a name if it was seen, else `noName`. */
+  /** The id of a name, or `noName` if it was never interned. */
   find(name: string): number {
     return this.texts.findString(inQuotes(name));
   }
@@ -154,7 +151,7 @@ export class Names {
   }
 }
 
-/** Characters that JSON spells otherwise than as themselves. */
+/** Characters that JSON.stringify may escape. */
 const escaped = /[\u0000-\u001f"\\\ud800-\udfff]/;
 
 function inQuotes(name: string): string {

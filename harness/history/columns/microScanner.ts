@@ -1,6 +1,6 @@
 /**
- * Reads the micro-operations of one transaction from its canonical text, `[["append",5,1],["r",5,[1,2]]]`, without
- * making an object: histories hold millions of them.
+ * Scans the micro-operations of a transaction in its canonical text, such as `[["append",5,1],["r",5,[1,2]]]`. It
+ * allocates nothing, because histories hold millions of them.
  */
 
 /** Kinds of micro-operations. */
@@ -18,11 +18,11 @@ const closeBrace = 0x7d;
 
 /** A cursor over the micro-operations of a transaction. */
 export class MicroScanner {
-  /** Of the micro-operation that `next` found: what it is, and where its key and its argument stand. */
+  /** The kind of the current micro-operation, and the byte ranges of its key and argument. */
   kind = readMicro;
   keyStart = 0;
   keyEnd = 0;
-  /** Both 0 when there is no argument. */
+  /** Both are 0 if there is no argument. */
   valueStart = 0;
   valueEnd = 0;
   private readonly bytes: Uint8Array;
@@ -33,13 +33,13 @@ export class MicroScanner {
     this.bytes = bytes;
   }
 
-  /** Begins with the text at `start`; false when it is no list. */
+  /** Starts scanning the text at `start`. Returns false if it is not a list. */
   open(start: number, end: number): boolean {
     this.at = start + 1;
     return end > start && this.bytes[start] === openBracket;
   }
 
-  /** Finds the next micro-operation: 1; 0 after the last; −1 when something else stands there. */
+  /** Advances to the next micro-operation. Returns 1 if there is one, 0 at the end, and −1 for anything else. */
   next(): number {
     const { bytes } = this;
     let { at } = this;
@@ -61,12 +61,12 @@ export class MicroScanner {
     return 1;
   }
 
-  /** The micro-operation that `next` found, as it stands there. */
+  /** The text of the current micro-operation. */
   text(): string {
     return new TextDecoder().decode(this.bytes.subarray(this.opStart, this.at));
   }
 
-  /** Reads `r"`, `w"` or `append"`; answers where it ends, or −1. */
+  /** Reads `r"`, `w"` or `append"`, and returns the position after it, or −1. */
   private readKind(at: number): number {
     const { bytes } = this;
     if (bytes[at + 1] === quote) {
@@ -82,7 +82,7 @@ export class MicroScanner {
 
 const appendName = 'append"';
 
-/** The end of the JSON value that begins at `at` of a canonical text. O(its length), without recursion. */
+/** The end of the JSON value that starts at `at` in canonical text. Linear in its length, and not recursive. */
 export function endOfValue(bytes: Uint8Array, at: number): number {
   let nesting = 0;
   for (let here = at; ; here++) {
@@ -97,7 +97,7 @@ export function endOfValue(bytes: Uint8Array, at: number): number {
   }
 }
 
-/** The quote that closes the string that is opened at `at`. */
+/** The position of the closing quote of the string that starts at `at`. */
 function closingQuote(bytes: Uint8Array, at: number): number {
   let here = at + 1;
   for (;;) {

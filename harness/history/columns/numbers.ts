@@ -1,18 +1,21 @@
 /**
- * A table of distinct numbers: small integers are looked up in an array, all others by hash. Typed arrays throughout,
- * about twenty bytes a number, where a Map needs more than twice as much and ends at sixteen million.
+ * A table of distinct numbers. Small integers are looked up in an array, and all others in a hash table. Both are
+ * typed arrays, taking about twenty bytes per number; a Map needs more than twice that and holds at most sixteen
+ * million entries.
  */
 import { enlarged, Growing } from './growing.ts';
 
-/** Small integers are worth an array as long as so many times fewer of them would fill it. */
+/** The array grows only while its length is at most this many times the count of numbers. */
 const sparsityMax = 8;
 
-/** Numbers, numbered from 0 when they are first seen. −0 and 0 are one number. */
+/** Assigns ordinals from 0 in order of first appearance. −0 equals 0. */
 export class Numbers {
   private readonly numbers = new Growing(Float64Array);
-  /** Ordinals + 1 of the integers below its length, as far as they were looked up since it grew; else 0. */
+  /**
+   * Ordinal + 1, indexed by the integer itself. 0 if it is unknown or has not been looked up since the array grew.
+   */
   private direct = new Int32Array(256);
-  /** Ordinals + 1 of the others, by hash; 0 where nothing is. At most half full. */
+  /** The hash table for all other numbers: ordinal + 1, or 0 for an empty slot. At most half full. */
   private slots = new Int32Array(64);
   private slotsUsed = 0;
 
@@ -20,7 +23,7 @@ export class Numbers {
     return this.numbers.length;
   }
 
-  /** The ordinal of a number, a new one if it was never seen. */
+  /** The ordinal of a number, which is added if it is new. */
   ordinalOf(value: number): number {
     const known = this.find(value);
     if (known !== -1) return known;
@@ -37,7 +40,7 @@ export class Numbers {
     if (!isDirect(value, this.direct.length) && !this.growsTo(value)) return this.findInSlots(value);
     const known = this.direct[value] ?? 0;
     if (known !== 0) return known - 1;
-    // It may have come when the array was smaller.
+    // It may have been added to the hash table while the array was smaller.
     const ordinal = this.slotsUsed === 0 ? -1 : this.findInSlots(value);
     this.direct[value] = ordinal + 1;
     return ordinal;
@@ -66,7 +69,7 @@ export class Numbers {
     this.slots[this.slotOf(value)] = ordinal + 1;
   }
 
-  /** The slot that holds the number, or the free one where it belongs. */
+  /** The slot that holds the number, or the empty slot where it belongs. */
   private slotOf(value: number): number {
     const { slots, numbers } = this;
     const mask = slots.length - 1;
@@ -92,7 +95,10 @@ function isDirect(value: number, length: number): boolean {
 const double = new Float64Array(1);
 const halves = new Int32Array(double.buffer);
 
-/** Stirred well: neighbours side by side would pile up into long runs, and looking for one ends only behind its run. */
+/**
+ * Mixes the bits thoroughly. Otherwise consecutive numbers would cluster, and linear probing would scan whole
+ * clusters.
+ */
 function hashOfNumber(value: number): number {
   double[0] = value + 0;
   let hash = (halves[0] ?? 0) ^ Math.imul(halves[1] ?? 0, 0x85ebca6b);

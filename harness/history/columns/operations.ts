@@ -1,9 +1,8 @@
 /**
- * The client operations of a history in columns: every invocation with its completion.
+ * The client operations of a history, in columns. Each row pairs an invocation with its completion.
  *
- * Time is the order of the history. An operation lasts from the index of its invocation to the index of its
- * completion, both included: two operations are ordered only if one completed at a smaller index than the other was
- * invoked at.
+ * Event indices serve as time. An operation spans the closed interval from its invocation index to its completion
+ * index, so two operations are ordered only if one completes before the other is invoked.
  */
 import { MalformedHistory } from '../../contract/event.ts';
 import {
@@ -18,24 +17,24 @@ import {
 import { falseId, nullId } from './interner.ts';
 import { Numbers } from './numbers.ts';
 
-/** What became of an operation. */
+/** The operation took effect. */
 export const okOutcome = okType;
-/** It did not take effect and never will. */
+/** The operation did not take effect and never will. */
 export const failOutcome = failType;
-/** It may take effect at any time after its invocation, or never. */
+/** The operation may take effect at any time after its invocation, or never. */
 export const openOutcome = infoType;
 
-/** No completion stands in the history. */
+/** The index of a missing event, such as a completion that is not in the history. */
 export const noEvent = -1;
 /** The end of an open operation: later than every index. */
 export const never = 0x7fffffff;
 
-/** The columns of operations; a row is an operation, rows are in the order of invocations. */
+/** One row per operation, in invocation order. */
 export class Operations {
   readonly length: number;
   /** Index of the invocation. */
   readonly start: Int32Array;
-  /** Index of the completion of an `ok` operation; of an open one `never`, of a failed one its completion. */
+  /** Index of the completion, or `never` for an open operation. */
   readonly end: Int32Array;
   /** Index of the completion event, whatever its type, or `noEvent`. */
   readonly completion: Int32Array;
@@ -49,7 +48,7 @@ export class Operations {
   readonly key: Int32Array;
   /** The value of the invocation: an id in `events.values`. */
   readonly input: Int32Array;
-  /** The value of the `ok` completion: an id in `events.values`; `nullId` of others. */
+  /** The value of an `ok` completion: an id in `events.values`. `nullId` for other outcomes. */
   readonly output: Int32Array;
 
   constructor(length: number) {
@@ -80,7 +79,7 @@ export class Operations {
     return part;
   }
 
-  /** As they were when an event happened: what completed later was open, except what failed, since that is known. */
+  /** The operations as of this event: those that succeed later are open, but failures remain known. */
   at(event: number): Operations {
     const rows = new Int32Array(this.length);
     for (let row = 0; row < rows.length; row++) rows[row] = row;
@@ -101,7 +100,7 @@ function copy(from: Column, rows: ArrayLike<number>, to: Column): void {
   for (let at = 0; at < rows.length; at++) to[at] = from[rows[at] ?? 0] ?? 0;
 }
 
-/** Pairs the events of the clients. O(events). Throws MalformedHistory. */
+/** Pairs client invocations with their completions. O(events). Throws MalformedHistory. */
 export function pair(events: Events, reading: Reading): Operations {
   const { invocations, highest } = extentOf(events);
   const operations = new Operations(invocations);
@@ -111,11 +110,11 @@ export function pair(events: Events, reading: Reading): Operations {
   return operations;
 }
 
-/** One loop over local names of the columns: over fields of two objects it would take twice as long. */
+/** A single loop with the columns in local variables. Accessing them as fields would take twice as long. */
 function fillIn(operations: Operations, events: Events, session: Int32Array, sessionCount: number): void {
   const { start, end, completion, outcome, process, f, key, input, output } = operations;
   const { length, type, process: processOf, f: fOf, key: keyOf, value } = events;
-  /** By session: the row of its open operation + 1, or 0. */
+  /** For each session, the row of its open operation + 1, or 0. */
   const open = new Int32Array(sessionCount);
   let row = 0;
   for (let index = 0; index < length; index++) {
@@ -155,21 +154,21 @@ function malformed({ processes, process }: Events, index: number, what: string):
   return new MalformedHistory(index, `process ${processes.processOf(process[index] ?? 0)} ${what}`);
 }
 
-/** How many operations the clients invoked, and the highest code of a process. */
+/** The number of client invocations, and the highest process code. */
 function extentOf({ length, type, process }: Events): { invocations: number; highest: number } {
   let invocations = 0;
   let highest = 0;
   for (let index = 0; index < length; index++) {
     const code = process[index] as number;
     if (code > highest) highest = code;
-    // Without a branch: which events are invocations cannot be foretold.
+    // Branch-free, because event types are unpredictable.
     const isInvocation = +(type[index] === invokeType);
     invocations += code === nemesisProcess ? 0 : isInvocation;
   }
   return { invocations, highest };
 }
 
-/** Small numbers of the processes, by event: their own codes, unless those are few and far between. */
+/** A dense session number for each event. Process codes are used directly unless they are sparse. */
 function sessionsOf(
   { length, process }: Events,
   highest: number,
@@ -181,7 +180,7 @@ function sessionsOf(
   return { session, sessionCount: ordinals.size };
 }
 
-/** Takes answers as `reading` says. */
+/** Reinterprets outcomes according to `reading`. */
 function reinterpret(operations: Operations, { fNames }: Events, reading: Reading): void {
   const constrains = reading.failedCas === 'constrain';
   const isSilent = reading.nilRead === 'unknown';
@@ -196,7 +195,7 @@ function reinterpret(operations: Operations, { fNames }: Events, reading: Readin
       outcome[row] = okOutcome;
       output[row] = falseId;
     }
-    // A read that does not say what it saw is as good as none.
+    // A read that carries no information is equivalent to a failed read.
     if (isSilent && output[row] === nullId && (name === read || name === get)) outcome[row] = failOutcome;
   }
 }

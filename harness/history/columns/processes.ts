@@ -1,15 +1,17 @@
-/** Processes as codes that fit a column. Those of foreign histories may be numbered beyond any 32-bit integer. */
+/** Encodes process numbers to fit a 32-bit column. Imported histories may use larger numbers. */
 import type { Process } from '../../contract/event.ts';
 import { Numbers } from './numbers.ts';
 
-/** The nemesis in the column of processes. */
+/** The code of the nemesis. */
 export const nemesisProcess = -1;
 
-/** Numbers below are their own codes; larger ones get the codes from here on, in the order of first sight. */
+/** Smaller numbers are their own codes. Larger ones are assigned codes from here, in order of first appearance. */
 const firstLargeCode = 1 << 30;
 
 export class Processes {
-  /** Whether the history says who did what. If not, every operation has a process of its own, and sessions are unknown. */
+  /**
+   * Whether the history identifies its clients. If not, each operation has its own process, and sessions are unknown.
+   */
   areKnown = true;
   private readonly large = new Numbers();
 

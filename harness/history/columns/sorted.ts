@@ -1,4 +1,4 @@
-/** Looking things up in ascending numbers. */
+/** Binary search. */
 
 /** The first index below `length` for which a monotone predicate holds; `length` when there is none. O(log n). */
 export function firstWhere(length: number, holds: (at: number) => boolean): number {
@@ -12,7 +12,7 @@ export function firstWhere(length: number, holds: (at: number) => boolean): numb
   return low;
 }
 
-/** The first place in `[from, to)` whose number is not below the bound; `to` when there is none. O(log n). */
+/** The first index in `[from, to)` whose element is at least `bound`, or `to` if there is none. O(log n). */
 export function firstNotBelow(
   ascending: ArrayLike<number>,
   bound: number,

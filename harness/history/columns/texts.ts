@@ -1,16 +1,16 @@
 /**
- * A table of distinct texts, kept as UTF-8 bytes in one array. A reader can look a text up where it stands in its file,
- * and needs no string for one that was seen before.
+ * A table of distinct strings, stored as UTF-8 in one array. A parser can look up bytes directly in its input buffer,
+ * without allocating a string.
  */
 import { enlarged, Growing } from './growing.ts';
 
-/** Texts without the byte 0, numbered from 0 when they are first seen. */
+/** Assigns ordinals from 0 in order of first appearance. Strings must not contain a zero byte. */
 export class Texts {
-  /** The texts one after the other, each closed by a 0. */
+  /** All strings, concatenated and zero-terminated. */
   private bytes = new Uint8Array(1 << 10);
   private used = 0;
   private readonly starts = new Growing(Uint32Array);
-  /** Pairs: the hash, and the ordinal + 1, which is 0 where nothing is. At most half full. */
+  /** The hash table, as pairs of hash and ordinal + 1, which is 0 in an empty slot. At most half full. */
   private slots = new Int32Array(256);
   private scratch = new Uint8Array(256);
 
@@ -18,7 +18,7 @@ export class Texts {
     return this.starts.length;
   }
 
-  /** The ordinal of the text in `bytes[from, to)`, a new one if it was never seen. O(its length). */
+  /** The ordinal of the string in `bytes[from, to)`, which is added if it is new. Linear in its length. */
   ordinalOf(bytes: Uint8Array, from: number, to: number): number {
     const hash = hashOfBytes(bytes, from, to);
     let slot = this.slotOf(hash, bytes, from, to);
@@ -38,7 +38,7 @@ export class Texts {
     return this.ordinalOf(this.scratch, 0, length);
   }
 
-  /** The ordinal of a text, or −1 if it was never seen. */
+  /** The ordinal of a string, or −1 if it was never seen. */
   findString(text: string): number {
     const length = this.encode(text);
     const hash = hashOfBytes(this.scratch, 0, length);
@@ -52,7 +52,7 @@ export class Texts {
     return decoder.decode(this.bytes.subarray(start, end));
   }
 
-  /** All texts; the one with an ordinal stands in `[startOf(ordinal), endOf(ordinal))`. */
+  /** The underlying bytes. Each string occupies `[startOf(ordinal), endOf(ordinal))`. */
   get allBytes(): Uint8Array {
     return this.bytes;
   }
@@ -65,7 +65,7 @@ export class Texts {
     return (this.starts.at(ordinal + 1) ?? this.used) - 1;
   }
 
-  /** The slot that holds the text, or the free one where it belongs. */
+  /** The slot that holds the string, or the empty slot where it belongs. */
   private slotOf(hash: number, bytes: Uint8Array, from: number, to: number): number {
     const { slots } = this;
     const mask = slots.length - 1;
@@ -109,7 +109,7 @@ export class Texts {
     this.slots = slots;
   }
 
-  /** Writes the text to `scratch`; answers the number of bytes. */
+  /** Encodes the string into `scratch` and returns the number of bytes. */
   private encode(text: string): number {
     while (this.scratch.length < 3 * text.length) this.scratch = new Uint8Array(2 * this.scratch.length);
     for (let at = 0; at < text.length; at++) {
@@ -124,7 +124,7 @@ export class Texts {
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** FNV-1a, stirred, because only the lower bits choose the slot. */
+/** FNV-1a with a final mix, because only the low bits select the slot. */
 function hashOfBytes(bytes: Uint8Array, from: number, to: number): number {
   let hash = 0x811c9dc5;
   for (let at = from; at < to; at++) hash = Math.imul(hash ^ (bytes[at] ?? 0), 0x01000193);

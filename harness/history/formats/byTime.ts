@@ -1,9 +1,8 @@
 /**
- * Puts the events of a history into the order of their times. Clocks are coarse: where one operation ends at the very
- * time at which another begins, nobody knows which came first, so they are taken for concurrent. A process that goes on
- * at the time at which its last operation ended makes that impossible for all others that end there: some order must be
- * chosen, and `isOrderChosen` says so. Then the looser reading, in which such a process goes on as a new one, claims no
- * order that the times do not prove.
+ * Sorts the events of a history by time. Clocks are coarse, so an operation that ends exactly when another starts is
+ * treated as concurrent with it. That is impossible if a process starts an operation exactly when its previous one
+ * ended while other operations end then too: some order must be chosen, and `isOrderChosen` is set. The loose mode
+ * continues such a process as a new one instead, and so implies no order that the times do not prove.
  */
 import { Errors } from '../columns/errors.ts';
 import { invokeType, nemesisProcess, okType, type Events } from '../columns/events.ts';
@@ -12,25 +11,25 @@ import { noEvent } from '../columns/operations.ts';
 
 export interface ByTime {
   readonly events: Events;
-  /** By event: its index before. */
+  /** The original index of each event. */
   readonly origin: Int32Array;
-  /** Whether the order claims more than the times prove. */
+  /** Whether the order implies more than the times prove. */
   readonly isOrderChosen: boolean;
-  /** Whether some process did several things at a time, and became several. */
+  /** Whether a process with overlapping operations was split into several. */
   readonly isSplit: boolean;
 }
 
-/** The last operation of a process so far: when it ended, and after how many events of that process at that time. */
+/** The latest operation of a process: its end time, and its rank among that process's events at that time. */
 interface Lane {
   readonly process: number;
   endsAt: number;
   rank: number;
 }
 
-/** A process that does more things at a time has no order of its own that would be worth keeping. */
+/** A process with more concurrent operations than this has no order worth preserving. */
 const lanesMax = 16;
 
-/** Throws MalformedHistory for events that make no operations. O(events log events). */
+/** Throws MalformedHistory if the events cannot be paired. O(events log events). */
 export function byTime(history: History, isLoose = false): ByTime {
   const { events, operations } = history;
   const { length, timeNs } = events;
@@ -77,7 +76,7 @@ export function byTime(history: History, isLoose = false): ByTime {
   };
 }
 
-/** Whether something begins at the time, but behind the end, of something else, of which it may have been the first. */
+/** Whether an invocation is ordered after another process's completion that has the same timestamp. */
 function claimsOrder(
   { timeNs, type }: Events,
   process: Int32Array,
@@ -105,7 +104,7 @@ function freeProcesses({ process, processes }: Events): () => number {
   return () => next++;
 }
 
-/** The same events in another order: by place, the index before. */
+/** Permutes the events. `order` gives the original index for each new position. */
 export function reordered(events: Events, order: Int32Array): Events {
   const errors = new Errors();
   for (const [index, before] of order.entries()) {

@@ -1,25 +1,24 @@
 /**
- * The part of a byte stream that a reader works on. A reader goes forward through `bytes`; where they end in the middle
- * of something, it goes back to the beginning of that and asks for more. So memory is bounded by the largest single
- * form, never by the file.
+ * A sliding window over a byte stream. When a parser reaches the end of `bytes` in the middle of a form, it rewinds
+ * to the start of that form and requests more. Memory is therefore bounded by the largest form, not by the file.
  */
 
-/** Fills a part of the array from its beginning; answers how many bytes, 0 at the end of the stream. */
+/** Reads into the start of the array. Returns the number of bytes read, or 0 at the end of the stream. */
 export type ByteSource = (into: Uint8Array) => number;
 
-/** Most files are small, and many may be read one after the other. */
+/** Start small, because most files are small and many may be read in a row. */
 const startBytes = 1 << 16;
 const usualBytes = 1 << 20;
 
 export class ByteWindow {
-  /** What is at hand: the bytes from 0 to `end`. */
+  /** The buffer. Bytes from 0 to `end` are valid. */
   bytes: Buffer;
   end = 0;
   private isExhausted = false;
   private readonly source: ByteSource;
   private readonly usualBytes: number;
 
-  /** `bytes` is how many are at hand unless a form is larger. */
+  /** `bytes` is the normal window size. The window grows beyond it only for a larger form. */
   constructor(source: ByteSource, bytes = usualBytes) {
     this.source = source;
     this.usualBytes = bytes;
@@ -27,14 +26,14 @@ export class ByteWindow {
   }
 
   /**
-   * Gets more bytes, and forgets those before `from`, which moves to 0. False when the stream is at its end; then a
-   * line end was appended once, so that whatever ends with the stream ends before something.
+   * Discards the bytes before `from`, which moves to 0, and reads more. At the end of the stream it appends one line
+   * feed, so that the last token is terminated, and returns false from then on.
    */
   advance(from: number): boolean {
     if (this.isExhausted) return false;
     const kept = this.end - from;
     const { length } = this.bytes;
-    // At least half of the window is new, so that going back costs no more than reading.
+    // Keep at least half of the window free for new bytes, so that rewinding costs no more than reading.
     const isTooSmall = 2 * kept > length || (this.end === length - 1 && length < this.usualBytes);
     const target = isTooSmall ? Buffer.allocUnsafe(2 * length) : this.bytes;
     this.bytes.copy(target, 0, from, this.end);

@@ -1,12 +1,12 @@
 /**
- * Recognises JSON values that stand in bytes in canonical spelling (columns/canonical.ts), which is what JSON.stringify
- * writes for nearly all values of histories. Such a value is compared and kept as it stands, and nobody has to parse it.
+ * Recognizes JSON values whose bytes are already canonical (columns/canonical.ts), as JSON.stringify's output is for
+ * nearly all history values. Such values can be compared and stored without parsing.
  *
- * Whatever is malformed, or spelt in another way, is simply not recognised: the caller then takes the slow way.
+ * Malformed or non-canonical input is simply not recognized, and the caller falls back to the slow path.
  */
 import { nestingMax } from '../columns/canonical.ts';
 
-/** What is answered instead of a position. */
+/** Returned in place of a position. */
 export const unrecognised = -1;
 
 const quote = 0x22;
@@ -23,23 +23,23 @@ const arrayEnd = 0x5d;
 const objectStart = 0x7b;
 const objectEnd = 0x7d;
 
-/** So many digits are exact in a double. */
+/** A double represents this many digits exactly. */
 const digitsMax = 15;
 const tenTo = Float64Array.from({ length: digitsMax + 1 }, (_, exponent) => Number(`1e${exponent}`));
 
-/** What follows a backslash where JSON.stringify writes one, \u apart. */
+/** The characters that JSON.stringify writes after a backslash, other than `u`. */
 const isEscape = new Uint8Array(256);
 for (const letter of '"\\bfnrt') isEscape[letter.charCodeAt(0)] = 1;
 
-/** Scans one byte array after the other; what it found last stands in its fields. */
+/** A reusable scanner. Its fields hold the results of the last scan. */
 export class CanonicalJson {
   bytes: Uint8Array = new Uint8Array(0);
-  /** The number that was scanned last. */
+  /** The last number scanned. */
   number = 0;
-  /** Whether some string held bytes beyond ASCII; whether they are UTF-8, nobody has looked at. */
+  /** Whether any string contained non-ASCII bytes. They have not been validated as UTF-8. */
   isBeyondAscii = false;
 
-  /** The end of the digits at `at`, an integer of at most 15 digits without sign. */
+  /** The end of the unsigned integer at `at`, which may have at most 15 digits. */
   endOfNatural(at: number): number {
     const { bytes } = this;
     let number = 0;
@@ -55,7 +55,7 @@ export class CanonicalJson {
     return next;
   }
 
-  /** The end of a number without sign, perhaps with a fraction, of at most 15 digits. */
+  /** The end of an unsigned number with an optional fraction and at most 15 digits. */
   endOfDecimal(at: number): number {
     const { bytes } = this;
     const end = this.endOfNatural(at);
@@ -68,12 +68,12 @@ export class CanonicalJson {
       number = 10 * number + digit;
     }
     if (next === end + 1 || next - at > digitsMax + 1) return unrecognised;
-    // Both are exact, so that the quotient is the double next to what is written.
+    // Both operands are exact, so the quotient is the correctly rounded double.
     this.number = number / (tenTo[next - end - 1] ?? 1);
     return next;
   }
 
-  /** The end of a number with or without sign; what follows it is for the caller to look at. */
+  /** The end of an optionally signed number. The caller must check what follows it. */
   endOfNumber(at: number): number {
     if (this.bytes[at] !== minus) return this.endOfDecimal(at);
     const end = this.endOfDecimal(at + 1);
@@ -81,7 +81,7 @@ export class CanonicalJson {
     return end;
   }
 
-  /** The position of the quote that closes the string whose first character, after its quote, is at `at`. */
+  /** The position of the closing quote of the string whose contents start at `at`. */
   endOfString(at: number): number {
     const { bytes } = this;
     for (let next = at; ; next++) {
@@ -94,7 +94,10 @@ export class CanonicalJson {
     }
   }
 
-  /** The end of the string that is a value, whose first quote is at `at`; not of one that may look like a number (exactJson.ts). */
+  /**
+   * The end of the string value whose opening quote is at `at`. Rejects strings that may look like numbers
+   * (exactJson.ts).
+   */
   endOfText(at: number): number {
     const end = this.endOfString(at + 1);
     if (end === unrecognised) return unrecognised;
@@ -102,7 +105,7 @@ export class CanonicalJson {
     return last === letterN || last === letterM ? unrecognised : end + 1;
   }
 
-  /** The end of the array or object that begins at `at`. */
+  /** The end of the array or object that starts at `at`. */
   endOfContainer(at: number, nesting = 1): number {
     if (nesting > nestingMax) return unrecognised;
     return this.bytes[at] === arrayStart
@@ -121,7 +124,7 @@ export class CanonicalJson {
     }
   }
 
-  /** Names are recognised in ASCII, without escapes, and in order; so there are none twice. */
+  /** Field names must be unescaped ASCII in strictly ascending order, which also rules out duplicates. */
   private endOfObject(first: number, nesting: number): number {
     const { bytes } = this;
     if (bytes[first] === objectEnd) return first + 1;
@@ -160,7 +163,7 @@ export function endOfConstant(bytes: Uint8Array, at: number): number {
   return unrecognised;
 }
 
-/** The end of exactly these bytes. */
+/** The end of `literal`, if the bytes at `at` match it. */
 export function endOfLiteral(bytes: Uint8Array, at: number, literal: Uint8Array): number {
   for (let next = 0; next < literal.length; next++)
     if (bytes[at + next] !== literal[next]) return unrecognised;

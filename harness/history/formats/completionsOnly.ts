@@ -1,7 +1,7 @@
 /**
- * Histories of completions alone, as tools write them that log commits. Each is an operation of its own: it was invoked
- * at some time before, nobody knows when. So such a history says in which order each process did things, and nothing of
- * what happened before what elsewhere.
+ * Handles histories that contain only completions, as written by tools that log commits. Each completion is an
+ * operation that was invoked at an unknown earlier time. Such a history gives the order within each process, but none
+ * across processes.
  */
 import { invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
@@ -12,11 +12,11 @@ import { isTransaction } from './transactions.ts';
 
 export interface Invoked {
   readonly events: Events;
-  /** By event: its index before. */
+  /** The original index of each event. */
   readonly origin: readonly number[];
 }
 
-/** Puts an invocation before every completion of a client; undefined where there are invocations. O(events). */
+/** Inserts an invocation before every client completion. Undefined if there already are invocations. O(events). */
 export function withInvocations(events: Events): Invoked | undefined {
   const { length, type, process } = events;
   let clients = 0;
@@ -36,7 +36,7 @@ export function withInvocations(events: Events): Invoked | undefined {
   return { events: builder.build().events, origin };
 }
 
-/** What was asked, as far as the answer tells it. */
+/** Reconstructs an operation's input from its completion. */
 export function questionOf({ f, value }: Pick<Op, 'f' | 'value'>): Json {
   if (isTransaction(value))
     return value.map(([name, key, seen]) => [name, key, name === 'r' ? null : seen] as const) as Json;

@@ -26,7 +26,7 @@ const cellsMin = 3;
 const isRule = /^[\s:+-]*$/;
 /** A database console's row count, or the end of a Markdown code block. */
 const footer = /^(?:\(?\d+ rows?(?: in set\b.*)?\)?|```)\r?$/;
-/** Stops an unclosed quote from swallowing the file. */
+/** Stops an unclosed quote from consuming the rest of the file. */
 const cellLinesMax = 100;
 
 interface CellRow {
@@ -34,7 +34,7 @@ interface CellRow {
   readonly cells: readonly string[];
 }
 
-/** Reads a table; `file` is for messages. O(bytes), and sorting for operations. */
+/** Reads a table. `file` is used in messages. O(bytes), plus sorting if the rows are operations. */
 export function readCsv(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
   return readTable(Table.of(file, rowsOfTable(file, source)), mapping, true);
 }

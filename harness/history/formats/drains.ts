@@ -1,10 +1,10 @@
 /**
- * Drains of Jepsen's queue workloads: `:f :drain` dequeues until nothing is left, and answers all elements. Each is
- * taken for the dequeues that it stands for: one for every element and one that found the queue empty, all of them in
- * flight as long as the drain was, each by a process of its own. In which order they took effect is left open, so no
- * order is blamed that the drain did not have. One without an answer may have dequeued anything.
+ * Expands the drains in Jepsen's queue workloads. `:f :drain` dequeues until the queue is empty and returns all
+ * elements. It becomes one dequeue per element plus one that finds the queue empty, each in its own process and
+ * spanning the whole drain. Their order is left open, so no violation can rest on an order that the drain did not
+ * have. A drain without a response may have dequeued anything.
  *
- * Source: jepsen.checker (`expand-queue-drain-ops`, which lets a drain take effect as it ends).
+ * Source: jepsen.checker (`expand-queue-drain-ops`, which makes a drain take effect at its completion).
  */
 import { refuseOtherCompletions } from '../columns/completions.ts';
 import type { Events } from '../columns/events.ts';
@@ -15,20 +15,23 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 
 export interface Drained {
   readonly events: Events;
-  /** By event: its index before. */
+  /** The original index of each event. */
   readonly origin: readonly number[];
 }
 
-/** The answers of its dequeues. */
+/** The results of a drain's dequeues. */
 type Drain = readonly Json[];
 
-/** Takes drains apart; undefined where there are none. Every process of a client must have a number. O(events). */
+/**
+ * Expands drains into dequeues, or returns undefined if there are none. All client processes must be numbered.
+ * O(events).
+ */
 export function withoutDrains(events: Events): Drained | undefined {
   const { fNames } = events;
   const isOfQueue = fNames.find('enqueue') !== noName || fNames.find('dequeue') !== noName;
   if (fNames.find('drain') === noName || !isOfQueue) return undefined;
   const given = new History(events);
-  // Taken apart, a drain says no more to which process it belonged, and whether that did one thing at a time.
+  // Validate first: expansion hides which process ran a drain, and whether its operations overlapped.
   refuseOtherCompletions(given);
   const drains = drainsIn(given);
   const builder = new HistoryBuilder(events.length);
@@ -50,13 +53,13 @@ export function withoutDrains(events: Events): Drained | undefined {
   return { events: builder.build().events, origin };
 }
 
-/** A drain, and the first of the processes of its dequeues. */
+/** A drain, and the first process number used for its dequeues. */
 interface InFlight {
   readonly drain: Drain;
   readonly first: number;
 }
 
-/** The events that an event of a drain stands for. What failed never was, what has no answer stays open. */
+/** Expands one event of a drain. A failed drain has no dequeues, and those of an indeterminate drain stay open. */
 function dequeues(op: Op, inFlight: InFlight | undefined): Op[] {
   if (inFlight === undefined || op.type === 'fail' || op.type === 'info') return [];
   const { drain, first } = inFlight;
@@ -68,7 +71,7 @@ function dequeues(op: Op, inFlight: InFlight | undefined): Op[] {
 
 const isClients = ({ process }: Op): boolean => process !== 'nemesis';
 
-/** By the index of its invocation. */
+/** Keyed by invocation index. */
 function drainsIn(history: History): Map<number, Drain> {
   const drains = new Map<number, Drain>();
   const open = new Map<Op['process'], number>();

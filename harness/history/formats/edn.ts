@@ -1,6 +1,6 @@
 /**
- * Jepsen's `history.edn` and the files of Knossos and Elle: operations as EDN, all in one vector or list, or one after
- * the other. Sources: jepsen.history, knossos.history, elle's test histories.
+ * Reads Jepsen's `history.edn` and the files of Knossos and Elle: EDN operations, either in one vector or list, or at
+ * the top level. Sources: jepsen.history, knossos.history, elle's test histories.
  */
 import type { Reading } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
@@ -27,16 +27,16 @@ import { splitKeys } from './independentKeys.ts';
 import { retireProcesses } from './retiredProcesses.ts';
 import { transactionF } from './transactions.ts';
 
-/** As in Knossos: a read of nil tells nothing, a cas that failed tells nothing. */
+/** As in Knossos: reads of nil and failed cas operations carry no information. */
 const knossosReading: Reading = { nilRead: 'unknown', failedCas: 'drop' };
-/** As in Elle and Jepsen's set checkers: a read of nil saw nothing. Go encodes an empty slice as null. */
+/** As in Elle and Jepsen's set checkers: a read of nil observed an empty value. Go encodes an empty slice as null. */
 const elleReading: Reading = { nilRead: 'value', failedCas: 'drop' };
 /** Histories with one of these operations are not checked by Knossos's register models. */
 const notOfRegisters = [transactionF, 'add', 'broadcast'];
 
 /**
- * Reads the operations of a stream; `file` is for messages. Unless `reading` says how answers are meant, that depends on
- * the operations. Memory is bounded by the columns. O(bytes). Throws HistoryFileError.
+ * Reads an EDN history. `file` is used in messages, and `reading` is inferred from the operations by default. Memory
+ * is bounded by the size of the columns. O(bytes). Throws HistoryFileError.
  */
 export function readEdn(
   file: string,
@@ -59,7 +59,7 @@ export function readEdn(
     const drained = withoutDrains(events);
     const expanded = drained?.events ?? events;
     const { finals, rewinds } = operations;
-    // Marks are positions in the file.
+    // Marks refer to positions in the file, so they are valid only if no events were inserted.
     const isAsMarked = expanded.length === recorded.length;
     const marked = isAsMarked && finals.size > 0 ? { ...expanded, finalReads: finals } : expanded;
     return {
@@ -113,7 +113,7 @@ function readAll(reader: EdnReader, readOperation: () => void): void {
     reader.cursor.refuse(`expected nothing after the end of the history, found ${reader.cursor.excerpt()}`);
 }
 
-/** Enters the vector or list around all operations, if there is one; answers what ends it. */
+/** Enters the vector or list that encloses all operations, if there is one, and returns its closing delimiter. */
 function containerEnd(reader: EdnReader): string | undefined {
   const { at, line } = reader.cursor;
   while (reader.peek() === hash) reader.tag();
@@ -121,7 +121,7 @@ function containerEnd(reader: EdnReader): string | undefined {
   if (first === openBracket || first === openParenthesis) {
     reader.take();
     const inner = reader.peek();
-    // What begins with anything else is one operation, [process type f value].
+    // If it starts with anything else, it is a single operation: [process type f value].
     const isContainer = [openBrace, openBracket, openParenthesis, hash, closeBracket, closeParenthesis];
     if (isContainer.includes(inner)) return first === openBracket ? ']' : ')';
   }
@@ -139,7 +139,7 @@ export const edn: HistoryFormat = {
     { of: 'transactions, sets and counters', reading: elleReading },
   ],
   leavesStartOpen: true,
-  // What begins with { or [ and then a string is JSON.
+  // A { or [ followed by a string indicates JSON.
   recognises: (_, head) => /^\s*[[({;#]/.test(head) && !/^\s*[[{]\s*(?:\{\s*)?"/.test(head),
   read: (file, onBytes) => withBytesOf(file, (source) => readEdn(file, source), onBytes),
 };

@@ -1,17 +1,17 @@
 /**
- * The atoms of EDN as JSON values. What JSON cannot hold exactly is kept as a string, spelled as in the file, so that
- * values are equal exactly if they were: integers beyond 2^53, decimals with more digits than a float has, ratios.
- * Source: the EDN specification, and what Clojure's printer writes beyond it (`0x1f` in `#object[…]`).
+ * Converts EDN atoms to JSON values. Numbers that JSON cannot represent exactly (integers beyond 2^53, high-precision
+ * decimals and ratios) are kept as their source text, which preserves equality. Sources: the EDN specification, and
+ * the extensions that Clojure's printer writes (`0x1f` in `#object[…]`).
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
 const integer = /^[+-]?(?:0|[1-9]\d*)N?$/;
 const decimal = /^[+-]?(?:0|[1-9]\d*)(?:\.\d*)?(?:[eE][+-]?\d+)?M?$/;
 const other = /^[+-]?(?:\d+\/\d+|0[xX][\da-fA-F]+N?|\d+r[\da-zA-Z]+)$/;
-/** A float holds every decimal of so many digits. */
+/** A double preserves every decimal with this many digits. */
 const exactDigits = 15;
 
-/** A token that begins as a number does; undefined if it is none. */
+/** Parses a token that starts like a number. Undefined if it is invalid. */
 export function numberOf(token: string): Json | undefined {
   if (integer.test(token)) {
     const value = Number(token.endsWith('N') ? token.slice(0, -1) : token);
@@ -35,7 +35,7 @@ const namedCharacters: Readonly<Record<string, string>> = {
   backspace: '\b',
 };
 
-/** What stands after the backslash of a character; undefined if it is none. */
+/** Parses the token after the backslash of a character literal. Undefined if it is invalid. */
 export function characterOf(token: string): string | undefined {
   if ([...token].length === 1) return token;
   if (Object.hasOwn(namedCharacters, token)) return namedCharacters[token];
@@ -54,7 +54,7 @@ const escaped: Readonly<Record<string, string>> = {
   '"': '"',
 };
 
-/** A string's text without its quotes, its escapes resolved; undefined if one of them is none. */
+/** Resolves the escapes in a string's contents. Undefined if any is invalid. */
 export function unescaped(text: string): string | undefined {
   let isKnown = true;
   const plain = text.replace(/\\(u[\da-fA-F]{4}|[0-3]?[0-7]{1,2}|[^])/g, (_, escape: string) => {

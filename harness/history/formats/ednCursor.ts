@@ -1,32 +1,32 @@
 /**
- * Where a reader of EDN stands in its bytes: goes over what lies between forms, finds the ends of tokens and strings, and
- * goes back to begin again where the bytes at hand end too early.
+ * The EDN reader's position in its input. It finds the ends of tokens and strings, and rewinds to retry when the
+ * buffer ends in the middle of a form.
  */
 import { isUtf8 } from 'node:buffer';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteWindow } from './byteWindow.ts';
 import { backslash, kinds, lineFeed, quote } from './ednSyntax.ts';
 
-/** Deeper nesting is refused: it could exhaust the stack of whoever walks over the value. */
+/** Deeper nesting is rejected, because it could overflow the stack of code that traverses the value. */
 const depthMax = 100;
-/** A single form larger than this is refused: memory is bounded. */
+/** Larger forms are rejected, to bound memory. */
 const formBytesMax = 64 * 1024 * 1024;
 
 const excerptBytes = 60;
 
-/** The answer of `attempt` at the end of the stream. */
+/** Returned by `attempt` at the end of the stream. */
 export const ended = Symbol('the end of the stream');
-/** Thrown where the bytes at hand end, caught by `attempt`. */
+/** Thrown at the end of the buffer, and caught by `attempt`. */
 const needsMore = new Error('more bytes are needed');
 
 export class EdnCursor {
-  /** The place of the next byte in the window; places are good until more bytes are needed. */
+  /** The offset of the next byte in the window. Offsets are valid until the window advances. */
   at = 0;
-  /** The line of the next byte, from 1. */
+  /** The 1-based line of the next byte. */
   line = 1;
   private readonly window: ByteWindow;
   private readonly file: string;
-  /** How many forms are around the next byte. */
+  /** The current nesting depth. */
   private depth = 0;
 
   constructor(window: ByteWindow, file: string) {
@@ -39,8 +39,8 @@ export class EdnCursor {
   }
 
   /**
-   * Runs `parse` from where this stands. If the bytes at hand end before it does, it is run again with more of them;
-   * at the end of the stream the answer is `ended`, and nothing was read.
+   * Runs `parse` from the current position, and retries with more bytes if it reaches the end of the buffer. At the
+   * end of the stream, returns `ended` and consumes nothing.
    */
   attempt<T>(parse: () => T): T | typeof ended {
     for (;;) {
@@ -64,7 +64,7 @@ export class EdnCursor {
     throw new HistoryFileError(this.file, line, problem);
   }
 
-  /** What stands at a place, for messages: the rest of its line, or the beginning of that. */
+  /** The rest of the line at an offset, truncated for use in messages. */
   excerpt(place = this.at): string {
     const { bytes, end } = this.window;
     const text = bytes.toString('utf8', place, Math.min(end, place + excerptBytes));
@@ -73,7 +73,7 @@ export class EdnCursor {
     return line === '' ? 'the end of the line' : `'${line}${isCut ? '…' : ''}'`;
   }
 
-  /** Enters a form that holds others. */
+  /** Enters a nested form. */
   enter(): void {
     if (++this.depth > depthMax) this.refuse(`expected at most ${depthMax} levels of nesting`);
   }
@@ -91,7 +91,7 @@ export class EdnCursor {
     while (this.byteAt(this.at) !== lineFeed) this.at++;
   }
 
-  /** The end of the token that begins at a place; the same place if none does. */
+  /** The end of the token that starts at `from`, or `from` if there is none. */
   tokenEnd(from: number): number {
     const { bytes, end } = this.window;
     let to = from;
@@ -102,7 +102,7 @@ export class EdnCursor {
     return to;
   }
 
-  /** Goes behind the string that begins here; answers whether JSON would write it with the same bytes. */
+  /** Skips the string at the cursor. Returns whether its bytes are also its canonical JSON. */
   skipString(): boolean {
     const { bytes, end } = this.window;
     let to = this.at + 1;
@@ -119,7 +119,7 @@ export class EdnCursor {
     return isPlain;
   }
 
-  /** The text between two places. */
+  /** The text between two offsets. */
   text(from: number, to: number): string {
     return this.window.bytes.toString('utf8', from, to);
   }

@@ -1,6 +1,6 @@
 /**
- * The operations of a Jepsen or Knossos file, from EDN into the columns of a history: maps like
- * `{:process 0, :type :invoke, :f :read, :value nil}`, or tuples `[process type f value]`.
+ * Parses the operations of a Jepsen or Knossos file into history columns. They are either maps such as `{:process 0,
+ * :type :invoke, :f :read, :value nil}` or tuples `[process type f value]`.
  */
 import { infoType, invokeType, nemesisProcess, okType, opTypes } from '../columns/events.ts';
 import type { HistoryBuilder } from '../columns/history.ts';
@@ -24,10 +24,10 @@ import {
 } from './ednSyntax.ts';
 import { isTransaction, normalized, transactionF } from './transactions.ts';
 
-/** The code of the process of operations that name none; all those are one process. */
+/** The process code shared by all operations that have no process. */
 export const unnamedProcess = -2;
 
-/** The keys of an operation's map that mean something, then the types: the first tokens of the reader. */
+/** The recognized map keys, followed by the event types. The reader interns these tokens first. */
 export const knownTokens = [
   ...['process', 'type', 'f', 'value', 'time', 'index', 'error', 'key', 'node'],
   ...['final?', 'seek-to-beginning?'],
@@ -50,26 +50,26 @@ const invokeToken = tokenOf('invoke');
 const noType = -1;
 const example = 'a map like {:process 0, :type :invoke, :f :read, :value nil}';
 
-/** Reads one operation after the other into a builder. */
+/** Reads operations into a builder, one at a time. */
 export class EdnEvents {
   /** The line of each event. */
   readonly lines = new Growing(Int32Array);
-  /** Whether an `:index` was another one than the place in the file. */
+  /** Whether any `:index` differed from the event's position in the file. */
   hasOtherIndices = false;
   /** The events marked `:final? true`, and those marked `:seek-to-beginning? true`. */
   readonly finals = new Set<number>();
   readonly rewinds = new Set<number>();
-  /** What members mean that are not known by their names alone, by their tokens. */
+  /** The inferred role of each nonstandard field, by token. */
   private readonly others = new Map<number, 'key' | 'value' | 'output' | 'none'>();
   private readonly reader: EdnReader;
   private readonly builder: HistoryBuilder;
 
-  // The operation that is being read.
+  // The fields of the operation being read.
   private process = unnamedProcess;
   private type = noType;
   private f: string | undefined;
   private value = nullId;
-  /** What stands under another name, and may be what was read. */
+  /** The value of a nonstandard field that may hold a read's result. */
   private answer: Json = null;
   private hasValue = false;
   private isTransaction = false;
@@ -83,7 +83,7 @@ export class EdnEvents {
     this.builder = builder;
   }
 
-  /** Reads the operation that is ahead and appends it. */
+  /** Reads the next operation and appends it. */
   read(): void {
     const { reader } = this;
     this.clear();
@@ -168,7 +168,7 @@ export class EdnEvents {
     }
   }
 
-  /** A key or a value under another name, where there is none of its own; what is neither is skipped. */
+  /** Uses a nonstandard field as the key or value if the standard one is missing. Other fields are skipped. */
   private readOther(field: number): void {
     const { reader } = this;
     let role = this.others.get(field);
@@ -189,7 +189,7 @@ export class EdnEvents {
       this.reader.cursor.refuse('expected a value for the last key of this operation');
   }
 
-  /** `[process type f value]`, the value may be missing. */
+  /** Reads `[process type f value]`, where the value is optional. */
   private readTuple(close: number): void {
     const { reader } = this;
     reader.take();
@@ -231,7 +231,7 @@ export class EdnEvents {
       this.type = type;
       return;
     }
-    // `:OK` and "ok" are rare, and mean the same.
+    // Slow path for rare spellings such as `:OK` and "ok".
     const spelt = typeOf(isKeyword ? reader.tokens.get(token) : reader.form());
     if (spelt === undefined)
       return reader.cursor.refuse(
@@ -256,7 +256,10 @@ export class EdnEvents {
     if (typeof time === 'number') this.timeNs = time;
   }
 
-  /** Operations on transactions are called many things, or nothing: `:read` if they only read … */
+  /**
+   * Transactions are recognized by their value, because their `:f` varies: it may be missing, or `:read` if they only
+   * read.
+   */
   private readValue(): void {
     const { reader } = this;
     const { values } = this.builder;
@@ -309,7 +312,7 @@ export class EdnEvents {
   }
 }
 
-/** An error of any form as a text. */
+/** Converts an error of any type to a string. */
 function errorText(error: Json): string {
   return typeof error === 'string' ? error : JSON.stringify(error);
 }

@@ -1,14 +1,15 @@
 /**
- * What EDN tells apart and JSON does not: `:a`, `a`, `\a` and `"a"`, `22/7` and `"22/7"`, or the maps `{1 2}` and `{"1" 2}`. A history that has
- * both would be judged as if they were one value, so it is refused. What the nemesis says, and errors, count for nothing.
+ * Detects values that are distinct in EDN but equal in JSON: `:a`, `a`, `\a` and `"a"`; `22/7` and `"22/7"`; or the
+ * maps `{1 2}` and `{"1" 2}`. Checkers would treat them as one value, so a history that contains both is rejected.
+ * Nemesis events and errors are ignored.
  */
 const atoms = 0;
 const keys = 1;
 
 export class EdnKinds {
-  /** By text: what stood for it first, alone or as the key of a map. */
+  /** The EDN kind first seen for each text, separately for atoms and map keys. */
   private readonly known = [new Map<string, string>(), new Map<string, string>()] as const;
-  /** What is new in the operation at hand: table, text and kind, one after the other. */
+  /** The entries of the current operation that are not yet in `known`. */
   private readonly found: (readonly [table: typeof atoms | typeof keys, text: string, kind: string])[] = [];
 
   atom(text: string, kind: string): void {
@@ -19,12 +20,12 @@ export class EdnKinds {
     if (this.known[keys].get(text) !== kind) this.found.push([keys, text, kind]);
   }
 
-  /** Forgets what was found since the last operation. */
+  /** Discards the entries of the current operation. */
   drop(): void {
     this.found.length = 0;
   }
 
-  /** Keeps it, and answers what is now in the history in two ways, if anything is. */
+  /** Commits the entries of the current operation. Returns an error message if a text now has two kinds. */
   keep(): string | undefined {
     for (const [table, text, kind] of this.found) {
       const before = this.known[table].get(text) ?? kind;

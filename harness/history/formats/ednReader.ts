@@ -1,7 +1,7 @@
 /**
- * EDN from a stream of bytes, form by form, as JSON values: keywords, symbols and characters become strings, lists and
- * vectors arrays, sets arrays in order, maps objects; tags are skipped, and so are comments and discarded forms.
- * Source: the EDN specification (github.com/edn-format/edn).
+ * A streaming EDN reader that produces JSON values. Keywords, symbols and characters become strings, lists and
+ * vectors become arrays, sets become sorted arrays, and maps become objects. Tags, comments and discarded forms are
+ * skipped. Source: the EDN specification (github.com/edn-format/edn).
  */
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -33,28 +33,28 @@ import {
 } from './ednSyntax.ts';
 import { isMicroName } from './transactions.ts';
 
-/** An integer of fewer digits than this needs no care. */
+/** Integers with up to this many digits are exact in a double. */
 const easyDigits = 15;
 
 const aString = 'a string';
 
 export class EdnReader {
   readonly cursor: EdnCursor;
-  /** Whether a tag said that something is a tuple of jepsen.independent. */
+  /** Whether a tag marked any value as a jepsen.independent tuple. */
   sawTupleTag = false;
-  /** Whether the form belongs to the value of an operation. */
+  /** Whether the current form is part of an operation's value. */
   isInValue = false;
   readonly kinds = new EdnKinds();
-  /** Keywords and symbols, as they were seen. */
+  /** Interned keywords and symbols. */
   readonly tokens = new Names();
 
-  /** `known` are the first tokens, numbered from 0. */
+  /** The `known` tokens get the first ids, starting at 0. */
   constructor(cursor: EdnCursor, known: readonly string[] = []) {
     this.cursor = cursor;
     for (const token of known) this.tokens.idOf(token);
   }
 
-  /** Goes to the next form, or to what closes the one around it; answers its first byte. */
+  /** Skips to the next form or closing delimiter, and returns its first byte. */
   peek(): number {
     for (;;) {
       const byte = this.cursor.byteAt(this.cursor.at);
@@ -67,7 +67,7 @@ export class EdnReader {
     }
   }
 
-  /** Takes the byte that `peek` saw. */
+  /** Consumes the byte that `peek` returned. */
   take(): void {
     this.cursor.at++;
   }
@@ -95,7 +95,7 @@ export class EdnReader {
     }
   }
 
-  /** Reads a keyword, without its colon: its number in `tokens`. */
+  /** Reads a keyword and returns the id in `tokens` of its name, without the colon. */
   keyword(): number {
     const from = this.cursor.at + 1;
     const to = this.cursor.tokenEnd(from);
@@ -104,7 +104,7 @@ export class EdnReader {
     return this.tokens.idOfCanonical(this.cursor.bytes, from, to);
   }
 
-  /** Reads a form that is a value of the history: its id. The usual ones make no objects. */
+  /** Reads a form and returns its id in `values`. Common values allocate no objects. */
   valueId(values: Values): number {
     const first = this.peek();
     if (first === quote) {
@@ -119,7 +119,7 @@ export class EdnReader {
     return value === null ? nullId : values.idOf(value);
   }
 
-  /** Reads the tag of a form, without the form. */
+  /** Reads a tag, but not the form that follows it. */
   tag(): string {
     const from = this.cursor.at + 1;
     const to = this.cursor.tokenEnd(from);
@@ -130,13 +130,13 @@ export class EdnReader {
     return tag;
   }
 
-  /** Whether a number begins with this byte, which `peek` saw. */
+  /** Whether a number starts at this byte, which `peek` returned. */
   isNumberAhead(first: number): boolean {
     const digit = first === minus || first === plus ? this.cursor.byteAt(this.cursor.at + 1) : first;
     return digit >= zero && digit <= nine;
   }
 
-  /** Where the next byte stands; good until more bytes are needed. */
+  /** The offset of the next byte. Valid until the window advances. */
   get place(): number {
     return this.cursor.at;
   }
@@ -159,13 +159,13 @@ export class EdnReader {
     return items;
   }
 
-  /** The first of a list, which is no value if it is what a micro-operation does. */
+  /** Reads a keyword at the head of a list. The name of a micro-operation does not count as a value. */
   private functionOrKeyword(): string {
     const name = this.tokens.get(this.keyword());
     return isMicroName(name) ? name : this.noted(name, 'a keyword');
   }
 
-  /** `space` is what `#:user{…}` puts before the names of its keys that have none. */
+  /** `space` is the namespace that `#:user{…}` applies to unqualified keys. */
   private map(space?: string): Json {
     const object: Record<string, Json> = {};
     this.cursor.enter();
@@ -174,7 +174,7 @@ export class EdnReader {
       const first = this.peek();
       const isName = this.isNameAhead(first);
       const wasInValue = this.isInValue;
-      // As a key it may be what is something else as a value.
+      // Keys are tracked separately, because the same text may have one kind as a key and another as a value.
       this.isInValue = false;
       const key = this.form();
       this.isInValue = wasInValue;
@@ -233,13 +233,13 @@ export class EdnReader {
     );
   }
 
-  /** Takes down what stands for a text in the value of an operation. */
+  /** Records the EDN kind of a text that occurs in an operation's value. */
   private noted(text: string, kind: string): string {
     if (this.isInValue) this.kinds.atom(text, kind);
     return text;
   }
 
-  /** The text of a string that JSON would write otherwise. */
+  /** Decodes a string that contains escapes, control characters or non-ASCII bytes. */
   private unescaped(from: number, to: number): string {
     const { cursor } = this;
     if (!isUtf8(cursor.bytes.subarray(from, to))) cursor.refuse('expected UTF-8 text in a string');
@@ -252,7 +252,7 @@ export class EdnReader {
 
   private character(): Json {
     const from = this.cursor.at + 1;
-    // The first one may be a border of tokens: \( is a character too.
+    // The first byte may be a delimiter: \( is a character too.
     this.cursor.byteAt(from);
     const to = this.cursor.tokenEnd(from + 1);
     const token = this.cursor.text(from, to);
@@ -282,7 +282,7 @@ export class EdnReader {
     return this.unusualNumber();
   }
 
-  /** Whether a keyword or a symbol begins with this byte, which `peek` saw. */
+  /** Whether a keyword or symbol starts at this byte, which `peek` returned. */
   private isNameAhead(first: number): boolean {
     return first === colon || (kinds[first] === 0 && first !== hash && !this.isNumberAhead(first));
   }
@@ -308,13 +308,13 @@ export class EdnReader {
   }
 }
 
-/** As Clojure reads it: a name with a space keeps it, and `_/id` has none. */
+/** As in Clojure: a qualified name keeps its namespace, and `_/id` has none. */
 function inSpace(name: string, space: string): string {
   if (name.startsWith('_/')) return name.slice(2);
   return name.indexOf('/') > 0 ? name : `${space}/${name}`;
 }
 
-/** `__proto__` is a name like any other. */
+/** Treats `__proto__` as an ordinary field. */
 function put(object: Record<string, Json>, name: string, value: Json): void {
   if (name === '__proto__')
     Object.defineProperty(object, name, { value, enumerable: true, configurable: true, writable: true });

@@ -1,10 +1,10 @@
-/** The bytes that EDN is made of. */
+/** Byte constants and character classes for EDN. */
 
-/** What a byte does to a token: 0 goes on, `space` and `border` end it. */
+/** The class of each byte: 0 continues a token, and `space` and `border` end it. */
 export const space = 1;
 const border = 2;
 export const kinds = new Uint8Array(256);
-// Control characters stand in no token.
+// Control characters are never part of a token.
 kinds.fill(border, 0, 0x20);
 for (const byte of Buffer.from(' ,\t\n\r\f\v\x1c\x1d\x1e\x1f')) kinds[byte] = space;
 for (const byte of Buffer.from('()[]{}";\\@^`~\x7f')) kinds[byte] = border;

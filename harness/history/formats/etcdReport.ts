@@ -1,6 +1,6 @@
 /**
- * The reports of etcd's robustness tests: `client-N/operations.json`, with one Porcupine operation after another. The
- * files of all clients make one history for the `etcd` spec.
+ * Reads the reports of etcd's robustness tests. Each `client-N/operations.json` is a sequence of Porcupine
+ * operations, and the files of all clients form one history for the `etcd` spec.
  *
  * Source: etcd's tests/robustness/report and tests/robustness/model.
  */
@@ -59,7 +59,7 @@ function readReport(file: string, onBytes?: OnBytes): HistoryRead {
   };
 }
 
-/** Appends the two events of an operation, or returns what is wrong with it. */
+/** Appends the two events of an operation, or returns an error message. */
 function append(builder: HistoryBuilder, operation: JsonObject): string | undefined {
   const { ClientId: process, Call: call, Return: end } = operation;
   const [input, output] = [fieldsOf(operation['Input']), fieldsOf(operation['Output'])];
@@ -87,7 +87,7 @@ function append(builder: HistoryBuilder, operation: JsonObject): string | undefi
 const listOf = (value: Json | undefined): readonly JsonObject[] =>
   Array.isArray(value) ? (value as readonly Json[]).map((each) => fieldsOf(each)) : [];
 
-/** Go writes the zero value for what is not set. */
+/** Go serializes unset fields as zero values. */
 const withoutZeros = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
   Object.fromEntries(
     Object.entries(fields).filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value))),

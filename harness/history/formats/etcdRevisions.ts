@@ -1,7 +1,8 @@
 /**
- * A run of etcd's tests leaves hundreds of writes with unknown outcomes, too many to search. But every revision is made
- * by exactly one write, and responses usually show which. So each open write gets the list of revisions that it can have
- * made. That removes no valid order: an open write that made no observed revision can be left out.
+ * A run of etcd's tests leaves hundreds of writes with unknown outcomes, too many to search. But each revision is
+ * created by exactly one write, and responses usually reveal which. So each open write is annotated with the
+ * revisions that it could have created. This removes no valid order, because an open write that created no observed
+ * revision can be omitted.
  */
 import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
 import { sameValue } from '../../specs/describe.ts';
@@ -19,9 +20,9 @@ const putsIn = (operations: Json | undefined): Extract<EtcdOperation, { put: unk
 export function withPossibleRevisions(history: History): History {
   const { operations, events } = history;
   const { values } = events;
-  /** By revision: the key that it wrote and the value, if one was read; null if an acknowledged write made it. */
+  /** For each revision, the key and value that a read observed, or null if an acknowledged write created it. */
   const made = new Map<Json, readonly Json[] | null>();
-  /** By event: the highest revision in a response up to it. */
+  /** For each event, the highest revision in any response so far. */
   const latest = new Float64Array(events.length);
   const transact = events.fNames.find('transact');
   const open: number[] = [];

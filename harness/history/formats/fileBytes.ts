@@ -1,6 +1,6 @@
 /**
- * The bytes of a file, in order, as UTF-8: the only I/O of the readers. Files packed by gzip are unpacked; standard input
- * and pipes, which can be read only once, are copied to a temporary file first.
+ * Streams a file as UTF-8. This is the only I/O in the readers. Gzip files are decompressed. Standard input and pipes
+ * can be read only once, so they are first copied to a temporary file.
  */
 import { closeSync, fstatSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,10 +10,10 @@ import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { asUtf8, peeked } from './utf8.ts';
 
-/** Told after every piece of a file: how much of it was read so far. */
+/** Called after each chunk with the total number of bytes read. */
 export type OnBytes = (bytes: number) => void;
 
-/** How standard input is named. */
+/** The file name that means standard input. */
 export const standardInput = '-';
 
 const headBytes = 1 << 16;
@@ -21,7 +21,7 @@ const headBytes = 1 << 16;
 const expansionMax = 200;
 const [unpackedMegabytesMin, unpackedMegabytesMax] = [64, 1024];
 
-/** Opens a file for as long as `use` runs. Throws UsageError if it cannot be read. */
+/** Keeps a file open while `use` runs. Throws UsageError if it cannot be read. */
 export function withBytesOf<T>(file: string, use: (source: ByteSource) => T, onBytes?: OnBytes): T {
   return withPacked(file, (packed) => {
     const source = asUtf8(unpacked(file, packed));
@@ -34,7 +34,7 @@ export function withBytesOf<T>(file: string, use: (source: ByteSource) => T, onB
   });
 }
 
-/** The first bytes of a file, as Latin-1 text: what tells formats apart is ASCII. */
+/** The first bytes of a file, decoded as Latin-1. Format detection needs only ASCII. */
 export function headOf(file: string, bytes = 4096): string {
   return withPacked(file, (packed) => {
     const { head } = peeked(packed, headBytes);
@@ -58,7 +58,7 @@ function withPacked<T>(file: string, use: (source: ByteSource) => T): T {
   }
 }
 
-/** Other packed files, by how they begin, and what to do. */
+/** The magic numbers of unsupported archive formats, with advice for each. */
 const packedOtherwise: readonly (readonly [magic: string, what: string])[] = [
   ['PK\x03\x04', 'a zip archive or a spreadsheet; extract it or save it as CSV'],
   ['(\xb5/\xfd', 'compressed with zstd; decompress it with zstd -d'],
@@ -119,7 +119,7 @@ function wholeOf(source: ByteSource): Buffer {
   }
 }
 
-/** Copies of what can be read only once, by its name; they live as long as the process. */
+/** Copies of read-once inputs, by name. They last until the process exits. */
 const copies = new Map<string, number>();
 
 function opened(file: string): { readonly fd: number; readonly isCopy: boolean } {
@@ -132,7 +132,7 @@ function opened(file: string): { readonly fd: number; readonly isCopy: boolean }
   return { fd: copy, isCopy: true };
 }
 
-/** A file without a name, which is gone with the process. */
+/** Copies the input to an unlinked temporary file, which disappears when the process exits. */
 function copyOf(fd: number): number {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-input-'));
   const copy = openSync(join(folder, 'bytes'), 'w+');
@@ -145,7 +145,7 @@ function copyOf(fd: number): number {
   return copy;
 }
 
-/** Whoever writes to a pipe may have made it one that does not wait. */
+/** Retries on EAGAIN, because the writer may have made the pipe non-blocking. */
 function readWaiting(fd: number, piece: Buffer): number {
   for (;;) {
     try {

@@ -1,4 +1,7 @@
-/** Reads marked `:final? true`. Maelstrom makes them on every node after healing, and checks counters by them alone. */
+/**
+ * Handles reads marked `:final? true`. Maelstrom issues them on every node after healing, and checks counters using
+ * only these reads.
+ */
 import { okType } from '../columns/events.ts';
 import { History } from '../columns/history.ts';
 import { nullId } from '../columns/interner.ts';

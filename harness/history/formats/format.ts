@@ -19,9 +19,9 @@ export interface HistoryRead {
   readonly hasClocks?: boolean;
   /** Set if events are taken in file order although their times go backwards. */
   readonly isOutOfOrder?: boolean;
-  /** Set if times tie: the same history with only the order that they prove. */
+  /** Set if timestamps tie. Returns the same history with only the order that they prove. */
   readonly looser?: () => History;
-  /** What the tool that recorded the history checks, and why that is the default. */
+  /** The levels that the recording tool checks, and the reason to show for making them the default. */
   readonly claim?: { readonly levels: readonly Guarantee[]; readonly reason: string };
   /** Set if the workload is known to start with no keys. */
   readonly startsEmpty?: boolean;
@@ -31,7 +31,7 @@ export interface HistoryRead {
   readonly rewinds?: ReadonlySet<number>;
   /** Set for a table: its cells, and how they were read. */
   readonly mapped?: MappedTable;
-  /** The line of an event, from 1; by default, each event has its own line. */
+  /** The 1-based line of an event. By default, each event has its own line. */
   readonly lineOf?: (index: number) => number;
 }
 
@@ -42,9 +42,11 @@ export interface HistoryFormat {
   readonly readings: readonly { readonly of: string; readonly reading: Reading }[];
   /** Whether registers in such files may start at either nil or 0. */
   readonly leavesStartOpen?: boolean;
-  /** Whether a file looks like it: its name, and its first bytes as Latin-1 text. */
+  /** Whether a file appears to have this format, given its name and its first bytes as Latin-1. */
   recognises(file: string, head: string): boolean;
-  /** Reads a whole file; `mapping` is for tables. Throws UsageError or HistoryFileError for what is malformed. */
+  /**
+   * Reads a whole file. `mapping` applies to tables. Throws UsageError or HistoryFileError if the file is malformed.
+   */
   read(file: string, onBytes?: OnBytes, mapping?: Mapping): HistoryRead;
   /** The uninterpreted rows of a file, if the format has named columns or fields. */
   readonly rows?: (file: string, source: ByteSource) => Iterable<Row>;

@@ -1,13 +1,13 @@
 /**
- * Keys inside of values. Jepsen's independent workloads write the key and the value of an operation as one tuple,
- * `:value [k v]`, which prints like any other vector. Values are taken for such tuples if
+ * Extracts keys from values. Jepsen's independent workloads write an operation's key and value as one tuple, `:value
+ * [k v]`, which prints like any other vector. Values are treated as such tuples if:
  *
- *   - every invocation of a client has a vector of two as its value, whose first is not nil, every one of a read `[k nil]`
- *     (or `[k [nil nil]]`, which asks for a value and its version), and every one of a transaction
- *     `[k [micro-operations…]]`,
- *   - and some invocation, not of a cas, is `[k nil]` (what asks for nothing has a value only for the sake of its key),
- *     or there is a transaction, or a tag calls them tuples;
- *   - or every invocation has a `:key`, and its value is a vector of two that begins with it: what `toEdn` writes.
+ *   - every client invocation has a two-element vector whose first element is not nil; every read has `[k nil]`
+ *     (or `[k [nil nil]]`, which requests a value and its version); and every transaction has
+ *     `[k [micro-operations…]]`;
+ *   - and some invocation other than a cas has `[k nil]` (an operation with no argument needs a value only to carry
+ *     its key), or there is a transaction, or a tag marks the values as tuples;
+ *   - or every invocation has a `:key`, and a two-element value that starts with that key, as `toEdn` writes.
  *
  * Source: jepsen.independent (`tuple`).
  */
@@ -20,7 +20,7 @@ import { isTransaction, transactionF } from './transactions.ts';
 
 type Tuple = readonly [key: Json, value: Json];
 
-/** Takes tuples apart where the rule above says that they are some. Throws MalformedHistory. O(events). */
+/** Splits the tuples if the rule above applies. Throws MalformedHistory. O(events). */
 export function splitKeys(events: Events, isTagged: boolean): Events {
   return hasTuples(events, isTagged) ? split(events) : events;
 }
@@ -72,7 +72,7 @@ function split(events: Events): Events {
   const values = new Values();
   const key = new Int32Array(events.length).fill(noName);
   const value = new Int32Array(events.length);
-  /** By id of a key: whether it is a string. */
+  /** For each key id, whether the key is a string. */
   const kinds: boolean[] = [];
   for (let index = 0; index < events.length; index++) {
     const given = events.values.get(events.value[index] ?? 0);

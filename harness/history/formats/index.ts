@@ -1,4 +1,4 @@
-/** The formats that recorded histories come in: one line each. Whatever the format, a history in columns is read. */
+/** The registry of history formats. Every reader produces a columnar history. */
 import { refuseOtherCompletions } from '../columns/completions.ts';
 import type { Reading } from '../columns/events.ts';
 import { UsageError } from '../../contract/exit.ts';
@@ -26,7 +26,7 @@ import { sessions } from './sessions.ts';
 import { inUsualTransactions } from './transactions.ts';
 import type { Mapping } from '../tables/mapping.ts';
 
-/** Where a file looks like several of them, the first one is taken. */
+/** If a file matches several formats, the first one wins. */
 export const historyFormats: readonly HistoryFormat[] = [
   sessions,
   etcdReport,
@@ -42,7 +42,7 @@ export const historyFormats: readonly HistoryFormat[] = [
 
 const jepsenFormats = [edn, jepsenText, jepsenLog];
 
-/** The format that a file looks like, by its name and its first bytes. Throws UsageError if there is none. */
+/** Detects a file's format from its name and first bytes. Throws UsageError if none matches. */
 export function recognisedFormat(file: string): HistoryFormat {
   const head = headOf(file);
   if (/^\s*\[?\s*\{\s*'/.test(head))
@@ -63,18 +63,18 @@ function refuseOther(file: string, head: string): void {
 
 export type WholeRead = HistoryRead & Required<Pick<HistoryRead, 'isTimeless' | 'lineOf'>>;
 
-/** How a file is to be read where it leaves that open. */
+/** Options for reading a file. */
 export interface HowRead {
   readonly onBytes?: OnBytes | undefined;
   /** How to read a table. */
   readonly mapping?: Mapping | undefined;
-  /** The order of the events (default: that of the file). */
+  /** The order of the events. Default: file order. */
   readonly sort?: 'file' | 'time' | undefined;
 }
 
 /**
- * Reads a history of this format and pairs its operations. What `reading` leaves open is as usual for the format.
- * Throws UsageError or HistoryFileError for what is malformed, never anything else.
+ * Reads a history in this format and pairs its operations. Fields missing from `reading` take the format's defaults.
+ * Malformed input always throws UsageError or HistoryFileError.
  */
 export function readHistoryFile(
   file: string,
@@ -111,7 +111,9 @@ export function readHistoryFile(
   }
 }
 
-/** Only what cannot be read is something else: histories may begin with the configuration of their run. */
+/**
+ * Checks for other kinds of file only after reading fails, because a history may start with its run's configuration.
+ */
 function readOrExplained(file: string, read: () => HistoryRead): HistoryRead {
   try {
     return read();
@@ -126,7 +128,9 @@ function readOrExplained(file: string, read: () => HistoryRead): HistoryRead {
   }
 }
 
-/** Keys out of values, and transactions in our words: Jepsen's histories are saved as JSON and tables, too. */
+/**
+ * Extracts keys from values and normalizes transactions, because Jepsen histories are also saved as JSON and tables.
+ */
 function inOneForm(history: History): History {
   const { events } = history;
   const split = events.keyNames.size === 0 ? splitKeys(events, false) : events;

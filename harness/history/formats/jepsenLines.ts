@@ -1,11 +1,11 @@
 /**
- * Operations as Jepsen prints them, one a line, in its logs and in the `history.txt` of every store folder:
+ * Parses operations as Jepsen prints them, one per line, in its logs and in each store folder's `history.txt`:
  *
  *     3	:invoke	:cas	[1 2]
  *     3	:info	:cas	[1 2]	127.0.0.1:2379: connection refused
  *
- * Process, type, operation and value as EDN between tabs or spaces, then perhaps an error, which is any text. Each line
- * is written again as the tuple or map that history.edn has for it, so that there is one reader for all of them.
+ * Process, type, operation and value are EDN, separated by tabs or spaces, and may be followed by a free-form error.
+ * Each line is rewritten as the equivalent history.edn tuple or map, so that one reader handles all these formats.
  * Source: jepsen.print (`op->str`).
  */
 import { HistoryFileError } from '../historyWriter.ts';
@@ -13,13 +13,13 @@ import type { ByteSource } from './byteWindow.ts';
 import { linesOf, notUtf8, sourceOfTexts, type Line } from './lines.ts';
 
 export interface JepsenLines {
-  /** The operations as EDN, each in the line where it stood. */
+  /** The operations as EDN, each on its original line. */
   readonly source: ByteSource;
-  /** How many there were so far, and the first line that is none. */
+  /** The number of operations so far, and the first line that is not an operation. */
   readonly seen: { operations: number; other: Line | undefined };
 }
 
-/** `operation` finds where a line begins to tell of one; `example` is for messages. O(bytes). */
+/** `operation` matches the prefix before an operation, and `example` is used in messages. O(bytes). */
 export function jepsenLines(
   file: string,
   given: ByteSource,
@@ -43,9 +43,9 @@ export function jepsenLines(
     if (plain.test(text)) return `[${text}]\n`;
     return `${mapOf(text, (what) => refuse(line.number, `expected ${what} in a line like ${example}, found '${text.slice(0, 80)}'`))}\n`;
   };
-  /** What is wrong with a line: told once those before it were read. */
+  /** An error is deferred until the preceding lines have been read. */
   let refusal: { readonly error: unknown } | undefined;
-  /** Some of the next lines, none at the end. */
+  /** The next batch of lines, or '' at the end. */
   const nextLines = (): string => {
     let text = '';
     try {
@@ -63,10 +63,10 @@ export function jepsenLines(
   return { seen, source: sourceOfTexts(nextLines) };
 }
 
-/** So much is read at once, in characters. */
+/** The batch size, in characters. */
 const pieceLength = 1 << 16;
 
-/** Most operations are tuples of EDN already, but for the brackets. */
+/** Most lines only need brackets to become EDN tuples. */
 const plain =
   /^\d{1,15}[ \t]+:(?:invoke|ok|fail|info)[ \t]+:[\w-]+[ \t]+(?:nil|\d{1,15}|\[\d{1,15} \d{1,15}\])\r?$/;
 
@@ -80,7 +80,7 @@ function mapOf(text: string, refuse: (what: string) => never): string {
   if (end === undefined) return refuse('a value');
   const value = rest.slice(0, end);
   const error = rest.slice(end).replace(/^[\s,]+|\s+$/g, '');
-  // A keyword in the place of the value of what failed or is open says why.
+  // In a `:fail` or `:info` event, a keyword in the value position is the error.
   const isReason = value.startsWith(':') && (type === ':fail' || type === ':info');
   const why = error === '' && isReason ? value : error;
   return (
@@ -89,7 +89,7 @@ function mapOf(text: string, refuse: (what: string) => never): string {
   );
 }
 
-/** A text as a string of EDN; one that is a string or a keyword already is what it says. */
+/** Converts text to an EDN string. A string is kept as it is, and a keyword becomes its name. */
 function quoted(text: string): string {
   if (/^"(?:[^"\\]|\\["\\nrt])*"$/.test(text)) return text;
   return JSON.stringify(/^:[\w.-]+$/.test(text) ? text.slice(1) : text);
@@ -97,7 +97,7 @@ function quoted(text: string): string {
 
 const closing: Readonly<Record<string, string>> = { '[': ']', '(': ')', '{': '}' };
 
-/** Where the first form of a text ends; undefined where it does not, or where there is none. O(text). */
+/** The end of the first form in the text. Undefined if it is missing or unterminated. O(text). */
 function endOfForm(text: string): number | undefined {
   const tokens = /"(?:[^"\\]|\\[^])*"|\\[^][^\s,"[\]{}();]*|[[({\])}]|#|[^\s,"[\]{}();\\#]+|[\s,]+|[^]/g;
   const open: string[] = [];
@@ -107,7 +107,7 @@ function endOfForm(text: string): number | undefined {
     else if (token === ')' || token === ']' || token === '}') {
       if (open.pop() !== token) return undefined;
     } else if (token === '"' || token === ';' || token === '\\') return undefined;
-    // A tag, and what stands between forms, belong to the next form.
+    // Tags and separators belong to the next form.
     const isForm = token !== '#' && !/^[\s,]/.test(token) && !(text[index - 1] === '#' && /^\w/.test(token));
     if (open.length === 0 && isForm) return index + token.length;
   }

@@ -1,4 +1,4 @@
-/** Logs of Jepsen, as its tests wrote them and as Porcupine keeps them: operations among other lines, which are skipped. */
+/** Reads Jepsen logs, such as those in Porcupine's test data. Lines that are not operations are skipped. */
 import { usualReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
@@ -7,12 +7,15 @@ import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { jepsenLines } from './jepsenLines.ts';
 
-/** Where a line begins to tell of an operation: a process, then a keyword. Bounded, so that no line takes long. */
+/**
+ * The log prefix before an operation, which starts with a process and a keyword. Repetitions are bounded to keep it
+ * fast.
+ */
 const operation = /\bjepsen\S{0,40}[ \t]{1,8}(?:-[ \t]{1,8})?(?=(?:\d{1,20}|:[\w-]{1,40})[ \t]{1,8}:)/;
 const logLine = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)\b/;
 const example = "'INFO  jepsen.util - 3 :invoke :read nil'";
 
-/** Reads the operations of a log; `file` is for messages. O(bytes). */
+/** Reads the operations of a log. `file` is used in messages. O(bytes). */
 export function readJepsenLog(file: string, given: ByteSource): HistoryRead {
   const { source, seen } = jepsenLines(file, given, operation, example);
   const read = readEdn(file, source, usualReading);

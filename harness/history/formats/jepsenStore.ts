@@ -1,4 +1,4 @@
-/** What the other files of a Jepsen store folder, `store/TEST/TIME/`, add to its history. */
+/** Supplements a history with information from the other files in its Jepsen store folder, `store/TEST/TIME/`. */
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -15,7 +15,7 @@ export interface Store {
   readonly models: readonly string[];
 }
 
-/** The store that a history belongs to; undefined for a file that Jepsen would not have named so. */
+/** The store that a history belongs to. Undefined unless the file has one of Jepsen's standard names. */
 export function storeOf(file: string): Store | undefined {
   if (!/^history\.(?:edn|txt)(?:\.gz)?$/.test(basename(file))) return undefined;
   const folder = realpathSync(dirname(file));

@@ -1,4 +1,4 @@
-/** The `history.txt` that lies beside history.edn in every store folder of Jepsen: the same operations, one a line. */
+/** Reads the `history.txt` in a Jepsen store folder, which has the same operations as history.edn, one per line. */
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { edn, readEdn } from './edn.ts';
@@ -7,12 +7,17 @@ import type { HistoryFormat, HistoryRead } from './format.ts';
 import { jepsenLines } from './jepsenLines.ts';
 
 const operation = /^[ \t]{0,40}(?:\d{1,20}|:[\w-]{1,40})[ \t]{1,40}:(?:invoke|ok|fail|info)[ \t]{1,40}:/m;
-/** Where a line must be an operation, though one of its parts may be none: that is refused, not skipped. */
+/**
+ * Matches lines that look like operations even if one field is invalid, so that they are rejected rather than
+ * skipped.
+ */
 const start =
   /^[ \t]{0,40}(?=(?:\d{1,20}|:[\w-]{1,40})[ \t]{1,40}\S{1,40}[ \t]{1,40}:|\S{1,40}[ \t]{1,40}:(?:invoke|ok|fail|info)[ \t])/;
 const example = "'0 :invoke :read nil'";
 
-/** Reads the operations; `file` is for messages. Lines of other forms (an error may have several) are skipped. O(bytes). */
+/**
+ * Reads the operations, skipping other lines because errors may span several. `file` is used in messages. O(bytes).
+ */
 export function readJepsenText(file: string, given: ByteSource): HistoryRead {
   const { source, seen } = jepsenLines(file, given, start, example);
   const read = readEdn(file, source);

@@ -65,7 +65,9 @@ function withEchoPayloads(events: Events): Events {
 /** Maelstrom waits ten seconds before its final reads. */
 const recoveryNs = 9.9e9;
 
-/** The g-set workload and older releases do not mark final reads, but the wait before them shows in the times. */
+/**
+ * The g-set workload and older releases do not mark final reads, but the pause before them shows in the timestamps.
+ */
 function withFinalReadsMarked(events: Events): Events {
   const { length, process, f, timeNs } = events;
   const read = events.fNames.find('read');

@@ -22,7 +22,7 @@ import { rolesIn } from '../tables/roles.ts';
 import { invocationField, typeOf } from '../tables/statuses.ts';
 import { Table, type Row } from '../tables/table.ts';
 
-/** Reads the objects of a stream; `file` is for messages. O(bytes), and sorting for operations. */
+/** Reads the objects of a stream. `file` is used in messages. O(bytes), plus sorting if they are operations. */
 export function readJson(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
   const warnings: string[] = [];
   const reject = (line: number, problem: string): never => {

@@ -1,6 +1,6 @@
 /**
- * An event as JSON has it: what the harness itself writes, and what people write by hand or print from their programs.
- * Further members are skipped, `OK` is `ok`, and what a line says by its place may be left out.
+ * Parses a JSON event, whether written by the harness, by hand or by a user's program. Extra fields are ignored, `OK`
+ * means `ok`, and fields that follow from the line's position may be omitted.
  */
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import type { Op } from '../../contract/event.ts';
@@ -16,10 +16,10 @@ import { wholeValue } from '../parts.ts';
 
 export const example = '{"process":3,"type":"invoke","f":"read","key":"k1","value":null}';
 
-/** Tells what is wrong; the caller knows where. */
+/** Throws an error for the problem. The caller adds the location. */
 export type Refuse = (problem: string) => never;
 
-/** Appends the event that was found, if it is one; `shown` is how it stands in the file. */
+/** Validates an event and appends it. `shown` is its source text, for messages. */
 export function appendEvent(builder: HistoryBuilder, found: unknown, refuse: Refuse, shown: string): void {
   const event = usualForm(found, builder.length);
   refuseLargeProcess(event, refuse);
@@ -49,7 +49,7 @@ export function appendEvent(builder: HistoryBuilder, found: unknown, refuse: Ref
   }
 }
 
-/** The members that mean something, as the schema has them; what is no object stays what it is. */
+/** Normalizes the recognized fields to the schema's form. Non-objects are returned unchanged. */
 export function usualForm(found: unknown, place: number): unknown {
   if (!isObject(found)) return found;
   const { index, timeNs, time, process, type, f, error, node } = found;
@@ -76,7 +76,7 @@ export function usualForm(found: unknown, place: number): unknown {
   };
 }
 
-/** The member with another answer than `value`, unless it only says that all went well. */
+/** Finds a field other than `value` that holds a result, ignoring mere success indicators. */
 function answerBeside(found: unknown): string | undefined {
   const event = fieldsOf(found);
   return namesOf('output').find((name) => {
@@ -88,7 +88,7 @@ function answerBeside(found: unknown): string | undefined {
   });
 }
 
-/** What was meant for a value or a key, and would be skipped: it is left for the schema to refuse. */
+/** Finds misspellings of `value` and `key`. They are kept, rather than ignored, so that the schema rejects them. */
 function misspelt(event: JsonObject): JsonObject {
   const isMeant = (name: string): boolean =>
     ['value', 'key'].some(
@@ -103,7 +103,7 @@ function textOf(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** Processes are numbers for everybody who reads a history, and two of them must not become one. */
+/** Process numbers are doubles everywhere, so rounding could merge two processes. */
 function refuseLargeProcess(event: unknown, refuse: Refuse): void {
   const client = (event as { readonly process?: unknown } | null)?.process;
   if (typeof client === 'string' && /^-?\d.*[NM]$/.test(client))

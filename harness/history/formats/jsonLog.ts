@@ -1,13 +1,13 @@
 /**
- * Logs in which an operation stands as JSON behind the time and the level:
+ * Reads logs in which each operation follows the time and level, either as JSON:
  *
  *     2024-05-03 10:00:00.125 INFO  {"process":0,"type":"invoke","f":"write","value":1}
  *
- * or as names and values, as many loggers print them:
+ * or as name=value pairs, as many loggers print them:
  *
  *     time=2024-05-03T10:00:00.125Z level=INFO process=0 type=invoke f=write value=1
  *
- * Other lines are skipped, and so are objects that name no operation or nobody who did it.
+ * Other lines are skipped, as are objects without an operation or a process.
  */
 import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
 import { usualReading } from '../columns/events.ts';
@@ -21,18 +21,20 @@ import { readJson, rowsOfJson } from './json.ts';
 import { linesOf, notUtf8, sourceOfTexts } from './lines.ts';
 import { valueOfCell } from '../tables/cells.ts';
 
-/** Reads the operations of a log; `file` is for messages. O(bytes). */
+/** Reads the operations of a log. `file` is used in messages. O(bytes). */
 export function readJsonLog(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
   return readJson(file, operationsIn(file, source), mapping);
 }
 
-/** Each operation in the line where it stood. */
+/** The operations as JSON, each on its original line. */
 function operationsIn(file: string, source: ByteSource): ByteSource {
   const refuse = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
   const lines = linesOf(source, refuse);
-  /** How operations begin: what begins so and is no JSON was damaged, and nobody may skip it. */
+  /**
+   * The prefix of the first operation. A line with this prefix but invalid JSON is corrupt and must not be skipped.
+   */
   let beginning: string | undefined;
   return sourceOfTexts(() => {
     const next = lines.next();
@@ -49,7 +51,7 @@ function operationsIn(file: string, source: ByteSource): ByteSource {
 
 const pair = /(?:^|\s)([A-Za-z][\w.-]*)=("(?:[^"\\]|\\.)*"|\S*)/g;
 
-/** What a line says of an operation, as JSON; nothing where it tells of none. */
+/** The operation in a line, as JSON, or '' if there is none. */
 function operationOf(line: string): string {
   const at = line.indexOf('{"');
   if (at !== -1 && !line.trimEnd().endsWith('}')) return '';

@@ -1,7 +1,6 @@
 /**
- * The objects in a JSON file, one after the other: those of a list, those that follow each other, pretty printed or not,
- * and those in a list that is a member of one object around it, such as its `history`. Memory is that of the largest
- * object, not of the file.
+ * Streams the objects of a JSON file. They may be in a list, in sequence (pretty-printed or not), or in a list field
+ * of an enclosing object, such as `history`. Memory is bounded by the largest object, not by the file.
  */
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -11,7 +10,7 @@ import { microIn } from './transactions.ts';
 export interface JsonPiece {
   /** The text of an object. */
   readonly text: string;
-  /** Where it begins, from 1. */
+  /** The 1-based line where it starts. */
   readonly line: number;
 }
 
@@ -38,17 +37,17 @@ const arrayEnd = 0x5d;
 const objectStart = 0x7b;
 const objectEnd = 0x7d;
 
-/** Thrown where the bytes at hand end. */
+/** Thrown at the end of the buffer. */
 const needsMore = new Error('more bytes are needed');
 
-/** O(bytes). What is torn at the end of the file is told to `torn`, and dropped. */
+/** O(bytes). A truncated entry at the end of the file is reported to `torn` and dropped. */
 export function* jsonObjects(
   source: ByteSource,
   refuse: RefuseAt,
   torn: (line: number) => void,
 ): Generator<JsonPiece> {
   const cursor = new Cursor(new ByteWindow(source), refuse);
-  /** What ends the lists and objects around the next object. */
+  /** The closing delimiters of the enclosing lists and objects. */
   const open: number[] = [];
   for (;;) {
     const next = cursor.attempt(() => step(cursor, open, refuse));
@@ -58,7 +57,7 @@ export function* jsonObjects(
   if (open.length > 0 || !cursor.isAtEnd()) torn(cursor.line);
 }
 
-/** Reads one token, or a whole object, which is the answer. */
+/** Consumes one token, or a whole object, which it returns. */
 function step(cursor: Cursor, open: number[], refuse: RefuseAt): JsonPiece | 'between' {
   const first = cursor.peek();
   const around = open.at(-1);
@@ -84,7 +83,7 @@ function step(cursor: Cursor, open: number[], refuse: RefuseAt): JsonPiece | 'be
   return { text: cursor.text(at), line };
 }
 
-/** A member of the object around the list: enters the list, goes over all else. */
+/** Reads a field of the enclosing object: enters the event list, and skips anything else. */
 function member(cursor: Cursor, open: number[]): 'between' {
   const name = cursor.name();
   if (listNames.has(name) && cursor.peek() === arrayStart) {
@@ -105,7 +104,9 @@ class Cursor {
     this.refuse = refuse;
   }
 
-  /** Runs `read` from where this stands, again with more bytes where those at hand end before it does; undefined at the end. */
+  /**
+   * Runs `read`, retrying with more bytes if it reaches the end of the buffer. Undefined at the end of the stream.
+   */
   attempt<T>(read: () => T): T | undefined {
     for (;;) {
       const { at, line } = this;
@@ -123,12 +124,12 @@ class Cursor {
     }
   }
 
-  /** Whether nothing but space is left. */
+  /** Whether only whitespace remains. */
   isAtEnd(): boolean {
     return this.attempt(() => this.peek()) === undefined;
   }
 
-  /** Goes to what is neither space nor comma; answers its byte. */
+  /** Skips whitespace and commas, and returns the next byte. */
   peek(): number {
     const { bytes, end } = this.window;
     for (; this.at < end; this.at++) {
@@ -150,7 +151,7 @@ class Cursor {
     return `'${(text.split('\n')[0] ?? '').trimEnd()}'`;
   }
 
-  /** Reads the name of a member, and its colon. */
+  /** Reads a field name and its colon. */
   name(): string {
     if (this.peek() !== quote)
       this.refuse(this.line, `expected a quoted field name, found ${this.excerpt()}`);
@@ -162,7 +163,7 @@ class Cursor {
     return name;
   }
 
-  /** Whether the object that begins here has the list of events as a member; stays where it is. */
+  /** Whether the object at the cursor has a field with the event list. Does not advance. */
   holdsList(): boolean {
     const { at, line } = this;
     this.at++;
@@ -182,7 +183,7 @@ class Cursor {
     return isFound;
   }
 
-  /** Whether the object that begins here is a part of a transaction, and no operation of its own; stays where it is. */
+  /** Whether the object at the cursor is a micro-operation rather than an operation. Does not advance. */
   private isMicro(): boolean {
     const { at, line } = this;
     this.skipValue();
@@ -196,7 +197,7 @@ class Cursor {
     }
   }
 
-  /** Goes behind the value that begins here. */
+  /** Skips the value at the cursor. */
   skipValue(): void {
     const first = this.peek();
     if (first === arrayStart || first === objectStart) {
@@ -208,7 +209,7 @@ class Cursor {
         byte = this.byteAt(++this.at);
   }
 
-  /** Goes behind the end of so many lists and objects. */
+  /** Skips past `depth` closing delimiters. */
   private skipRest(depth: number): void {
     const { bytes, end } = this.window;
     for (let left = depth; left > 0;) {

@@ -1,8 +1,8 @@
 /**
- * history.jsonl: reads what the harness writes while a run goes on, one event a line, with every line checked.
+ * Reads history.jsonl, which the harness writes during a run with one event per line. Every line is validated.
  *
- * Lines are taken in the fast way (jsonlScanner.ts) where they are spelt as the harness spells them, else through
- * exactJson.ts and the schema. Memory is that of the columns and of the longest line.
+ * Lines in the harness's exact format take the fast path (jsonlScanner.ts). Others go through exactJson.ts and the
+ * schema. Memory is bounded by the columns plus the longest line.
  */
 import { isUtf8 } from 'node:buffer';
 import { DuplicateName } from '../../contract/exactJson.ts';
@@ -30,7 +30,8 @@ export const jsonl: HistoryFormat = {
     if (describesTable(mapping))
       return withBytesOf(file, (source) => readJson(file, source, mapping), onBytes);
     const read = readJsonl(file, onBytes);
-    // A file in another format may look like one torn line. A run records an event before anything can be torn.
+    // A file in another format may look like one torn line. A real run writes a whole event before any line can be
+    // torn.
     if (read.history.length === 0 && read.warnings.length > 0)
       throw new HistoryFileError(file, 1, `expected a JSON object like ${example}`);
     return read;
@@ -39,14 +40,14 @@ export const jsonl: HistoryFormat = {
 };
 
 /**
- * Reads a whole history. A last line that is torn (the harness was killed while it wrote) is dropped with a warning;
- * anything else malformed is refused with a HistoryFileError. O(bytes).
+ * Reads a whole history. A torn last line, left if the harness was killed mid-write, is dropped with a warning. Any
+ * other malformed input throws HistoryFileError. O(bytes).
  */
 export function readJsonl(file: string, onBytes?: OnBytes): HistoryRead {
   return withBytesOf(file, (source) => readBytes(file, source), onBytes);
 }
 
-/** The same of bytes from anywhere; `file` is how messages name them. */
+/** Like `readJsonl`, for any byte source. `file` is used in messages. */
 export function readBytes(file: string, source: ByteSource): HistoryRead {
   const builder = new HistoryBuilder();
   const blanks = new BlankLines();
@@ -66,11 +67,11 @@ const lineFeed = 0x0a;
 const chunkBytes = 1 << 20;
 const lineBytesMax = 64 * 2 ** 20;
 
-/** Reads all lines that have an end; answers what is left. */
+/** Reads all terminated lines and returns the remaining bytes. */
 function readLines(file: string, source: ByteSource, builder: HistoryBuilder, blanks: BlankLines): Buffer {
   const scanner = new JsonlScanner(builder);
   let bytes = Buffer.allocUnsafe(chunkBytes);
-  /** So many bytes at the beginning are those of a line whose end was not read yet. */
+  /** The length of the incomplete line at the start of the buffer. */
   let held = 0;
   for (;;) {
     const count = source(bytes.subarray(held));
@@ -108,7 +109,7 @@ function takeLines(
   }
 }
 
-/** The slow way: what no writer of ours has written is looked at as a whole. Empty lines mean nothing. */
+/** The slow path: parses and validates a line that the scanner did not recognize. Blank lines are ignored. */
 function readLine(file: string, builder: HistoryBuilder, blanks: BlankLines, bytes: Buffer): void {
   const line = bytes.toString();
   const refuse = (problem: string): never => {
@@ -133,13 +134,13 @@ class BlankLines {
     else this.gaps.push({ before: index, total: (last?.total ?? 0) + 1 });
   }
 
-  /** From 1. */
+  /** The 1-based line of an event. */
   lineOf(index: number): number {
     return 1 + index + (this.gaps.findLast(({ before }) => before <= index)?.total ?? 0);
   }
 }
 
-/** What stands for bytes that are no UTF-8: texts that differ in them would be one. */
+/** Invalid UTF-8 decodes to this character, which could make distinct strings equal. */
 const replacement = '\ufffd';
 
 function holdsReplacement(event: unknown): boolean {

@@ -1,10 +1,10 @@
 /**
- * The fast way to read history.jsonl: lines as the harness itself writes them go from bytes straight into columns.
+ * The fast path for history.jsonl. Lines in the harness's exact format go from bytes straight into columns:
  *
  *   {"index":7,"timeNs":205941,"process":2,"type":"ok","f":"read","key":"k0","value":[1,2],"error":"…","node":"n3"}
  *
- * A line that differs from this by as much as a space is not taken. Then nothing has happened yet, and the slow way
- * says what the line means, or what is wrong with it.
+ * A line that differs by even a space is left, without side effects, to the slow path, which parses it or reports the
+ * error.
  */
 import { isUtf8 } from 'node:buffer';
 import { failType, infoType, invokeType, okType } from '../columns/events.ts';
@@ -41,15 +41,15 @@ const objectStart = 0x7b;
 const objectEnd = 0x7d;
 const lineFeed = 0x0a;
 
-/** Takes lines into a builder. What a scan has found stands in the fields until the line is taken as a whole. */
+/** Scans lines into a builder. Results are held in fields until the whole line has been recognized. */
 export class JsonlScanner {
   private readonly builder: HistoryBuilder;
   private readonly json = new CanonicalJson();
   private timeNs = 0;
-  /** The number of the process; −1 for the nemesis. */
+  /** The process number, or −1 for the nemesis. */
   private process = nemesis;
   private type: number = invokeType;
-  // Where the strings stand, without their quotes; a start of 0 means that there is none.
+  // The byte ranges of the strings, without quotes. A start of 0 means that the field is absent.
   private fStart = 0;
   private fEnd = 0;
   private keyStart = 0;
@@ -58,7 +58,7 @@ export class JsonlScanner {
   private errorEnd = 0;
   private nodeStart = 0;
   private nodeEnd = 0;
-  /** Where a string, array or object stands that is the value; else the value is a number, or has the id. */
+  /** The byte range of a string, array or object value. Other values are in `number` or `valueId`. */
   private valueStart = 0;
   private valueEnd = 0;
   private valueId: number = nullId;
@@ -70,8 +70,8 @@ export class JsonlScanner {
   }
 
   /**
-   * Takes the line that begins at `from` as the next event. Answers where the next line begins, or `unrecognised`;
-   * then nothing was appended. Somewhere after `from` there must be a line feed.
+   * Appends the line at `from` as the next event, and returns the start of the following line. Returns `unrecognised`
+   * if nothing was appended. There must be a line feed somewhere after `from`.
    */
   take(bytes: Uint8Array, from: number): number {
     const { json } = this;
@@ -87,7 +87,7 @@ export class JsonlScanner {
     return at + 2;
   }
 
-  /** Index, time, process and type. */
+  /** Scans the index, time, process and type. */
   private afterHead(bytes: Uint8Array, from: number): number {
     const { json } = this;
     let at = endOfLiteral(bytes, from, indexMember);
@@ -127,7 +127,7 @@ export class JsonlScanner {
     return unrecognised;
   }
 
-  /** The operation and its key. */
+  /** Scans the operation name and key. */
   private afterNames(bytes: Uint8Array, from: number): number {
     const { json } = this;
     let at = endOfLiteral(bytes, from, fMember);
@@ -165,7 +165,7 @@ export class JsonlScanner {
     return end;
   }
 
-  /** Error and node, where there are any. */
+  /** Scans the optional error and node. */
   private afterTail(bytes: Uint8Array, from: number): number {
     this.errorStart = 0;
     this.nodeStart = 0;

@@ -1,19 +1,19 @@
-/** The lines of a byte stream, one after the other, as strings. */
+/** Splits a byte stream into lines. */
 import { isUtf8 } from 'node:buffer';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 
-/** Longer lines stand in no log of operations; what comes without line ends is no log. */
+/** No operation log has longer lines, so this rejects other files that lack line breaks. */
 const lineBytesMax = 16 * 1024 * 1024;
 const lineFeed = 10;
 
 export interface Line {
   readonly number: number;
   readonly text: string;
-  /** Set where some bytes are no UTF-8: texts that differ in them would be one. */
+  /** Set if the line is not valid UTF-8. Decoding could then make distinct strings equal. */
   readonly isBroken?: true;
 }
 
-/** What to say where that matters. */
+/** The error message for such a line. */
 export const notUtf8 = 'expected UTF-8 text; save the file as UTF-8';
 
 function lineIn(bytes: Buffer, number: number): Line {
@@ -21,7 +21,7 @@ function lineIn(bytes: Buffer, number: number): Line {
   return text.includes('\ufffd') && !isUtf8(bytes) ? { number, text, isBroken: true } : { number, text };
 }
 
-/** Lines from 1, without their ends. A line that is too long is refused by `refuse`. O(bytes). */
+/** Yields lines without terminators, numbered from 1. Calls `refuse` if a line is too long. O(bytes). */
 export function* linesOf(
   source: ByteSource,
   refuse: (line: number, problem: string) => never,
@@ -45,7 +45,7 @@ export function* linesOf(
   }
 }
 
-/** The bytes of texts that follow each other, until one is empty. */
+/** A byte source that concatenates the strings from `next` until it returns an empty one. */
 export function sourceOfTexts(next: () => string): ByteSource {
   let rest = Buffer.alloc(0);
   return (into) => {

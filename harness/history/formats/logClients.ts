@@ -1,14 +1,14 @@
 /**
- * Clients of Jepsen's kafka workload, and of Maelstrom's: an operation is a list of sends and polls, which say where a
- * message stands, but not where a poll begins:
+ * Translates the histories of Jepsen's and Maelstrom's kafka workloads. An operation is a list of sends and polls,
+ * which report the offset of each message but not the offset at which a poll started:
  *
- *     {:f :send, :value [[:send 3 7]]}        answers [[:send 3 [12 7]]], where 12 is the offset
- *     {:f :poll, :value [[:poll]]}            answers [[:poll {3 [[12 7] [13 8]]}]]
+ *     {:f :send, :value [[:send 3 7]]}        returns [[:send 3 [12 7]]], where 12 is the offset
+ *     {:f :poll, :value [[:poll]]}            returns [[:poll {3 [[12 7] [13 8]]}]]
  *     {:f :txn, :value [[:poll] [:send 3 9]]}
  *
- * Each is taken apart into sends and polls of one log. A client polls on from where its last poll ended, unless it was
- * given other logs meanwhile (`:assign`), or others may have been given its own (`:subscribe`). An assign
- * with `:seek-to-beginning? true` moves it to offset 0, and starts the final polls.
+ * Each operation is split into sends and polls of a single log. A poll resumes where the client's last one ended,
+ * unless the client was assigned other logs (`:assign`), or its logs may have moved to other clients (`:subscribe`).
+ * An assign with `:seek-to-beginning? true` rewinds to offset 0 and starts the final polls.
  *
  * Source: jepsen.tests.kafka.
  */
@@ -21,12 +21,12 @@ import { invokeType, type Events } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import { nullId } from '../columns/interner.ts';
 
-/** What clients do beside sending and polling. None of it changes a log. */
+/** Client operations other than sends and polls. None of them changes a log. */
 const asides: ReadonlySet<string> = new Set(['assign', 'subscribe', 'crash', 'debug-topic-partitions']);
 
 export interface SingleLogs {
   readonly history: History;
-  /** By event: its index before. */
+  /** The original index of each event. */
   readonly origin: readonly number[];
 }
 
@@ -35,14 +35,14 @@ interface Part {
   readonly f: 'send' | 'poll';
   readonly key: string;
   readonly asked: Json;
-  /** Null where there was no answer. */
+  /** Null if there was no response. */
   readonly answered: Json;
   readonly process: number;
 }
 
 type Micro = readonly [f: string, ...arguments: readonly Json[]];
 
-/** The sends and polls of an operation; undefined if it is another one. */
+/** The sends and polls in a value, or undefined if it is not such a list. */
 function microsOf(value: Json): readonly Micro[] | undefined {
   const isMicro = (micro: Json): boolean =>
     Array.isArray(micro) && (micro[0] === 'send' || micro[0] === 'poll');
@@ -50,14 +50,14 @@ function microsOf(value: Json): readonly Micro[] | undefined {
   return isList ? value : undefined;
 }
 
-/** Whether clients send and poll like this: the first of them tells. */
+/** Whether the history has this form, judging by its first send, poll or transaction. */
 function isOfClients({ fNames, f, type, value, values }: Events): boolean {
   const names = ['send', 'poll', 'txn'].map((name) => fNames.find(name));
   const first = f.findIndex((id, event) => type[event] === invokeType && names.includes(id));
   return first !== -1 && microsOf(values.get(value[first] ?? nullId)) !== undefined;
 }
 
-/** What people are told whose history is another one then. */
+/** The warning for a history that was split. */
 export const takenApart =
   'operations were split into sends and polls of single logs, so event numbers differ from those in the file';
 
@@ -110,7 +110,7 @@ export function asLogs(given: History, rewinds?: ReadonlySet<number>): SingleLog
       append({ ...op, f, key, value: type === 'ok' ? answered : asked, process: own });
     }
     inFlight.delete(process);
-    // A poll that was refused may have moved on.
+    // A poll that did not succeed may still have advanced the position.
     if (type !== 'ok') consumer.moveAway(false);
   }
   const { events } = builder.build();
@@ -120,11 +120,11 @@ export function asLogs(given: History, rewinds?: ReadonlySet<number>): SingleLog
   };
 }
 
-/** A client, which knows where it is in the logs that it has polled. */
+/** Tracks a client's position in the logs that it has polled. */
 class Consumer {
-  /** By key: the offset at which the next poll begins, as far as the history tells. */
+  /** For each key, the offset at which the next poll starts, if the history reveals it. */
   private readonly next = new Map<string, Json>();
-  /** Whether logs may come and go between any two polls. */
+  /** Whether the assigned logs may change between any two polls. */
   private isSubscribed = false;
   hasRewound = false;
 
@@ -159,7 +159,10 @@ class Consumer {
     });
   }
 
-  /** A poll that shows nothing at all has come to the end of all logs; else the others were perhaps not looked at. */
+  /**
+   * An entirely empty poll has reached the end of every log. Otherwise, logs missing from the result may not have
+   * been read.
+   */
   private polled(pages: Readonly<Record<string, Json>>): Omit<Part, 'process'>[] {
     const shown = Object.entries(pages).filter(([, page]) => Array.isArray(page) && page.length > 0);
     if (shown.length === 0)

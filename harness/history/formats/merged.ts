@@ -1,4 +1,7 @@
-/** Several files, each with the operations of different clients, as one table. Their times must come from one clock. */
+/**
+ * Merges several files, each with the operations of different clients, into one table. Their times must come from one
+ * clock.
+ */
 import { basename, extname } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import { keyText } from '../../specs/describe.ts';
@@ -13,7 +16,7 @@ import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat } from './format.ts';
 import { sortedByTime } from './orderOfTimes.ts';
 
-/** A line of the merged table is the position of its file times this, plus its line in that file. */
+/** A line number in the merged table is the file's index times this constant, plus the line in that file. */
 const linesPerFile = 2 ** 32;
 
 export interface Part {
@@ -21,7 +24,10 @@ export interface Part {
   readonly format: HistoryFormat;
 }
 
-/** A format that reads these files, whatever name it is given. Clients in different files are different processes. */
+/**
+ * A format that reads these files and ignores the name passed to it. Clients in different files are different
+ * processes.
+ */
 export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
   const [{ format }] = parts;
   return {
@@ -56,7 +62,10 @@ function rowsOf({ file, format: { name, rows } }: Part, at: number, onBytes?: On
   return withBytesOf(file, (source) => Array.from(rows(file, source), numbered), onBytes);
 }
 
-/** Only times can order the events of different files, and a column under two names would be read as two. */
+/**
+ * Only times can order events across files, and a column with a different name in each file would be read as two
+ * columns.
+ */
 function rejectIncomparable({ table, mapping: { columns } }: MappedTable, hasHeader: boolean): void {
   const times = new Times();
   const { names } = table;

@@ -1,6 +1,6 @@
 /**
- * Events are taken in the order of their file. Where their times tell of another one, somebody merged the logs of several
- * clients: that is said, and they are sorted by time if somebody asks for it.
+ * Events are checked in file order. If their timestamps disagree with it, the file probably combines the logs of
+ * several clients. That causes a warning, and the events are sorted by time on request.
  */
 import { invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { History } from '../columns/history.ts';
@@ -8,12 +8,12 @@ import { byTime, reordered, type ByTime } from './byTime.ts';
 import type { HistoryRead } from './format.ts';
 import { retireProcesses } from './retiredProcesses.ts';
 
-/** An event that, by its time, began before the end of an operation that stands before it; undefined where none does. O(events). */
+/** The first invocation whose timestamp is earlier than that of a preceding completion, or undefined. O(events). */
 export function firstOutOfOrder({ length, type, process, timeNs }: Events): number | undefined {
   let latestEnd = -Infinity;
   for (let index = 0; index < length; index++) {
     const time = timeNs[index] as number;
-    // Without a time, an event has its place.
+    // An event without a timestamp uses its index as the time.
     if (time === index || process[index] === nemesisProcess) continue;
     if (type[index] !== invokeType) latestEnd = time > latestEnd ? time : latestEnd;
     else if (time < latestEnd) return index;
@@ -21,7 +21,7 @@ export function firstOutOfOrder({ length, type, process, timeNs }: Events): numb
   return undefined;
 }
 
-/** The events of a file whose newest one stands first, turned round; undefined for others. O(events). */
+/** Reverses events that are listed newest first. Undefined for any other order. O(events). */
 export function turnedRound(events: Events): Events | undefined {
   const { length, timeNs } = events;
   if (length < 2 || !((timeNs[0] ?? 0) > (timeNs[length - 1] ?? 0))) return undefined;
@@ -33,7 +33,7 @@ export function turnedRound(events: Events): Events | undefined {
   );
 }
 
-/** The same operations in the order of their times. Throws MalformedHistory. O(events log events). */
+/** Sorts a history by time. Throws MalformedHistory. O(events log events). */
 export function sortedByTime(
   file: string,
   history: History,

@@ -1,4 +1,4 @@
-/** Files that people have beside their histories, and may give in place of one. */
+/** Recognizes files that users may pass by mistake because they are stored next to histories. */
 
 interface OtherFile {
   readonly looksSo: RegExp;
@@ -25,7 +25,7 @@ const others: readonly OtherFile[] = [
   },
 ];
 
-/** What a file is that begins so, and what to do with it; undefined where it may be a history. */
+/** An error message that identifies the file and says what to do. Undefined if it may be a history. */
 export function otherFile(head: string): string | undefined {
   const found = others.find(({ looksSo }) => looksSo.test(head));
   return found && `this is ${found.is}, not a history; ${found.instead}`;

@@ -10,7 +10,7 @@ import { HistoryFileError } from '../historyWriter.ts';
 import { rolesIn } from '../tables/roles.ts';
 import type { Row } from '../tables/table.ts';
 
-/** Fields by their names in lower case, without underscores, since struct tags may rename them. */
+/** Lowercases field names and removes underscores, since struct tags may rename them. */
 const plainFields = (fields: JsonObject): JsonObject =>
   Object.fromEntries(
     Object.entries(fields).map(([name, value]) => [name.toLowerCase().replaceAll('_', ''), value]),
@@ -25,10 +25,10 @@ export function isPorcupineCall(fields: JsonObject): boolean {
   return id !== undefined && isCall(kind) && isObject(value) && rolesIn(value).f !== undefined;
 }
 
-/** The events as Porcupine's operations, with their positions as times. Throws HistoryFileError. O(events). */
+/** Pairs the events into Porcupine operations, using their positions as times. Throws HistoryFileError. O(events). */
 export function porcupineOperations(file: string, events: Iterable<Row>): Row[] {
   const operations: Row[] = [];
-  /** By id: the position in `operations`. */
+  /** The index in `operations` of each pending call, by id. */
   const open = new Map<string, number>();
   let time = 0;
   for (const { line, fields } of events) {

@@ -1,7 +1,7 @@
 /**
- * The key–value logs of Porcupine: `{:process 0, :type :invoke, :f :put, :key "4", :value "x 0 1 y"}`, an operation a
- * line. They are EDN with a key in each operation; a key that was never written is read as "". Others write the same with
- * further operations and failures.
+ * Reads Porcupine's key–value logs, which have one operation per line: `{:process 0, :type :invoke, :f :put, :key
+ * "4", :value "x 0 1 y"}`. They are EDN with a key in every operation, and an unwritten key reads as "". Other tools
+ * use the same format with more operations and with failures.
  */
 import { usualReading } from '../columns/events.ts';
 import { noName } from '../columns/interner.ts';
@@ -13,7 +13,7 @@ import type { HistoryFormat, HistoryRead } from './format.ts';
 
 const example = '{:process 0, :type :invoke, :f :get, :key "0", :value nil}';
 
-/** Reads the operations of a log; `file` is for messages. O(bytes). */
+/** Reads the operations of a log. `file` is used in messages. O(bytes). */
 export function readPorcupineKv(file: string, source: ByteSource): HistoryRead {
   const read = readEdn(file, source, usualReading);
   const keyless = read.history.events.key.indexOf(noName);

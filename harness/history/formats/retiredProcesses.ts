@@ -1,17 +1,20 @@
 /**
- * Processes of foreign histories: some go on after an operation that they left open, some operations name none. Settled
- * in columns, once the whole file was read.
+ * Renumbers the processes of imported histories, in which a process may continue after an indeterminate operation,
+ * and an operation may have no process. This runs on the columns, after the whole file has been read.
  */
 import { infoType, invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { unnamedProcess } from './ednEvents.ts';
 
 const retired = -3;
-/** Between all processes that are numbered below this and those above, there is room for more than any history has. */
+/**
+ * New numbers follow the highest process number below this bound, which leaves more free numbers than any history
+ * needs.
+ */
 const roomAbove = 2 ** 52;
 
 export interface Settled {
   readonly events: Events;
-  /** What was noticed, a sentence each. */
+  /** One sentence each. */
   readonly warnings: readonly string[];
 }
 
@@ -28,14 +31,15 @@ export function actsOnceRetired({ length, type, process }: Events): boolean {
 }
 
 /**
- * Gives every process that acts after an `info` a new number: what it left open may still take effect, so what follows
- * is not after it. Operations without a process are those of one more process. O(events).
+ * Gives a new number to every process that continues after an `info`. The open operation may still take effect, so
+ * later operations are not ordered after it. Operations without a process are assigned to one additional process.
+ * O(events).
  */
 export function retireProcesses(events: Events): Settled {
   const { length, type, processes } = events;
   const process = Int32Array.from(events.process);
   const free = freeProcesses(events);
-  /** The code under which a process goes on, by its code in the file; `retired` after an `info`. */
+  /** Maps each process code in the file to its current code, or to `retired` after an `info`. */
   const current = new Map<number, number>();
   let first: number | undefined;
   for (let index = 0; index < length; index++) {
@@ -47,7 +51,7 @@ export function retireProcesses(events: Events): Settled {
       code = processes.codeOf(free());
       first ??= given;
     }
-    // A completion of what is completed already belongs to nobody, whichever process it names.
+    // A second completion has no invocation under either number, so keep the original.
     process[index] = code === retired ? given : code;
     current.set(given, type[index] === infoType ? retired : code);
   }
@@ -62,7 +66,7 @@ function warningOf({ processes }: Events, first: number): string {
   );
 }
 
-/** Numbers that no process of the history has, ascending. */
+/** Generates unused process numbers in ascending order. */
 function freeProcesses({ process, processes }: Events): () => number {
   let next = 0;
   for (const code of new Set(process)) {

@@ -1,8 +1,8 @@
 /**
- * Transactions by session, as research tools keep them. They say in which order each session did things, and nothing of
- * when; a key that nobody wrote holds 0.
+ * Reads transactions grouped by session, as research tools store them. These formats give the order within each
+ * session but no times. An unwritten key holds 0.
  *
- *     w(1,5,0,7)                       Plume, PolySI, IsoVista, AWDIT: key, value, session, transaction (-1: it was aborted)
+ *     w(1,5,0,7)                       Plume, PolySI, IsoVista, AWDIT: key, value, session, transaction (-1 if aborted)
  *     w 1 5                            AWDIT's tests: key, value; ---- between transactions, ==== between sessions
  *     [[{"events": [{"Write": {"variable": 1, "version": 5}}], "committed": true}]]     DBCop; or ["w", 1, 5] for an event
  *     [[{"events": [{"write": true, "variable": 1, "value": 5, "success": true}], "success": true}]]     older DBCop
@@ -23,7 +23,7 @@ import { linesOf, type Line } from './lines.ts';
 import { settledEvents } from './settledEvents.ts';
 import { transactionF } from './transactions.ts';
 
-/** DBCop writes all in one line. */
+/** DBCop writes the whole history on one line. */
 const documentBytesMax = 256 * 1024 * 1024;
 
 const claim: NonNullable<HistoryRead['claim']> = {
@@ -33,7 +33,7 @@ const claim: NonNullable<HistoryRead['claim']> = {
 
 type Micro = readonly [f: 'r' | 'w', key: Json, value: Json];
 
-/** The transactions of a file, in the order in which they begin there. */
+/** The transactions of a file, in order of first appearance. */
 class Transactions {
   private readonly micros: Micro[][] = [];
   private readonly sessions: string[] = [];
@@ -41,7 +41,7 @@ class Transactions {
   private readonly lines = new Growing(Int32Array);
   private readonly written = new Set<string>();
 
-  /** A new transaction: its number. */
+  /** Starts a transaction and returns its number. */
   begin(session: string, type: OpType, line: number): number {
     this.sessions.push(session);
     this.types.push(type);
@@ -49,7 +49,7 @@ class Transactions {
     return this.micros.push([]) - 1;
   }
 
-  /** An aborted transaction has no place in the order of its session. */
+  /** An aborted transaction is not part of its session's order. */
   beginAborted(line: number): number {
     return this.begin(`aborted ${this.micros.length}`, 'fail', line);
   }
@@ -86,7 +86,7 @@ class Transactions {
   }
 }
 
-/** Reads any of these forms; `file` is for messages. O(bytes). */
+/** Reads any of these forms. `file` is used in messages. O(bytes). */
 export function readSessions(file: string, source: ByteSource): HistoryRead {
   const refuse = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
@@ -117,7 +117,7 @@ function calls(transactions: Transactions, refuse: RefuseAt): (line: Line) => vo
     const [, f, key = '', value = '', session = '', name = ''] =
       /^([rw])\(\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(-?\d+)\s*\)$/.exec(text) ??
       refuse(number, `expected an operation like w(1,5,0,7), found '${text.slice(0, 60)}'`);
-    // Who was aborted did nothing after the other.
+    // Aborted operations are unordered, so each gets its own session.
     const isAborted = name === '-1';
     const id = isAborted ? `aborted ${number}` : `${session} ${name}`;
     let transaction = begun.get(id);
@@ -130,7 +130,7 @@ function calls(transactions: Transactions, refuse: RefuseAt): (line: Line) => vo
   };
 }
 
-/** `w 1 5`, with lines between transactions and sessions. */
+/** `w 1 5`, with separator lines between transactions and sessions. */
 function blocks(transactions: Transactions, refuse: RefuseAt): (line: Line) => void {
   let session = 0;
   let transaction: number | undefined;
@@ -177,7 +177,7 @@ function brackets(transactions: Transactions, refuse: RefuseAt): (line: Line) =>
 
 const example = '[[{"events":[{"Write":{"variable":1,"version":5}}],"committed":true}]]';
 
-/** Sessions in one list, or in the `data` of an object, or one a line. */
+/** The sessions may be in one list, in the `data` field of an object, or one per line. */
 function readJsonSessions(transactions: Transactions, lines: readonly Line[], refuse: RefuseAt): void {
   const [first] = lines;
   const isOneEach =
@@ -231,12 +231,13 @@ function addJson(
       success: isDone = true,
     } = eventFields(event);
     if (typeof write !== 'boolean') return refuse(`found ${JSON.stringify(event).slice(0, 80)}`);
-    // A read that failed saw nothing, and what failed inside of what was committed is not there.
+    // Omit failed events from committed transactions: a failed read observed nothing, and a failed write had no
+    // effect.
     if (isDone !== false || success === false) transactions.add(transaction, write ? 'w' : 'r', key, value);
   }
 }
 
-/** An event in the form of older DBCop releases. */
+/** Converts an event to the form used by older DBCop releases. */
 function eventFields(event: Json): JsonObject {
   if (Array.isArray(event)) {
     const [f, variable = null, value = null] = event as readonly Json[];
@@ -258,7 +259,7 @@ function isJson(text: string): boolean {
   }
 }
 
-/** Tuples are also the events of other formats, which have no list of sessions around their transactions. */
+/** Other formats also use tuples as events, so those match only inside a list of sessions. */
 const dbcopEvents =
   /"events"\s*:\s*\[\s*\{(?:[^}]*"write"\s*:|\s*"(?:Read|Write)"\s*:\s*\{)|\[\s*\[\s*\{\s*(?:"committed"\s*:\s*\w+\s*,\s*)?"events"\s*:\s*\[\s*\[/;
 

@@ -1,4 +1,7 @@
-/** What is left to do once all events of a file are in columns: they must make operations, of processes that go on. */
+/**
+ * Post-processes the events of a file: pairs them into operations, and renumbers processes that continue after an
+ * `info`.
+ */
 import { MalformedHistory } from '../../contract/event.ts';
 import { History } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
@@ -7,7 +10,7 @@ import type { HistoryRead } from './format.ts';
 import { turnedRound } from './orderOfTimes.ts';
 import { actsOnceRetired, retireProcesses } from './retiredProcesses.ts';
 
-/** Throws HistoryFileError for completions that answer no invocation: a checker could make nothing of them. O(events). */
+/** Throws HistoryFileError for a completion without an invocation, which no checker could interpret. O(events). */
 export function settledEvents(
   file: string,
   recorded: History,
@@ -34,7 +37,7 @@ export function settledEvents(
   };
 }
 
-/** The same of a file that may have its newest event first, as databases of logs export them. */
+/** Like `settledEvents`, but also accepts events listed newest first, as log databases export them. */
 export function settledFromEitherEnd(
   file: string,
   recorded: History,

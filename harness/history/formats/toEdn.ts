@@ -1,13 +1,13 @@
 /**
- * A history as Jepsen writes it: `history.edn`, a map a line. The key of an operation stands beside its value and inside
- * of it, as a tuple of jepsen.independent, so that Jepsen's tools and ours (independentKeys.ts) understand it.
+ * Writes a history as Jepsen's `history.edn`, with one map per line. Each key appears both in `:key` and in a
+ * jepsen.independent tuple in `:value`, so that both Jepsen's tools and ours (independentKeys.ts) can read it.
  */
 import type { History } from '../columns/history.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { isTransaction, transactionF } from './transactions.ts';
 
-/** The lines of the file, with their ends. Memory is that of one line. */
+/** Yields the lines of the file, with terminators. Holds one line in memory at a time. */
 export function* toEdn(history: History): Generator<string> {
   const { finalReads } = history.events;
   for (const op of history.ops()) yield `${lineOf(op, finalReads?.has(op.index) === true)}\n`;
@@ -31,13 +31,13 @@ function lineOf({ index, timeNs, type, process, f, key, value, error, node }: Op
   return `{${fields.join(', ')}}`;
 }
 
-/** A keyword where the name can be one. */
+/** A keyword if the name is a valid one, otherwise a string. */
 function ofName(name: string): string {
   return /^[A-Za-z*!_?<>=$%&|][\w*+!?<>=$%&|.-]*$/.test(name) ? `:${name}` : ofText(name);
 }
 
 function ofText(text: string): string {
-  // What JSON escapes, EDN escapes in the same way.
+  // JSON's escapes are also valid in EDN.
   return JSON.stringify(text);
 }
 

@@ -1,16 +1,16 @@
 /**
- * Transactions in foreign histories: lists of micro-operations, `[[:append 1 2] [:r 1 [1 2]]]`, however the operation
- * around them is called.
+ * Recognizes transactions in imported histories: lists of micro-operations such as `[[:append 1 2] [:r 1 [1 2]]]`,
+ * regardless of the name of the enclosing operation.
  */
 import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
 import { invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { Names } from '../columns/interner.ts';
 import { keySpaces, rolesIn } from '../tables/roles.ts';
 
-/** What an operation on a transaction is called here. */
+/** The canonical operation name for a transaction. */
 export const transactionF = 'txn';
 
-/** The names of micro-operations, and what they are called here. */
+/** Maps micro-operation names to their canonical names. */
 const names: Readonly<Record<string, string>> = {
   r: 'r',
   read: 'r',
@@ -19,7 +19,9 @@ const names: Readonly<Record<string, string>> = {
   append: 'append',
 };
 
-/** What else they are called where their key has a name, too: in objects, and in tables with a row for each. */
+/**
+ * Additional aliases, accepted where the key is a named field: in objects, and in tables with one row per statement.
+ */
 const statements: Readonly<Record<string, string>> = {
   ...names,
   get: 'r',
@@ -32,17 +34,17 @@ const statements: Readonly<Record<string, string>> = {
   delete: 'w',
 };
 
-/** What a statement of a transaction is called here; undefined if it is none that we know. */
+/** The canonical name of a statement, or undefined if it is not recognized. */
 export function microNamed(word: string): string | undefined {
   return Object.hasOwn(statements, word) ? statements[word] : undefined;
 }
 
-/** Whether something that micro-operations do is called so. */
+/** Whether this is the name of a micro-operation. */
 export function isMicroName(name: string): boolean {
   return Object.hasOwn(names, name);
 }
 
-/** Whether a value is a list, not an empty one, of micro-operations `[name key value]`. */
+/** Whether a value is a non-empty list of micro-operations `[name key value]`. */
 export function isTransaction(value: Json): value is readonly (readonly [string, Json, Json])[] {
   if (!Array.isArray(value) || value.length === 0) return false;
   return (value as readonly Json[]).every((micro) => {
@@ -52,7 +54,10 @@ export function isTransaction(value: Json): value is readonly (readonly [string,
   });
 }
 
-/** `["w", key, value]`, whether it stands there so or as an object; undefined for what is none, or has times or a client of its own. */
+/**
+ * Converts a tuple or object to `["w", key, value]`. Undefined if it is not a micro-operation, or has its own times
+ * or client.
+ */
 export function microIn(value: Json): Json | undefined {
   if (!isObject(value)) return isTransaction([value]) ? value : undefined;
   const { f, key, value: given, output, ...others } = rolesIn(value);
@@ -67,7 +72,7 @@ export function microIn(value: Json): Json | undefined {
   return micro === undefined ? undefined : [micro, whole, seen ?? value[given ?? ''] ?? null];
 }
 
-/** The same value; of a list of micro-operations that are objects, a list of those that we know. */
+/** Converts a list of micro-operation objects to tuples. Other values are returned unchanged. */
 export function withMicros(value: Json): Json {
   if (!Array.isArray(value) || value.length === 0 || !isObject((value as readonly Json[])[0] ?? null))
     return value;
@@ -75,16 +80,19 @@ export function withMicros(value: Json): Json {
   return micros.includes(undefined) ? value : (micros as readonly Json[]);
 }
 
-/** The same transaction with its micro-operations called as they are here. */
+/** The transaction with canonical micro-operation names. */
 export function normalized(transaction: readonly (readonly [string, Json, Json])[]): Json {
   if (transaction.every(([name]) => names[name] === name)) return transaction;
   return transaction.map(([name, key, value]) => [names[name] ?? name, key, value]);
 }
 
-/** Whoever spells `read` out does so from the beginning. */
+/** The number of invocations to sample. A file that uses non-canonical names does so from the start. */
 const lookedAt = 1000;
 
-/** The same events with transactions called as they are here; as they are where others are among them. O(events). */
+/**
+ * Gives all transactions canonical names. Returns the events unchanged if a sampled one is not a transaction.
+ * O(events).
+ */
 export function inUsualTransactions(events: Events): Events {
   const { length, type, process, f, value, fNames, values } = events;
   let isSpeltOtherwise = false;
@@ -99,7 +107,7 @@ export function inUsualTransactions(events: Events): Events {
   if (!isSpeltOtherwise) return events;
   const names = new Names();
   const txn = names.idOf(transactionF);
-  /** By id of a value: the one that it is here. */
+  /** Maps each value id to the id of its normalized value. */
   const usual = new Map<number, number>();
   const usualId = (id: number): number => {
     const given = withMicros(values.get(id));

@@ -1,14 +1,14 @@
-/** A stream of text in any encoding that its first bytes tell of, as UTF-8: what every reader works on. */
+/** Detects a stream's encoding from its first bytes and converts it to UTF-8, which all readers expect. */
 import { encodingOf, type Encoding } from '../../contract/encoding.ts';
 import type { ByteSource } from './byteWindow.ts';
 
 const pieceBytes = 1 << 16;
-/** Where no line feed is in so many bytes, but a carriage return, there will be none. */
+/** If this many bytes contain a carriage return but no line feed, assume that the file has no line feeds. */
 const lineBytes = 1 << 16;
 const lineFeed = 0x0a;
 const carriageReturn = 0x0d;
 
-/** The first bytes of a stream, as many as there are up to `count`, and the stream from its beginning. */
+/** Returns up to `count` bytes from the start of a stream, and a source that replays the whole stream. */
 export function peeked(source: ByteSource, count: number): { head: Buffer; source: ByteSource } {
   const head = Buffer.allocUnsafe(count);
   let filled = 0;
@@ -16,19 +16,19 @@ export function peeked(source: ByteSource, count: number): { head: Buffer; sourc
   return { head: head.subarray(0, filled), source: following(head.subarray(0, filled), source) };
 }
 
-/** Some bytes, then a stream. */
+/** Prepends bytes to a stream. */
 function following(bytes: Buffer, source: ByteSource): ByteSource {
   let rest = bytes;
   return (into) => {
     if (rest.length === 0) return source(into);
     const count = rest.copy(into);
     rest = rest.subarray(count);
-    // Readers take the first piece of a stream for its head.
+    // Fill the rest of the buffer too, because readers treat the first chunk as the head of the file.
     return count + (rest.length === 0 && count < into.length ? source(into.subarray(count)) : 0);
   };
 }
 
-/** The same text as UTF-8, without a byte order mark, its lines ended by line feeds. */
+/** Converts a stream to UTF-8, with no byte order mark and with lines ending in line feeds. */
 export function asUtf8(given: ByteSource): ByteSource {
   const { head, source } = peeked(decoded(given), lineBytes);
   // Old spreadsheets end lines with a carriage return alone.

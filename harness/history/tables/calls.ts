@@ -7,9 +7,9 @@ import { columnsOf, type Columns } from './roles.ts';
 import type { Table } from './table.ts';
 
 interface Call {
-  /** As it is written. */
+  /** The name as written. */
   readonly f: string;
-  /** As the specs name it. */
+  /** The name that the specs use. */
   readonly word: string;
   readonly args: readonly Json[];
   readonly result: Json | undefined;
@@ -51,7 +51,7 @@ function areKeyed(calls: readonly Call[]): boolean | undefined {
   return counts.size === 1 ? !counts.has(0) : undefined;
 }
 
-/** Returns the same table unless every row has a call that can be split. Its operations then match no spec. */
+/** Returns the table unchanged unless every row has a call that can be split. Unsplit calls will match no spec. */
 export function withCallsSplit(table: Table, chosen: Columns): Table {
   const columns = columnsOf(table.names, chosen);
   const { f, value = 'input', output = 'output' } = columns;
@@ -98,7 +98,7 @@ function partsOf(
   return input === undefined || response === undefined ? undefined : [input, response];
 }
 
-/** The value that is not null; undefined if there are different ones. */
+/** The common non-null value, or undefined if the non-null values differ. */
 function agreed(values: readonly Json[]): Json | undefined {
   const [first = null, ...others] = values.filter((value) => value !== null);
   return others.every((other) => sameValue(other, first)) ? first : undefined;

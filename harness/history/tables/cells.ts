@@ -1,4 +1,4 @@
-/** What the text of a cell means: a value, or the name of an operation. */
+/** Parses the text of a cell as a value or an operation name. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { exactNumber, exactString, parseExactly } from '../../contract/exactJson.ts';
 import { inEnglish } from '../inEnglish.ts';
@@ -8,7 +8,7 @@ const nullSpellings = /^(?:\\N|[(<]?(?:null|nil|none)[)>]?|undefined|nan|nat|#?n
 
 export const spellsNull = (cell: Json): boolean => typeof cell === 'string' && nullSpellings.test(cell);
 
-/** JSON in its canonical spelling is parsed. Anything else stays text, so that different cells never become equal. */
+/** Parses JSON in its canonical form. Anything else stays text, so that different cells never become equal. */
 export function literalOf(text: string): Json {
   if (text === '') return null;
   if (/^(?:0|-?[1-9]\d*)$/.test(text)) return exactNumber(text);
@@ -22,7 +22,7 @@ export function literalOf(text: string): Json {
   }
 }
 
-/** The same for part of a cell or of a log line, where a mapping's null tokens do not apply. */
+/** Like `literalOf`, for part of a cell or log line, where a mapping's null tokens do not apply. */
 export const valueOfCell = (text: string): Json => (spellsNull(text) ? null : literalOf(text));
 
 const abbreviations = new Map([

@@ -59,7 +59,7 @@ export function readEventRows({ table, mapping }: MappedTable): HistoryRead {
     };
     appendEvent(builder, event, reject, JSON.stringify(fields));
     const time = times.read(cell('time'), unit);
-    // An event without a time has its position.
+    // An event without a timestamp uses its row number as the time.
     timeNs[row] = time ?? row;
     earliest = Math.min(earliest, time ?? 0);
   }

@@ -12,8 +12,7 @@ import type { Table } from './table.ts';
 import { nanosecondsIn, Times } from './times.ts';
 
 /**
- * `isText` says that the format has no null of its own. Throws UsageError if a column is missing or unclear.
- * O(cells).
+ * `isText` means that the format has no native null. Throws UsageError if a column is missing or ambiguous. O(cells).
  */
 export function inferMapping(raw: Table, given: Mapping, isText: boolean): MappedTable {
   const spelled = raw.names.flatMap((name) =>
@@ -87,7 +86,9 @@ function eventColumns(table: Table, chosen: Columns): Columns {
   return { ...Object.fromEntries(ofEvents), ...(time !== undefined && { time }) };
 }
 
-/** Whether a column such as `result` starts with outcomes only. Any other cell in it is then a response. */
+/**
+ * Whether the first rows of a column such as `result` hold only outcomes. Any other cell in it is then a response.
+ */
 export function holdsResponses(table: Table, name: string | undefined): boolean {
   return (
     namesOf('output').includes(inEnglish(name ?? '')) &&
@@ -124,7 +125,7 @@ const required = [
   ['end', 'the end time'],
 ] as const;
 
-/** The columns of a log with one time per operation, or none; undefined if it has, or may have, two. */
+/** The columns of a log with at most one time per operation. Undefined if it has, or may have, two. */
 function untimedColumns(table: Table, columns: Columns): Columns | undefined {
   const { start, end, process, f, duration } = columns;
   if ((start ?? end) !== undefined || process === undefined || f === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** How a file is read, as one value (contract/schemas/mapping.schema.json). Whatever it leaves out is inferred. */
+/** Describes how to read a file (contract/schemas/mapping.schema.json). Omitted fields are inferred. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
@@ -23,7 +23,7 @@ export interface Mapping {
   readonly spec?: string;
 }
 
-/** A table with everything decided that is needed to read its rows. */
+/** A table with a mapping that is complete enough to read its rows. */
 export interface MappedTable {
   readonly table: Table;
   readonly mapping: Mapping & Required<Pick<Mapping, 'columns' | 'operations' | 'statuses' | 'nulls'>>;
@@ -36,7 +36,7 @@ export function validMapping(value: unknown): Mapping {
   return value as Mapping;
 }
 
-/** A mapping with some of its fields, and of its columns, replaced. */
+/** Applies `changes` to a mapping. Columns are merged, and other fields are replaced. */
 export function overridden(mapping: Mapping, changes: Mapping): Mapping {
   const columns = changes.columns && { ...mapping.columns, ...changes.columns };
   return { ...mapping, ...changes, ...(columns && { columns }) };

@@ -93,7 +93,7 @@ function callIn(mapped: MappedTable, row: number, columns: Columns): Call {
   const { table, mapping } = mapped;
   const cell = (role: Role): Json => exactCell(mapped, columns[role], row);
   const [name, value, response, status] = [cell('f'), cell('value'), cell('output'), cell('status')];
-  // Two keys or clients must not become one either.
+  // Rounding could also merge two keys or clients.
   for (const role of ['key', 'process'] as const) cell(role);
   const f = name === null ? undefined : mapping.operations[keyText(name)];
   if (!f)
@@ -135,7 +135,7 @@ function pairIn(cell: Json): Json | undefined {
   return (typeof cell === 'string' ? pair.exec(cell) : null)?.slice(1).map(valueOfCell);
 }
 
-/** Why the response of a successful call has two readings, one of which would give a wrong verdict. */
+/** Returns an error message if a successful call's response is ambiguous in a way that could change the verdict. */
 function unclearResponse(
   { f, input, output }: Call,
   value: Json,

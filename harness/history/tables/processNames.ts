@@ -1,4 +1,4 @@
-/** Numbers named processes. A name keeps its own number if that is free, so `client-3` is process 3. */
+/** Assigns numbers to named processes. A name keeps its own number if that is free, so `client-3` is process 3. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
 export class ProcessNames {
@@ -6,7 +6,7 @@ export class ProcessNames {
   private readonly taken = new Set<number>();
   private next = 0;
 
-  /** Without a name, each `line` is a process of its own. */
+  /** Without a name, each `line` is a separate process. */
   numberOf(given: Json, line: number): number {
     const name = given === null ? `line ${line}` : typeof given === 'string' ? given : JSON.stringify(given);
     let number = this.numbers.get(name);

@@ -40,7 +40,7 @@ export type Columns = Readonly<Partial<Record<Role, string>>>;
 export const roles = Object.keys(names) as readonly Role[];
 export const namesOf = (role: Role): readonly string[] => names[role].split(' ').filter(Boolean);
 
-/** What contains keys, so that the same key in two of them names two objects. */
+/** Names of key namespaces: the same key in two namespaces refers to two objects. */
 export const keySpaces = /^(?:database|schema|keyspace|namespace|table|collection|bucket)$/i;
 
 const timeRoles: readonly Role[] = ['start', 'end', 'duration'];
@@ -55,7 +55,7 @@ export function unitOfColumn(name = ''): TimeUnit | undefined {
   return isWord ? undefined : unitNamed(unitSuffix.exec(plain)?.[0] ?? '');
 }
 
-/** A role by its own name or by that of a typical column: `result` is `output`. */
+/** Looks up a role by its own name or by a typical column name: `result` is `output`. */
 export function roleNamed(name: string): Role | undefined {
   return roles.find((role) => role === name) ?? roles.find((role) => namesOf(role).includes(inEnglish(name)));
 }

@@ -1,4 +1,6 @@
-/** The words for event types and outcomes. One that only says that something went wrong means `info`, not `fail`. */
+/**
+ * The words for event types and outcomes. A word that only says that something went wrong means `info`, not `fail`.
+ */
 import type { Json, JsonObject } from '../../../nodes/kernel/wire.ts';
 import type { OpType } from '../../contract/event.ts';
 import { keyText } from '../../specs/describe.ts';

@@ -1,9 +1,12 @@
-/** A table in memory, stored by column. CSV rows and JSON objects both become one before they are interpreted. */
+/**
+ * An in-memory table, stored by column. CSV rows and JSON objects are both loaded into one before they are
+ * interpreted.
+ */
 import type { Json, JsonObject } from '../../../nodes/kernel/wire.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 
 export interface Row {
-  /** From 1. */
+  /** Starts at 1. */
   readonly line: number;
   readonly fields: JsonObject;
 }
@@ -13,7 +16,7 @@ type Column = (Json | undefined)[];
 
 /** About 2 GB. */
 const lengthMax = 10_000_000;
-/** Later field names are dropped: JSON objects that each have their own are not a table. */
+/** Further field names are dropped. JSON objects that all have different fields are not a table. */
 const columnsMax = 1000;
 
 export class Table {

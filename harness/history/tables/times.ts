@@ -1,6 +1,6 @@
 /**
- * Parses times: numbers of any size and unit, durations such as `12.5ms`, and dates. Each becomes its distance from the
- * first one, which a double holds exactly, in nanoseconds if the unit is known.
+ * Parses times: numbers of any size and unit, durations such as `12.5ms`, and dates. Each becomes an offset from the
+ * first time, which a double holds exactly, in nanoseconds if the unit is known.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { keyText } from '../../specs/describe.ts';
@@ -47,14 +47,14 @@ export class Times {
   private hasUnit: boolean | undefined;
   private hasZone: boolean | undefined;
 
-  /** Whether the distances are nanoseconds. */
+  /** Whether the offsets are in nanoseconds. */
   get isInNs(): boolean {
     return this.hasUnit === true;
   }
 
   /**
-   * The distance from the integer part of the first time; undefined if this is not a time, or not comparable with the
-   * earlier ones. `unit` applies to plain numbers.
+   * The offset from the integer part of the first time. Undefined if this is not a time, or is not comparable with
+   * the earlier ones. `unit` applies to plain numbers.
    */
   read(given: Json, unit?: TimeUnit): number | undefined {
     const text = typeof given === 'number' ? String(given) : typeof given === 'string' ? given.trim() : '';

@@ -1,4 +1,4 @@
-/** What the columns without a role could be: the output, the key or an error. */
+/** Finds unmapped columns that could be the output, the key or an error. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { keyText } from '../../specs/describe.ts';
 import { inEnglish } from '../inEnglish.ts';
@@ -8,7 +8,7 @@ import { ignoredColumns, type MappedTable } from './mapping.ts';
 import { columnsOf, keySpaces } from './roles.ts';
 import { failureWords, isNoError, isOutcome } from './statuses.ts';
 
-/** Who made a request, where and when, and other details that are neither its key nor its result. */
+/** Names of request metadata, such as client, location and time, which is neither a key nor a result. */
 const metadata =
   /region|zone|site|rack|center|centre|location|country|city|machine|host|^pod|node|replica|leader|thread|process|user|client|session|index|seq|line|^id$|request.?id|trace|span|attempt|retr|latency|duration|elapsed|took|time|date|stamp|(?:^|_)(?:ms|us|ns|sec)$|level|logger|phase|fault|comment|note|remark|description|message|error|reason|code|version|status|state|type|ttl|lease|expir|consist|quorum|mode(?!l)|role|protocol|port|addr|^ip|size|count(?!er)/i;
 
@@ -41,7 +41,7 @@ export function possibleKeys(mapped: MappedTable): string[] {
   );
 }
 
-/** In a table without statuses, the columns that hold nothing but errors. */
+/** In a table without statuses, the columns that hold only errors. */
 export function possibleErrors(mapped: MappedTable): string[] {
   const { status, error } = mapped.mapping.columns;
   if ((status ?? error) !== undefined) return [];
@@ -59,7 +59,7 @@ export const isRead = (f: string): boolean => usualWord(f) === 'pop' || isObserv
 
 const nothing = /^(?:|false|-|.*\b(?:not[ _-]?found|missing|empty|nothing|none)\b.*)$/is;
 
-/** A column that only reads fill, or in which they have written values. */
+/** A column that only reads fill in, or in which reads show values that were written. */
 export function possibleOutput(mapped: MappedTable): string | undefined {
   const { table, mapping } = mapped;
   const reads = new Set(Object.entries(mapping.operations).flatMap(([name, f]) => (isRead(f) ? [name] : [])));
