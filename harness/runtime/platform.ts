@@ -22,7 +22,7 @@ export const hasPollableFifos: boolean = !isMac;
 export function requirePosix(what: string): void {
   if (!isWindows) return;
   throw new UsageError(
-    `${what} needs Linux or macOS. On Windows, run Ordeal inside WSL2 (wsl --install); without it, use check, sim and bench --sim`,
+    `${what} needs Linux or macOS. On Windows, run Ordeal inside WSL2 (wsl --install). Without WSL2, you can still use check, sim and bench --sim`,
   );
 }
 

@@ -17,7 +17,7 @@ export function linkedNetwork({ network = 'links', sandbox }: RunSettings): Netw
     throw new UsageError('--sandbox and --network netns need Linux; run without them');
   if (sandbox === true && name !== 'netns')
     throw new UsageError(
-      '--sandbox needs --network netns, or nodes could still reach every port of this machine',
+      '--sandbox needs --network netns; otherwise nodes could still reach every port of this machine',
     );
   return name;
 }

@@ -131,15 +131,15 @@ const grading: Catalog = [
   ],
   ['only reference models support that', 'solo los modelos de referencia lo admiten'],
   [
-    'its command names no peers ({a}), so the links between its nodes cannot be controlled. Use --network netns instead',
+    'its command has no peer placeholder ({a}), so the links between its nodes cannot be controlled. Use --network netns instead',
     'su comando no recibe los otros nodos ({a}), así que no se pueden controlar los enlaces entre ellos. Usa --network netns',
   ],
   [
-    'its command names no peers ({a}), so the links between its nodes cannot be controlled',
+    'its command has no peer placeholder ({a}), so the links between its nodes cannot be controlled',
     'su comando no recibe los otros nodos ({a}), así que no se pueden controlar los enlaces entre ellos',
   ],
   [
-    '--nodes {1} does not fit {a}: its submission.json fixes the ports of {2} nodes',
+    '--nodes {1} cannot be used with {a}: its submission.json fixes the ports of {2} nodes',
     '{a} no admite --nodes {1}: su submission.json fija los puertos de {2} nodos',
   ],
   [

@@ -64,9 +64,9 @@ function nodesAt(
     return { url: String(url), address: hostname, port: Number(port) || (defaultPorts[protocol] ?? 0) };
   });
   if (new Set(places.map(({ address, port }) => `${address}:${port}`)).size < places.length)
-    throw new UsageError('the URLs in nodes must differ in their host or port');
+    throw new UsageError('each URL in `nodes` must have a different host or port');
   const unavailable = (): never => {
-    throw new Error('Ordeal did not start this node, so it cannot run its programs');
+    throw new Error('node.run and node.program are unavailable, because Ordeal did not start this node');
   };
   const nodes = places.map((place, at): RoleNode => ({
     ...place,

@@ -142,7 +142,7 @@ function summaryOf(
   const nodes = last === undefined ? Object.keys(test.nodes).length : countOf(roles);
   const claim = claimOf(test, workload);
   const status = client.status?.bind(client) ?? last?.database.status;
-  const notStarted = 'Ordeal did not start this cluster, so only the faults that the test defines apply';
+  const notStarted = "Ordeal did not start this cluster, so it can inject only the test's own faults";
   const summary: Partial<Database> = {
     name,
     summary: name,

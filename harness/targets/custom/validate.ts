@@ -109,7 +109,7 @@ export function validateTest(definition: Fields): Findings {
     problems.push('checkers must be an object of functions, or an array of objects with a name and a check');
   for (const [name, values] of Object.entries(options as Fields))
     if (!Array.isArray(values) || values.length === 0 || values.some((value) => typeof value !== 'string'))
-      problems.push(`options.${name} must be an array of strings, the default first`);
+      problems.push(`options.${name} must be an array of strings; the first is the default`);
   checkNodes(nodes as Fields, findings);
   checkFaults(
     faults as readonly unknown[],
@@ -158,7 +158,7 @@ function checkBuiltInOperations({ operations }: Fields, { warnings }: Findings):
   const known = Object.keys(membersOf).filter((kind) => kind !== 'call');
   for (const name of Object.keys(operations ?? {}).filter((one) => !known.includes(one)))
     warnings.push(
-      `the operation '${name}' is never called: no built-in workload has it${suggestion(name, known)}`,
+      `the operation '${name}' is never called: no built-in workload uses it${suggestion(name, known)}`,
     );
 }
 

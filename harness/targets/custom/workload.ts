@@ -146,7 +146,7 @@ function asChecker(name: string, check: HistoryCheck): Checker {
     check(history) {
       const pairs = new Map([...history.pairs()].map((pair) => [pair.invocation.index, pair]));
       const violations: unknown = check([...pairs.values()].map(recordOf));
-      if (!Array.isArray(violations)) throw new TypeError('it must return an array of violations');
+      if (!Array.isArray(violations)) throw new TypeError('a checker must return an array of violations');
       const anomalies = (violations as ReturnType<HistoryCheck>).map((violation): Anomaly => {
         const { message = JSON.stringify(violation), operations = [] } = violation;
         const witnesses = operations.flatMap(({ start }) => pairs.get(start) ?? []);

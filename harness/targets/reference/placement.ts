@@ -115,7 +115,7 @@ function peersOf({
   const isProxy = isProxyModel(model);
   if (isProxy && id <= peers.length) {
     throw new UsageError(
-      `--id ${id} belongs to a node: a ${model} for ${peers.length} nodes needs a higher id`,
+      `--id ${id} is already used by a node: a ${model} for ${peers.length} nodes needs a higher id`,
     );
   }
   if (!isProxy && id > peers.length + 1) {

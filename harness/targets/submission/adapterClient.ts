@@ -24,7 +24,7 @@ export function adapterNode(place: NodePlace, folder: string, grpc: GrpcService 
   async function call<Response>(path: string, body: Json = {}): Promise<Response> {
     if (grpc === undefined) throw new NotApplied('call() needs "proto" in submission.json');
     if (!grpc.methods.includes(path))
-      throw new NotApplied(`there is no method ${path}, only ${grpc.methods.join(', ')}`);
+      throw new NotApplied(`there is no method ${path}; available methods: ${grpc.methods.join(', ')}`);
     const outcome = await grpc.client.send({ host, port }, { method: 'POST', path, body }, callTimeoutMs);
     if (outcome.kind === 'refused') throw new NotApplied('connection refused');
     if (outcome.kind !== 'answer')

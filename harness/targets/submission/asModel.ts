@@ -157,11 +157,11 @@ export function submissionWarnings(
     ...(isCuttable(manifest, network)
       ? []
       : [
-          `no network faults were injected, because the command of ${manifest.name} names no peers. Pass {peerPorts}, {peerUrls} or {peers} in "run"`,
+          `no network faults were injected, because ${manifest.name} is not given the addresses of its peers. Pass {peerPorts}, {peerUrls} or {peers} in "run"`,
         ]),
     ...(proxiesOf(manifest) === 1 && claimed.includes('convergence')
       ? [
-          'convergence was checked only on the nodes that the single proxy reads from. "count": 2 in "proxy" may reach more of them',
+          'convergence was checked only on the nodes that the single proxy reads from. Setting "count": 2 in "proxy" may cover more nodes',
         ]
       : []),
     ...(manifest.sharedFolder === true && faultsOf(...ofLinks).some((fault) => faults.includes(fault))

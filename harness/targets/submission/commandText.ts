@@ -19,11 +19,11 @@ export function parseCommand(text: string): ParsedCommand {
     (_, __, double: string | undefined) => double?.replace(/[^$`\\]/g, '') ?? '',
   );
   if (/[|&;<>()$`*~\\]/.test(unquoted)) return { command: ['sh', '-c', text], env: {} };
-  if (/['"]/.test(unquoted)) throw new UsageError(`a quote is not closed in: ${text}`);
+  if (/['"]/.test(unquoted)) throw new UsageError(`unclosed quote in the command: ${text}`);
   const words = (text.match(word) ?? []).map((each) => each.replace(quoted, '$1$2'));
   const start = words.findIndex((each) => !/^[A-Za-z_]\w*=/.test(each));
   if (start < 0)
-    throw new UsageError(`'${text}' names no program. Example: python3 node.py {port} {peerPorts}`);
+    throw new UsageError(`'${text}' does not contain a program to run. Example: python3 node.py {port} {peerPorts}`);
   const assignments = words
     .slice(0, start)
     .map((each) => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)] as const);

@@ -47,7 +47,7 @@ const symptoms: Readonly<
 
 const adapterFailed = {
   what: 'completed no operation through its adapter',
-  hint: 'the errors above are those that the adapter threw',
+  hint: 'the errors above were thrown by the adapter',
 };
 
 export function submissionPreflight(

@@ -68,7 +68,7 @@ export function submissionTarget(
     validateSize(nodes) {
       if (manifest.ports === undefined || nodes === model.nodesDefault) return;
       throw new UsageError(
-        `--nodes ${nodes} does not fit ${manifest.name}: its submission.json fixes the ports of ${model.nodesDefault} nodes`,
+        `--nodes ${nodes} cannot be used with ${manifest.name}: its submission.json fixes the ports of ${model.nodesDefault} nodes`,
       );
     },
     describe: () => ({ submission }),
@@ -103,7 +103,7 @@ async function start(
 ): Promise<RunningSystem> {
   const { manifest } = submission;
   if (manifest.client !== undefined && adapter === undefined)
-    throw new UsageError(`${manifest.name} needs its adapter, which only jepsen and grade can load`);
+    throw new UsageError(`${manifest.name} uses a client adapter, which only the jepsen and grade commands support`);
   const { nodes, options, seed } = config;
   const cluster = await startSubmission({
     ...{ submission, nodes, options, seed, folder, signal },
@@ -145,7 +145,7 @@ function validateFaults(manifest: Manifest, faults: readonly string[], network: 
   if (impossible.length === 0) return requireFaketime(faults, manifest.name);
   const why = isCuttable(manifest, network)
     ? 'only reference models support that'
-    : 'its command names no peers ({peerPorts}, {peerUrls}, {peers}), so the links between its nodes cannot be controlled' +
+    : 'its command has no peer placeholder ({peerPorts}, {peerUrls}, {peers}), so the links between its nodes cannot be controlled' +
       (manifest.ports === undefined ? '' : '. Use --network netns instead');
   throw new UsageError(
     `${impossible.join(', ')} cannot be injected into ${manifest.name}: ${why}. Available faults: ${possible.join(', ')}`,

@@ -50,7 +50,7 @@ export function topologyProblems(manifest: Manifest): readonly string[] {
       .filter((host) => /^[\d.]+$/.test(host) && (!isIPv4(host) || reserved.test(host)))
       .map((host) => `hosts: ${host} cannot be a node's address`),
     ...(startOrder.includes('proxy') && proxy === undefined
-      ? ['startOrder names "proxy", but there is none']
+      ? ['startOrder includes "proxy", but no proxy is defined']
       : []),
   ];
 }

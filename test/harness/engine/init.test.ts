@@ -62,7 +62,7 @@ describe('ordeal init', () => {
     });
     for (const text of ['cd src && ./x', 'x "$HOME"'])
       assert.deepEqual(parseCommand(text).command, ['sh', '-c', text]);
-    assert.throws(() => parseCommand(`x 'y`), /quote is not closed/);
-    assert.throws(() => parseCommand('A=1'), /names no program/);
+    assert.throws(() => parseCommand(`x 'y`), /unclosed quote in the command/);
+    assert.throws(() => parseCommand('A=1'), /does not contain a program to run/);
   });
 });

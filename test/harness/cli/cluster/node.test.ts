@@ -77,7 +77,7 @@ describe('npm run node', () => {
       ['--model raft --id 3 --port 0 --peers 7001', /--id 3 is too high: with 1 peer the ids are 1 to 2/],
       ['--model raft --id 1 --port 7001 --peers 7001', /--peers includes this node's own port, 7001/],
       ['--model proxy --id 4 --port 0', /--peers is missing: a proxy needs the ports of the nodes behind it/],
-      ['--model proxy --id 2 --port 0 --peers 7001,7002', /--id 2 belongs to a node/],
+      ['--model proxy --id 2 --port 0 --peers 7001,7002', /--id 2 is already used by a node/],
       ['--model raft --id 1 --port 0 --set rads=lease', /did you mean "reads"\?/],
       ['--model raft --id 1 --port 0 --bug lazines', /unknown raft bug 'lazines'/],
       ['--model raft --id 1 --port 0 --read-quorum 1', /model raft has no option "r"/],

@@ -262,7 +262,7 @@ describe('a user’s test', () => {
       warningsOf({ name: 'toy', workloads: [], claim: () => 0, ...server, ...client, nemesis: {} }),
       [
         "the unknown field 'nemesis' was ignored",
-        "the operation 'compareAndSet' is never called: no built-in workload has it",
+        "the operation 'compareAndSet' is never called: no built-in workload uses it",
       ],
     );
   });

@@ -83,7 +83,7 @@ describe('a client adapter', () => {
     await assert.rejects(nodeWith({ kind: 'refused' }).call('/Store/Get'), { name: 'NotApplied' });
     await assert.rejects(
       nodeWith({ kind: 'timeout' }).call('/Store/Got'),
-      /there is no method \/Store\/Got, only \/Store\/Get/,
+      /there is no method \/Store\/Got; available methods: \/Store\/Get/,
     );
     for (const outcome of [{ kind: 'timeout' }, { kind: 'answer', status: 503, body: {} }] as const)
       await assert.rejects(nodeWith(outcome).call('/Store/Get'), { name: 'Error' });

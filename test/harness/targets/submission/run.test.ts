@@ -314,7 +314,7 @@ describe('a run of a submission', () => {
       [
         { run: ['x', '{port}'] },
         ['--faults', 'partition'],
-        /partition cannot be injected into x: its command names no peers/,
+        /partition cannot be injected into x: its command has no peer placeholder/,
       ],
       [{ run: ['x'], ports: [5001, 5002, 5003] }, ['--nodes', '4'], /fixes the ports of 3 nodes/],
       [{ run: ['x', '{peers}'] }, ['--model', 'raft'], /cannot be used together/],

@@ -54,7 +54,7 @@ describe('the topology of a submission', () => {
         'hosts needs "ports", with one port for each host',
         "hosts: 10.77.0.1 cannot be a node's address",
         "hosts: 300.1.1.1 cannot be a node's address",
-        'startOrder names "proxy", but there is none',
+        'startOrder includes "proxy", but no proxy is defined',
       ],
     );
   });
