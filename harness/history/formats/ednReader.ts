@@ -210,7 +210,7 @@ export class EdnReader {
       return this.string();
     }
     const tag = this.tag();
-    // ##Inf, ##-Inf and ##NaN are no JSON.
+    // ##Inf, ##-Inf and ##NaN have no JSON equivalent.
     if (tag.startsWith('#')) return `#${tag}`;
     if (tag.startsWith(':')) {
       if (this.peek() !== openBrace) this.cursor.refuse(`expected a map after #${tag}`);
