@@ -108,8 +108,8 @@ function unlistedAccount({ operations, events }: History): Mismatch | undefined 
     const unlisted = [from, to].find((account) => !accounts.includes(account));
     if (unlisted === undefined) continue;
     const problem =
-      `bank: account ${unlisted} is not among accounts 0 to ${accounts.length - 1}, whose balances event ` +
-      `${completion[listed]} lists; record balances by account name, such as {a: 10, b: 0}`;
+      `bank: account ${unlisted} is not among accounts 0 to ${accounts.length - 1}, which the read at event ` +
+      `${completion[listed]} returned; record balances by account name, such as {a: 10, b: 0}`;
     return { index: start[row] ?? 0, problem };
   }
   return undefined;

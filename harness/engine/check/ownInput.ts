@@ -31,7 +31,7 @@ export function ownInputOf(recording: Recording, options: InputOptions): OwnInpu
   const common = { recording, options, history, warnings: recording.warnings };
   if (ownChecks === undefined) {
     if (config?.system?.hasOwnChecks !== true || mapping.spec !== undefined) return undefined;
-    const nothing = `its checks are in a file, which is executed only if you name it: pass --spec ${shellQuote(config.system.given)}`;
+    const nothing = `this run has custom checks in a file that is never executed automatically; pass --spec ${shellQuote(config.system.given)}`;
     return { ...common, spec: anySpec(), plan: { ...noChecks, nothing } };
   }
   if (mapping.initial !== undefined)

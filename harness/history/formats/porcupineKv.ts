@@ -21,7 +21,7 @@ export function readPorcupineKv(file: string, source: ByteSource): HistoryRead {
     throw new HistoryFileError(
       file,
       read.lineOf?.(keyless) ?? 1,
-      `expected an operation like ${example}, found none with a :key`,
+      `expected an operation like ${example}, found one without a :key`,
     );
   return read;
 }

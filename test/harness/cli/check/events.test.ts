@@ -220,7 +220,7 @@ describe('npm run check on events of others', () => {
         .join('');
     await assert.rejects(
       check(file('a.jsonl', events({ result: 1 }))),
-      /a\.jsonl:4: value is null but result also holds a result/,
+      /a\.jsonl:4: value is null but the field 'result' holds a result/,
     );
     for (const beside of [{ result: 'ok' }, { response: 200 }, { output: null }])
       assert.equal((await rowOf(file('a.jsonl', events(beside)))).valid, false);

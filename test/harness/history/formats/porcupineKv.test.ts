@@ -33,7 +33,7 @@ describe("Porcupine's logs of a key–value store", () => {
   });
 
   for (const [name, text, message] of [
-    ['no key', '{:process 0, :type :ok, :f :get, :value nil}', /kv\.txt:2: .* found none with a :key/],
+    ['no key', '{:process 0, :type :ok, :f :get, :value nil}', /kv\.txt:2: .* found one without a :key/],
     ['its end missing', '{:process 0, :type :ok, :f :get, :key "1"', /kv\.txt:2: .*end of the file/],
   ] as const)
     it(`refuses an operation with ${name}`, () =>
