@@ -1,4 +1,4 @@
-/** The registry of models: one line each. */
+/** The registry of models. */
 import type { NodeModel, OptionValues } from './kernel/model.ts';
 import type { Protocol } from './kernel/protocol.ts';
 import { causal } from './causal/model.ts';
@@ -11,17 +11,17 @@ import { proxy } from './proxy/model.ts';
 import { raft } from './raft/model.ts';
 
 /**
- * Forgets which protocol a model speaks. Sound as long as what one model has made (a request, a status, a record) is
- * handed back to this model only, which every host does: it runs one model.
+ * Erases a model's protocol type. This is sound as long as a model's requests, statuses and records are passed back
+ * only to that model, which holds because each host runs a single model.
  */
 function anyProtocol<P extends Protocol>(model: NodeModel<P>): NodeModel {
   return model as unknown as NodeModel;
 }
 
-/** Models whose nodes stand in front of those of another one: they run, and claim nothing by themselves. */
+/** Models whose nodes run in front of another model's nodes. They claim no guarantees of their own. */
 export const frontModels: readonly NodeModel[] = [anyProtocol(proxy)];
 
-/** With the options `proxy` and `proxyReads`: two proxies, set up as the model behind them needs it. */
+/** Implements the `proxy` and `proxyReads` options: two proxies, configured for the model behind them. */
 function behindProxies(model: NodeModel): NodeModel {
   const { deduplicates } = model;
   const settings = (options: OptionValues): OptionValues => ({
@@ -47,7 +47,6 @@ export const models: readonly NodeModel[] = [
   anyProtocol(causal),
 ];
 
-/** The model of this name, or undefined. */
 export function modelNamed(name: string): NodeModel | undefined {
   return models.find((model) => model.name === name);
 }

@@ -1,10 +1,10 @@
-/** Programmer errors: a broken assumption stops the node at once, with the reason. */
+/** Assertions for programmer errors. A failed assertion stops the node immediately. */
 
 export class AssertionFailed extends Error {
   override name = 'AssertionFailed';
 }
 
-/** Stops with `why` unless `condition` holds. For broken assumptions of our own code, never for bad input. */
+/** Throws unless `condition` holds. Use it for internal invariants, never to validate input. */
 export function assert(condition: boolean, why: string): asserts condition {
   if (!condition) throw new AssertionFailed(why);
 }

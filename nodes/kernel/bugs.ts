@@ -1,4 +1,4 @@
-/** Deliberately planted mistakes, for `--bug NAME`: each replaces some of the rules by which a model decides. */
+/** Planted bugs for `--bug NAME`. Each overrides some of a model's protocol rules. */
 import type { BugSpec } from './model.ts';
 
 export interface Bug<Rules> extends BugSpec {
@@ -7,9 +7,9 @@ export interface Bug<Rules> extends BugSpec {
 
 /** The planted bugs of a model. */
 export interface Bugs<Rules> {
-  /** What `list` shows and `--bug` takes. */
+  /** The bugs that `list` shows and `--bug` accepts. */
   readonly bugSpecs: readonly BugSpec[];
-  /** The rules with the bug of this name; the correct ones where there is none. */
+  /** Returns the rules with the named bug applied, or the correct rules for null. */
   readonly rulesOf: (bug: string | null) => Rules;
 }
 

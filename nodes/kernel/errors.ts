@@ -1,13 +1,13 @@
 /**
- * The error table of the client API. `definite` errors promise that the operation did not and never will take effect;
- * everything else leaves it open.
+ * The error table of the client API. A `definite` error guarantees that the operation did not and never will take
+ * effect. After any other error, the outcome is unknown.
  */
 
 export interface ErrorKind {
   readonly code: number;
   readonly name: string;
   readonly definite: boolean;
-  /** The HTTP status it usually travels with. */
+  /** The default HTTP status. */
   readonly status: number;
   readonly meaning: string;
 }
@@ -67,12 +67,11 @@ export type ErrorName = (typeof errorKinds)[number]['name'];
 const byName = new Map<string, ErrorKind>(errorKinds.map((kind) => [kind.name, kind]));
 const byCode = new Map<number, ErrorKind>(errorKinds.map((kind) => [kind.code, kind]));
 
-/** The row of the table with this name. */
 export function errorKind(name: ErrorName): ErrorKind {
   return byName.get(name) as ErrorKind;
 }
 
-/** Whether an error with this code promises that nothing happened. Unknown codes promise nothing. */
+/** Whether this error code guarantees that the operation had no effect. Unknown codes are indefinite. */
 export function isDefinite(code: number): boolean {
   return byCode.get(code)?.definite ?? false;
 }

@@ -1,4 +1,4 @@
-/** What the models that converge by periodic anti-entropy have in common: causal, crdt and eventual. */
+/** Code shared by the models that converge by periodic anti-entropy: causal, crdt and eventual. */
 import { Core } from './core.ts';
 import type { OptionSpec, Settling } from './model.ts';
 import { Outbox } from './outbox.ts';
@@ -23,8 +23,8 @@ export function gossipSettling(intervalMs: number): Settling {
 }
 
 /**
- * Hosts reject bodies nested more than 100 levels deep (nodes/host/jsonBounds.ts), and a value lies deeper in `/sync` than
- * in a client's write. A value that one node accepted must reach the others.
+ * Hosts reject bodies nested more than 100 levels deep (nodes/host/jsonBounds.ts), and `/sync` nests a value deeper
+ * than a client's write does. The margin ensures that a value accepted by one node can reach the others.
  */
 const valueDepthMax = 90;
 
@@ -62,13 +62,13 @@ export abstract class GossipCore<P extends Protocol> extends Core<P, { now: Now;
     this.out.setTimer('sync', this.prng.int(1, this.options.syncInterval + 1));
   }
 
-  /** A core with other timers overrides this, and passes `sync` on. */
+  /** A core with other timers overrides this and delegates `sync` to it. */
   protected onTimeout(_timer: P['timer']): void {
     this.beginSync();
     this.out.setTimer('sync', this.options.syncInterval);
   }
 
-  /** Clears what `status` reports of the previous step. */
+  /** Clears the per-step fields of `status`. */
   protected abstract beginStep(): void;
   protected abstract beginSync(): void;
 }

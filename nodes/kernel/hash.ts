@@ -1,12 +1,12 @@
 /**
- * Hashes that tell whether two replicas hold the same: 64 bits, so that two states of a key that differ hardly ever
- * look equal. Two lanes of FNV-1a over UTF-16 code units, with an avalanche at the end, since sums of hashes are taken
- * by exclusive or. Against accidents, not against enemies.
+ * Non-cryptographic hashes for comparing replicas. 64 bits make it very unlikely that two states of a key collide.
+ * The hash is two lanes of FNV-1a over UTF-16 code units, with a final avalanche step because hashes are combined by
+ * XOR.
  */
 
 export type Hash = readonly [high: number, low: number];
 
-/** Of nothing at all. */
+/** The hash of the empty set. */
 export const noHash: Hash = [0, 0];
 
 /** O(length). */
@@ -21,7 +21,7 @@ export function hashOf(text: string): Hash {
   return [avalanche(high), avalanche(low ^ high)];
 }
 
-/** Adds a hash to a sum of hashes, or takes it out again. */
+/** XORs two hashes, which adds a hash to a combined hash or removes it again. */
 export function toggled([high, low]: Hash, [otherHigh, otherLow]: Hash): Hash {
   return [(high ^ otherHigh) >>> 0, (low ^ otherLow) >>> 0];
 }
@@ -30,7 +30,7 @@ export function hexOf([high, low]: Hash): string {
   return high.toString(16).padStart(8, '0') + low.toString(16).padStart(8, '0');
 }
 
-/** One lane, 32 bits, unsigned; another `seed` gives an independent hash. O(length). */
+/** An unsigned 32-bit hash. Different seeds give independent hashes. O(length). */
 export function hash32(text: string, seed = 0): number {
   let hash = 0x811c9dc5 ^ seed;
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
@@ -42,7 +42,7 @@ export function digestOf(text: string): number {
   return (hash32(text, 0x9e3779b9) >>> 11) * 2 ** 32 + hash32(text);
 }
 
-/** The end of murmur3: every bit of the input moves half of the output. */
+/** The MurmurHash3 finalizer: each input bit flips about half of the output bits. */
 function avalanche(word: number): number {
   let mixed = word ^ (word >>> 16);
   mixed = Math.imul(mixed, 0x85ebca6b);

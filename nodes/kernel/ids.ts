@@ -1,20 +1,19 @@
 /**
- * Branded identifiers: a node's name and a request's handle are strings and numbers on the wire, and must not be
- * mistaken for each other in code.
+ * Branded identifier types, so that node names and request handles cannot be confused with other strings and numbers.
  */
 
-/** A node of the cluster: `n1`, `n2`, … (the number is the `{id}` of its command line, from 1). */
+/** A node name: `n1`, `n2`, … The number is the `{id}` on the node's command line, starting at 1. */
 export type NodeId = string & { readonly brand: 'NodeId' };
 
-/** A host's handle of one open client request; unique within one incarnation, never on the wire. */
+/** A host's handle for an open client request. Unique within an incarnation, and never sent over the wire. */
 export type RequestId = number & { readonly brand: 'RequestId' };
 
-/** The name of node number `number`, counted from 1. */
+/** `3` → `n3`. Numbers start at 1. */
 export function nodeId(number: number): NodeId {
   return `n${number}` as NodeId;
 }
 
-/** The number of a node's name: 3 of `n3`. */
+/** `n3` → `3`. */
 export function nodeNumber(node: NodeId): number {
   return Number(node.slice(1));
 }

@@ -1,13 +1,13 @@
 /**
- * A model: a reference implementation of one consistency model, with all that hosts, harness and command line need to
- * know of it. The registry `nodes/index.ts` lists them.
+ * A model is a reference implementation of a consistency model, plus the metadata that hosts, the harness and the CLI
+ * need. Models are registered in `nodes/index.ts`.
  */
 import type { NodeId } from './ids.ts';
 import type { Prng } from './prng.ts';
 import type { Descriptions, Protocol, ProtocolCore } from './protocol.ts';
 import type { Json, WireAnswer, WireRequest } from './wire.ts';
 
-/** Names of consistency levels; each is judged by the checker of that name. */
+/** Names of consistency levels. Each has a checker of the same name. */
 export const guarantees = [
   'strict-serializable',
   'strong-session-serializable',
@@ -41,9 +41,9 @@ export type Guarantee = (typeof guarantees)[number];
 export type OptionSpec = {
   readonly name: string;
   readonly meaning: string;
-  /** Other values that a simulation may try by itself, to get more out of a run. None of them changes the claim. */
+  /** Alternative values that a simulation may try, for more coverage. None of them changes the claim. */
   readonly vary?: readonly (string | number)[];
-  /** What a node keeps can only be read with the same value: on another one it does not start again. */
+  /** Persisted data depends on this option, so a node refuses to restart with a different value. */
   readonly isKept?: true;
 } & (
   | { readonly type: 'choice'; readonly choices: readonly string[]; readonly default: string }
@@ -52,29 +52,29 @@ export type OptionSpec = {
       readonly min: number;
       readonly max: number;
       readonly default: number;
-      /** A duration may be given as "5s" or "500ms", too. */
+      /** Durations also accept a unit, as in "5s" or "500ms". */
       readonly unit?: 'ms';
     }
 );
 export type OptionValues = Readonly<Record<string, string | number>>;
 
-/** A deliberately planted mistake, switched on with `--bug NAME`. */
+/** A planted bug, enabled with `--bug NAME`. */
 export interface BugSpec {
   readonly name: string;
-  /** The mistake, in a sentence. */
+  /** A one-sentence description. */
   readonly mistake: string;
-  /** What reveals it: the invariant or checker, and the faults that it takes. */
+  /** The invariant or checker that detects the bug, and the faults that trigger it. */
   readonly revealedBy: string;
-  /** The options under which it does harm, where it does none under the usual ones. */
+  /** Options needed to trigger the bug, if the defaults do not. */
   readonly options?: OptionValues;
-  /** So many nodes, where it does no harm among more. */
+  /** The cluster size needed to trigger the bug, if it is harmless in larger clusters. */
   readonly nodes?: number;
 }
 
 /** A JSON schema (draft 7) of a request body. */
 export type JsonSchema = { readonly [key: string]: unknown };
 
-/** A schema for each `type` of message; null for those that never come in a batch: they are carried, or made by the host. */
+/** A schema for each message `type`. Null for types that are never batched: carried or host-generated messages. */
 export type MessageSchemas<Message> = [Message] extends [{ readonly type: string }]
   ? { readonly [Type in Message['type']]: JsonSchema | null }
   : Readonly<Record<string, JsonSchema | null>>;
@@ -83,12 +83,12 @@ export type MessageSchemas<Message> = [Message] extends [{ readonly type: string
 export interface Route<P extends Protocol> {
   readonly method: 'GET' | 'POST';
   readonly path: string;
-  /** Other nodes ask it, too, and their bodies may be as large as batches of messages are. */
+  /** Peers also call this route, so its bodies may be as large as a message batch. */
   readonly fromPeers?: true;
-  /** For GET: the schema of the query parameters (all strings). For POST: of the body. */
+  /** The schema of the query parameters (all strings) for GET, or of the body for POST. */
   readonly schema?: JsonSchema;
   readonly meaning: string;
-  /** An example path and body for the curl lines that are shown to people. */
+  /** An example path and body, for the curl commands shown to users. */
   readonly example: { readonly path: string; readonly body?: Json };
   /** Maps a request that has passed the schema. `params` are the decoded `:name` segments and query parameters. */
   toRequest(input: {
@@ -98,14 +98,14 @@ export interface Route<P extends Protocol> {
   }): P['request'];
 }
 
-/** What one node needs to come to life. */
+/** The arguments for creating a node's core. */
 export interface CoreInit<P extends Protocol> {
   readonly self: NodeId;
-  /** The other nodes of the cluster as it was set up; empty for a node that is to be added to a running one. */
+  /** The other nodes of the initial cluster. Empty for a node that will join a running cluster. */
   readonly peers: readonly NodeId[];
-  /** Forked by seed, node and incarnation. Nothing that must be unique may come from it. */
+  /** Derived from the seed, node and incarnation. Never use it to generate unique ids. */
   readonly prng: Prng;
-  /** Which life of this node it is, from 1: journaled before the core lives, so no two lives share the number. */
+  /** Counts this node's starts, from 1. Journaled before the core is created, so a number is never reused. */
   readonly incarnation?: number;
   /** The journal of the earlier incarnations, in order; empty for a fresh node. */
   readonly recovered: readonly P['record'][];
@@ -114,8 +114,8 @@ export interface CoreInit<P extends Protocol> {
 }
 
 /**
- * A named safety property over all nodes of a run. An observer is made for each run; it is shown every status as it is
- * released, remembers what it needs, and answers with a sentence once the property is broken. Cost must be O(change).
+ * A named safety property over all nodes of a run. Each run gets a new observer, which receives every released status
+ * and returns a description of the first violation. An observer's cost must be O(change).
  */
 export interface Invariant<P extends Protocol> {
   readonly name: string;
@@ -132,84 +132,81 @@ export interface Released<Status> {
   readonly status: Status;
 }
 
-/** What a model with these options promises to clients, and what the harness must know to judge it. */
+/** The guarantees that a model gives clients under given options, and the parameters needed to check them. */
 export interface Claim {
   readonly guarantees: readonly Guarantee[];
-  /** What the claim rests on, in a sentence (shown in reports). */
+  /** A one-sentence justification, shown in reports. */
   readonly because: string;
-  /** Which processes it is made for; `roaming` when absent. */
+  /** How clients must choose nodes for the claim to hold. Default: `roaming`. */
   readonly sessions?: Sessions;
-  /** How soon replicas agree once nothing is written any more; absent where every read shows the same at any node. */
+  /** How soon replicas converge after writes stop. Absent if reads return the same result at every node. */
   readonly converges?: Settling;
-  /** What a node has acknowledged its own answers show from then on, whatever the others know. */
+  /** A node's responses always reflect the writes that it has acknowledged, whatever the state of other nodes. */
   readonly showsOwn?: true;
   /**
-   * Values stand side by side whose writers did not know of each other. A write replaces what its client had seen, as the
-   * context says that it gives back.
+   * Concurrent writes are kept as siblings. A write replaces the values that its client had seen, as identified by
+   * the context that the client passes back.
    */
   readonly siblings?: true;
 }
 
 /**
- * At the end of a run every node is read, again and again, until all answer the same. Answers that differ and have not
- * changed for five intervals never will agree; those that still change after `deadlineMs` decide nothing.
+ * At the end of a run, all nodes are read repeatedly until they agree. Responses that differ and stay unchanged for
+ * five intervals count as divergence. If they are still changing after `deadlineMs`, the result is unknown.
  */
 export interface Settling {
-  /** How often replicas exchange what they have. */
+  /** How often replicas exchange state. */
   readonly intervalMs: number;
   readonly deadlineMs: number;
 }
 
 /**
- * How the processes of clients choose nodes. `roaming`: each operation goes to any node. `one-node`: all operations of a
- * process are answered by one node. `reads-at-one-node`: all its reads are; what writes goes to any node.
+ * How client processes choose nodes. `roaming`: each operation goes to any node. `one-node`: one node serves all
+ * operations of a process. `reads-at-one-node`: one node serves all its reads, and writes go to any node.
  */
 export type Sessions = 'roaming' | 'one-node' | 'reads-at-one-node';
 
-/**
- * Requests to whoever leads, answered with 200 once the change is made. Asking again for what is so already is answered
- * with 200, too.
- */
+/** Membership requests to the leader. They are idempotent, and return 200 once the change is complete. */
 export interface MembershipRequests {
-  /** Makes a member of a running node that belongs to no cluster. */
+  /** Adds a running node that belongs to no cluster yet. */
   add(node: NodeId): WireRequest;
   remove(node: NodeId): WireRequest;
 }
 
 export const apiNames = ['key-value', 'sql', 'quorum', 'crdt', 'operations'] as const;
-/** The APIs that models have: which routes, which bodies. */
+/** The client APIs of the models. Each defines a set of routes and bodies. */
 export type ApiName = (typeof apiNames)[number];
 
 /**
- * What can go wrong around a node, as far as it makes a difference to what survives it: links that carry nothing, or
- * carry late, broken off or twice; processes that end and start again on their data, or stand still; wall clocks that are
- * wrong; a loss of power that damages what was not synced; members that come and go.
+ * Fault classes that a system may tolerate: partitions; links that delay, drop or duplicate messages; crashes
+ * followed by a restart on the same data; process pauses; wall-clock skew; power loss that damages unsynced data; and
+ * membership changes.
  */
 export type FaultKind = 'partitions' | 'poor-links' | 'crashes' | 'pauses' | 'clocks' | 'disks' | 'members';
 
-/** Processes in front of the nodes: then clients talk to these alone. */
+/** Processes in front of the nodes, such as proxies. If present, clients connect only to these. */
 export interface Front {
   readonly model: NodeModel;
-  /** How many, and how they are set up, with these options of the model behind; null where they want none. */
+  /** The number of front processes and their options, given the backing model's options. Null if there are none. */
   of(options: OptionValues): { readonly count: number; readonly options: OptionValues } | null;
 }
 
-/** What a request is routed by. */
+/** The fields used for routing. */
 type Address = Pick<Route<Protocol>, 'method' | 'path'>;
 
-/** Anything under test, as plans, runs and verdicts know it: a model, a program of others, a database. */
+/** A system under test, as seen by plans, runs and verdicts: a model, an external program or a database. */
 export interface System {
   readonly name: string;
   readonly summary: string;
   readonly nodesDefault: number;
-  /** How clients speak to it: the name of a built-in API profile (harness/client/profiles). */
+  /** The client API: the name of a built-in API profile (harness/client/profiles). */
   readonly api: ApiName;
   /**
-   * Names of the workloads that it is made for, the default one first. It runs all others as well that its API serves and
-   * that show something of its claim.
+   * The workloads that it is designed for, default first. It also runs any other workload that its API supports and
+   * that tests part of its claim.
    */
   readonly workloads: readonly string[];
-  /** Those of the others that it does not run all the same, by name, each with the reason. */
+  /** Workloads excluded from that rule, mapped to the reason. */
   readonly unsuited?: Readonly<Record<string, string>>;
   /** The faults that it claims to survive with these options. */
   survives(options: OptionValues): readonly FaultKind[];
@@ -222,27 +219,24 @@ export interface System {
   readonly options: readonly OptionSpec[];
   readonly bugs: readonly BugSpec[];
   readonly routes: readonly Address[];
-  /** Those of the routes that make sense with these options; the others refuse. Absent when all do. */
+  /** The routes that apply under these options; the others reject requests. Absent if all routes apply. */
   servedRoutes?(options: OptionValues): readonly Address[];
-  /** How clients speak to it with these options; `api` when absent. */
+  /** The client API under these options. Default: `api`. */
   servedApi?(options: OptionValues): ApiName;
-  /** What a workload needs instead of the defaults of the options (a set, a counter); whatever is given goes first. */
+  /** Option defaults for a workload that needs its own (a set, a counter). Explicit options take precedence. */
   defaultsFor?(workload: string): OptionValues;
-  /**
-   * The options in a cluster of so many nodes, where some depend on that. Throws `OptionsError` for what such a cluster
-   * cannot have.
-   */
+  /** Resolves options that depend on the cluster size. Throws `OptionsError` if they are invalid for that size. */
   sized?(options: OptionValues, nodes: number): OptionValues;
   claim(options: OptionValues): Claim;
-  /** Declared by the registry: a model knows no other one. */
+  /** Set by the registry, because models do not depend on each other. */
   readonly front?: Front;
-  /** How the members of a running cluster are changed; absent where they cannot be. */
+  /** Requests that change the membership of a running cluster. Absent if unsupported. */
   readonly membership?: MembershipRequests;
-  /** In programs of others that follow this model the first node leads, though none of them may say so. */
+  /** In external programs that follow this model, the first node is the leader, even if no node reports it. */
   readonly firstLeads?: true;
-  /** Nobody ever leads: faults that would be aimed at the leader are aimed at any node. */
+  /** There is never a leader, so faults that target the leader target any node instead. */
   readonly leaderless?: true;
-  /** The number of its first node, if that is not 1: some programs know it by its name. */
+  /** The number of the first node, if not 1. Some programs identify that node by its name. */
   readonly firstNumber?: number;
   readonly describe?: Descriptions;
 }
@@ -251,27 +245,27 @@ export interface NodeModel<P extends Protocol = Protocol> extends System {
   readonly invariants: readonly Invariant<P>[];
   readonly routes: readonly Route<P>[];
   servedRoutes?(options: OptionValues): readonly Route<P>[];
-  /** What nodes say to each other in batches: hosts refuse all else, so that a core only sees messages of this form. */
+  /** Schemas of batched peer messages. Hosts reject anything else, so a core sees only well-formed messages. */
   readonly messageSchemas: MessageSchemas<P['message']>;
   /**
-   * Messages that travel as HTTP requests of their own, in a form that programs of others understand: the request, or
-   * null for one that goes with the batches of `/peer`. The node that is asked takes it by its client routes.
+   * Maps a message to a standalone HTTP request that external programs understand, or to null if it is batched
+   * through `/peer`. The receiver handles such a carried message through its client routes.
    */
   carried?(message: P['message']): WireRequest | null;
   /**
-   * What the asked node's answer to a carried message tells the core, as a message from that node; null when nothing.
-   * `answer` is null when none came in time: that, too, promises nothing (host law 4).
+   * Maps the response to a carried message to a message from the receiver, or to null to ignore it. `answer` is null
+   * after a timeout, in which case the request may or may not have been delivered (host law 4).
    */
   answered?(message: P['message'], answer: WireAnswer | null): P['message'] | null;
   /**
-   * Whether a message asks its receiver to store something. On some networks such messages take longer
+   * Whether the receiver of a message must store data. Some network profiles delay such messages more
    * (harness/contract/latency.ts).
    */
   stores?(message: P['message']): boolean;
   toAnswer(response: P['response']): WireAnswer;
-  /** Who leads, as this status says; null for models without a leader. Served as `GET /leader`. */
+  /** The leader according to this status, or null for leaderless models. Served as `GET /leader`. */
   leader(status: P['status']): { readonly leader: NodeId | null; readonly term: number } | null;
-  /** Loads what cores with these options need; has ended before the first one of a process is made. */
+  /** Loads the dependencies that these options need. Completes before the process creates its first core. */
   prepare?(options: OptionValues): Promise<void>;
   create(init: CoreInit<P>): ProtocolCore<P>;
 }
@@ -282,10 +276,10 @@ export interface Routed<R extends Address> {
   readonly params: Readonly<Record<string, string>>;
 }
 
-/** The route that a request takes, or the reason why there is none: no such path, or not with this method. */
+/** The matching route, or the reason why there is none. */
 export type Routing<R extends Address> = Routed<R> | 'not-found' | 'wrong-method' | 'malformed';
 
-/** Finds the route of a request: segments are compared literally, `:name` takes one non-empty decoded segment. */
+/** Routes a request. Segments match literally, except that `:name` captures one non-empty, decoded segment. */
 export function routeOf<R extends Address>(
   routes: readonly R[],
   request: Pick<WireRequest, 'method' | 'path'>,
@@ -311,7 +305,9 @@ export function routeOf<R extends Address>(
   return found;
 }
 
-/** The parameters by name, if the path fits. Goes from parameter to parameter: to split both paths takes longer. */
+/**
+ * Returns the parameters if the path matches. Scans between parameters, which is faster than splitting both paths.
+ */
 function matchPath(pattern: string, pathname: string): Record<string, string> | 'malformed' | null {
   const params: Record<string, string> = {};
   let [from, at] = [0, 0];
@@ -336,7 +332,7 @@ function decoded(params: Record<string, string>): Record<string, string> | 'malf
   try {
     for (const name in params) {
       const value = params[name] ?? '';
-      // Most hold nothing to decode.
+      // Fast path: most values have no escapes.
       if (value.includes('%')) params[name] = decodeURIComponent(value);
     }
     return params;

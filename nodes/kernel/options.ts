@@ -1,7 +1,7 @@
-/** Options of a model as people write them (`--set reads=follower`): parsed, checked, and filled up with defaults. */
+/** Parses and validates model options (`--set reads=follower`), and fills in defaults. */
 import type { NodeModel, OptionSpec, OptionValues } from './model.ts';
 
-/** Everything that is wrong with the options that somebody gave, one sentence each. */
+/** All problems with the given options, one sentence each. */
 export class OptionsError extends Error {
   override name = 'OptionsError';
   readonly problems: readonly string[];
@@ -14,7 +14,6 @@ export class OptionsError extends Error {
 
 type Declared = Pick<NodeModel, 'name' | 'options'>;
 
-/** What the model runs with when nobody says otherwise. */
 export function defaultOptions(model: Pick<Declared, 'options'>): OptionValues {
   return Object.fromEntries(model.options.map((option) => [option.name, option.default]));
 }
@@ -46,7 +45,7 @@ function typedValue(spec: OptionSpec, value: string | number): string | number |
   return spec.choices.every((choice) => choice === 'on' || choice === 'off') ? value === 'on' : value;
 }
 
-/** Reads `name=value` pairs; what is not given has its default. Throws `OptionsError` with all problems. */
+/** Parses `name=value` pairs and fills in defaults. Throws an `OptionsError` that lists all problems. */
 export function parseOptions(model: Declared, pairs: readonly string[]): OptionValues {
   const given: Record<string, string> = {};
   const problems: string[] = [];
@@ -61,8 +60,8 @@ export function parseOptions(model: Declared, pairs: readonly string[]): OptionV
 }
 
 /**
- * Checks values that came as JSON or as text; what is not given has its default. Throws `OptionsError` with all
- * problems, the `known` ones first.
+ * Validates values given as JSON or text, and fills in defaults. Throws an `OptionsError` that lists all problems,
+ * starting with those in `known`.
  */
 export function checkOptions(
   model: Declared,
@@ -95,13 +94,13 @@ function valueOf(option: OptionSpec, given: unknown): string | number | null {
   return value >= option.min && value <= option.max ? value : null;
 }
 
-/** Number('') is 0, and Number(true) is 1: only digits written by somebody count. */
+/** Accepts only numbers and non-blank strings, because Number('') is 0 and Number(true) is 1. */
 function numberOf(given: unknown): number | null {
   const isText = typeof given === 'string' && given.trim() !== '';
   return typeof given === 'number' || isText ? Number(given) : null;
 }
 
-/** 5000 of "5s". */
+/** "5s" → 5000. */
 function inMs(given: unknown): unknown {
   const [, amount, unit] = typeof given === 'string' ? (/^\s*([\d.]+)(ms|s)\s*$/.exec(given) ?? []) : [];
   return amount === undefined ? given : Number(amount) * (unit === 's' ? 1000 : 1);
@@ -121,7 +120,7 @@ function unknownOption(model: Declared, name: string): string {
   return `model ${model.name} has no option "${name}"; ${hint}`;
 }
 
-/** The candidate that a typo most likely meant, or null: at most a third of its letters away. */
+/** The candidate closest to a mistyped word, or null if all differ in more than a third of their letters. */
 export function closest(typed: string, candidates: readonly string[]): string | null {
   let best: { candidate: string; distance: number } | null = null;
   for (const candidate of candidates) {
@@ -133,7 +132,7 @@ export function closest(typed: string, candidates: readonly string[]): string | 
   return best?.candidate ?? null;
 }
 
-/** Levenshtein distance, in which two letters that changed places are one mistake. O(a·b). */
+/** Levenshtein distance, counting a transposition of adjacent letters as one edit. O(a·b). */
 function editDistance(a: string, b: string): number {
   let above: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, at) => at);

@@ -2,7 +2,7 @@
 import type { NodeId, RequestId } from './ids.ts';
 import type { Effects, Protocol } from './protocol.ts';
 
-/** Not frozen: engines walk through frozen arrays slowly. */
+/** Not frozen, because JavaScript engines iterate over frozen arrays slowly. */
 const none: readonly never[] = [];
 
 export class Outbox<P extends Protocol> {
@@ -13,12 +13,12 @@ export class Outbox<P extends Protocol> {
   private timers: { timer: P['timer']; delayMs: number | null }[] = [];
   private probes: string[] = [];
 
-  /** Appends a record that must be durable before anything of this step leaves. */
+  /** Appends a record that must be durable before any output of this step is released. */
   persist(record: P['record']): void {
     this.journal.push(record);
   }
 
-  /** Replaces the whole journal, this step's earlier records included, by `records`. */
+  /** Replaces the whole journal with `records`, including records appended earlier in this step. */
   compact(records: readonly P['record'][]): void {
     this.compacted = records;
     this.journal = [];
@@ -40,15 +40,15 @@ export class Outbox<P extends Protocol> {
     this.timers.push({ timer, delayMs: null });
   }
 
-  /** Notes that something worth counting happened: `election-won`, `log-truncated` … */
+  /** Records an event for coverage counts, such as `election-won` or `log-truncated`. */
   probe(name: string): void {
     this.probes.push(name);
   }
 
-  /** Everything collected since the last call; the outbox is empty afterwards. */
+  /** Returns all effects collected since the last call, and empties the outbox. */
   drain(): Effects<P> {
     const { journal, compacted, sends, replies, timers, probes } = this;
-    // Most steps have few kinds of effects: only what was used is made anew.
+    // Most steps have few kinds of effects, so reallocate only the arrays that were used.
     if (journal.length > 0) this.journal = [];
     if (sends.length > 0) this.sends = [];
     if (replies.length > 0) this.replies = [];

@@ -1,23 +1,24 @@
 /**
- * Host law 2 as a pure queue: what a step puts out is released only when its records, and those of every step before
- * it, are durable. Each host (real, simulated) does the syncs in its own way and asks this queue what may leave.
+ * Output commit (host law 2) as a pure queue: a step's output is released only once its records, and those of all
+ * earlier steps, are durable. Each host (real or simulated) performs the syncs, and this queue decides what to
+ * release.
  *
  *   add ──▶ waiting ──beginSync──▶ covered ──endSync──▶ released
  *
- * Group commit follows from it: while one sync is under way, steps go on and pile up in `waiting`; the next sync covers
- * them all. At most one sync is under way at a time.
+ * This gives group commit: steps that run during a sync accumulate in `waiting`, and the next sync covers them all.
+ * At most one sync is in progress at a time.
  */
 import { assert } from './assert.ts';
 
 export class OutputCommit<Batch> {
   /** Not covered by a sync yet. Invariant: empty, or its first batch has records. */
   private waiting: Batch[] = [];
-  /** Released when the sync under way ends; null when there is none. */
+  /** Released when the current sync completes. Null if no sync is in progress. */
   private covered: Batch[] | null = null;
 
   /**
-   * Takes the batch of one step, in order of the steps. Returns true if it may leave at once: it has no records, and
-   * nothing before it is waiting. O(1).
+   * Enqueues the batch of one step, in step order. Returns true if the batch can be released immediately, because it
+   * has no records and no earlier batch is waiting. O(1).
    */
   add(batch: Batch, hasRecords: boolean): boolean {
     if (hasRecords || this.waiting.length > 0) {
@@ -25,24 +26,24 @@ export class OutputCommit<Batch> {
       return false;
     }
     if (this.covered === null) return true;
-    // All records before it are in the sync under way, so it need not wait for another one.
+    // The current sync covers all earlier records, so this batch need not wait for the next one.
     this.covered.push(batch);
     return false;
   }
 
-  /** Whether records wait, and no sync is under way: time to begin one. */
+  /** Whether the host should start a sync: records are waiting, and no sync is in progress. */
   get wantsSync(): boolean {
     return this.covered === null && this.waiting.length > 0;
   }
 
-  /** The host begins a sync of everything that it has appended so far. */
+  /** Call when the host starts to sync everything appended so far. */
   beginSync(): void {
     assert(this.covered === null, 'only one sync may run at a time');
     this.covered = this.waiting;
     this.waiting = [];
   }
 
-  /** The sync ended well: these batches leave now, in this order. */
+  /** Call when the sync has succeeded. Returns the batches to release, in order. */
   endSync(): readonly Batch[] {
     assert(this.covered !== null, 'a sync must start before it ends');
     const released = this.covered;

@@ -6,7 +6,7 @@ import alea from 'seedrandom/lib/alea.js';
 import type { NodeId } from './ids.ts';
 
 export interface Prng {
-  /** An independent stream: the same seed and path of names give the same draws, whatever else was drawn. */
+  /** An independent stream. The same seed and path of names give the same sequence, regardless of other streams. */
   fork(name: string): Prng;
   /** A uniform number in [0, 1), with 32 bits of randomness. */
   next(): number;
@@ -20,7 +20,7 @@ export interface Prng {
   shuffle<T>(items: readonly T[]): T[];
 }
 
-/** The stream of one incarnation of a node. Every host must use this one. */
+/** The stream for one incarnation of a node. All hosts must derive it with this function. */
 export function corePrng(seed: string | number, node: NodeId, incarnation: number): Prng {
   return createPrng(seed).fork(`core/${node}/${incarnation}`);
 }

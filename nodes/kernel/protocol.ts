@@ -1,45 +1,45 @@
 /**
- * A protocol core is a state machine without I/O: an event goes in, effects come out. It has no clock, no randomness
- * and no socket of its own; time and a seeded PRNG are handed to it. Whatever runs a core (a real process, the
- * simulator) is a host, and keeps the five host laws:
+ * A protocol core is a state machine without I/O: it takes an event and returns effects. It has no clock, randomness
+ * or sockets of its own; the time and a seeded PRNG are injected. A host (a real process or the simulator) runs the
+ * core and obeys the five host laws:
  *
- * 1. serial: one step at a time, to completion;
- * 2. output commit: the sends and replies of batch n leave only when the records of all batches ≤ n are durable;
- *    many batches may share one fsync (group commit);
- * 3. timers are named, replaced when set again, and die with the incarnation;
- * 4. network: no promises and no retries; messages may be lost, late, duplicated or reordered;
- * 5. crash: the core is dropped; the next one is built from a prefix of the journal that holds at least all that was
- *    fsynced; open requests end in a broken connection.
+ * 1. Serial execution: one step runs at a time, to completion.
+ * 2. Output commit: the sends and replies of batch n are released only once the records of all batches ≤ n are
+ *    durable. Many batches may share one fsync (group commit).
+ * 3. Timers: a timer has a name, is replaced when set again, and does not outlive the incarnation.
+ * 4. Network: there are no delivery guarantees or retries. Messages may be lost, delayed, duplicated or reordered.
+ * 5. Crash: the core is discarded. The next core is built from a prefix of the journal that contains at least all
+ *    fsynced records. Open requests end with a broken connection.
  *
- * A consequence of law 2: a core may count its own vote or its own append at once, because nothing leaves before it is
- * durable. Another: invariants and status pages look at the last *released* status, never at a core's memory.
+ * Because of law 2, a core may count its own vote or append immediately: no output is released before the record is
+ * durable. For the same reason, invariants and status pages use the last *released* status, never a core's memory.
  */
 import type { NodeId, RequestId } from './ids.ts';
 
-/** What differs between two protocols, as types. All are plain JSON. One per model, in its messages.ts. */
+/** The types that define a protocol, all plain JSON. Each model declares them in its messages.ts. */
 export interface Protocol {
-  /** What nodes say to each other. */
+  /** A message between nodes. */
   message: unknown;
-  /** What clients ask, after the host has validated and mapped the HTTP request. */
+  /** A client request, after the host has validated and mapped the HTTP request. */
   request: unknown;
-  /** What clients are answered, before the host maps it to HTTP. */
+  /** A response to a client, before the host maps it to HTTP. */
   response: unknown;
   /** The names of the timers. */
   timer: string;
-  /** A line of the journal. */
+  /** A journal record. */
   record: unknown;
-  /** What a node shows of itself: to invariants, to GET /status and to reports. */
+  /** The state that a node exposes to invariants, GET /status and reports. */
   status: unknown;
 }
 
-/** One thing that happens to a core. `start` is the first event of every incarnation. */
+/** An input to a core. `start` is the first event of every incarnation. */
 export type NodeEvent<P extends Protocol> =
   | { readonly kind: 'start' }
   | { readonly kind: 'message'; readonly from: NodeId; readonly message: P['message'] }
   | { readonly kind: 'request'; readonly id: RequestId; readonly request: P['request'] }
   | { readonly kind: 'timeout'; readonly timer: P['timer'] };
 
-/** The time of a step, read once after its event was taken (the node may have been paused in between). */
+/** The time of a step, read once after its event is dequeued (the node may have been paused since it arrived). */
 export interface Now {
   /** Milliseconds since an arbitrary origin; never goes back within an incarnation. */
   readonly monotonicMs: number;
@@ -47,31 +47,33 @@ export interface Now {
   readonly wallMs: number;
 }
 
-/** The batch of effects of one step. The order inside a batch carries no meaning; the host laws do. */
+/** The effects of one step. Order within a batch is not significant; the host laws define the ordering. */
 export interface Effects<P extends Protocol> {
-  /** Records to append; durable before anything of this or a later batch leaves. */
+  /** Records to append. They are durable before any output of this or a later batch is released. */
   readonly journal: readonly P['record'][];
-  /** If present, atomically replaces everything in the journal before `journal` of this batch is appended. */
+  /** If present, atomically replaces the whole journal before this batch's `journal` is appended. */
   readonly compacted?: readonly P['record'][];
   readonly sends: readonly { readonly to: NodeId; readonly message: P['message'] }[];
   readonly replies: readonly { readonly id: RequestId; readonly response: P['response'] }[];
   /** Setting a timer replaces the pending one of that name; `null` cancels it. */
   readonly timers: readonly { readonly timer: P['timer']; readonly delayMs: number | null }[];
-  /** Names of noteworthy things that this step did (an election, a truncation …), counted by whoever runs the core. */
+  /** Names of notable events in this step (an election, a truncation, …), counted by the host. */
   readonly probes: readonly string[];
 }
 
 export interface ProtocolCore<P extends Protocol> {
   step(event: NodeEvent<P>, now: Now): Effects<P>;
   /**
-   * A view of the state after the last step. Hosts keep it until the step is released, while the core goes on: what it
-   * refers to must never change afterwards. Taken after every step of a simulation, so it must be cheap.
-   * The same object as before says that nothing has changed.
+   * An immutable view of the state after the last step. Hosts hold it until the step is released while the core keeps
+   * running, so nothing that it references may change. Must be cheap, because the simulator calls it after every
+   * step. Returning the same object as before signals that nothing has changed.
    */
   status(): P['status'];
 }
 
-/** Short texts for diagrams. They also receive the messages and statuses of proxies, and return undefined for those. */
+/**
+ * Short labels for diagrams. These functions also receive proxy messages and statuses, and return undefined for them.
+ */
 export interface Descriptions {
   message?(message: unknown): string | undefined;
   status(status: unknown): string | undefined;

@@ -1,4 +1,4 @@
-/** Quorum arithmetic. Any two majorities intersect, which is what the safety arguments of the models rest on. */
+/** Quorum arithmetic. The models' safety arguments rely on any two majorities intersecting. */
 
 /** The smallest number that is more than half. */
 export function majority(nodes: number): number {

@@ -1,6 +1,6 @@
 /**
- * Who is who in a cluster: the nodes of the model, n1 to nN, and after them the processes in front of them, if its
- * options want any. Every world seats a cluster by this, and so does everything that has to know whom clients talk to.
+ * The processes of a cluster: the model's nodes, n1 to nN, followed by any front processes (proxies) that its options
+ * enable. All runtimes use this to lay out a cluster and to find the nodes that clients connect to.
  */
 import { nodeId, type NodeId } from './ids.ts';
 import type { NodeModel, OptionValues, System } from './model.ts';
@@ -8,23 +8,23 @@ import type { NodeModel, OptionValues, System } from './model.ts';
 export interface Roster {
   readonly nodes: readonly NodeId[];
   readonly fronts: readonly NodeId[];
-  /** All of them: what faults may hit. */
+  /** Nodes and fronts: the possible targets of faults. */
   readonly all: readonly NodeId[];
-  /** To whom clients talk. */
+  /** The processes that clients connect to. */
   readonly entrances: readonly NodeId[];
 }
 
-/** What runs in one place of a cluster. */
+/** The configuration of one process in a cluster. */
 export interface Seat {
   readonly model: NodeModel;
   readonly options: OptionValues;
-  /** Only where the planted bug is one of this model. */
+  /** Null unless the planted bug belongs to this process's model. */
   readonly bug: string | null;
-  /** Whom it knows from the start. */
+  /** Its initial peers. */
   readonly peers: readonly NodeId[];
 }
 
-/** Of a cluster with so many nodes of the model. */
+/** The roster of a cluster with `nodeCount` nodes of the model. */
 export function rosterOf(
   { front, firstNumber = 1 }: Pick<System, 'front' | 'firstNumber'>,
   options: OptionValues,
@@ -37,7 +37,7 @@ export function rosterOf(
   return { nodes, fronts, all: [...nodes, ...fronts], entrances: fronts.length > 0 ? fronts : nodes };
 }
 
-/** What `node` runs. A node that joins later is none of the roster, and knows nobody. */
+/** The configuration of `node`. A node that joins later is not in the roster, and starts without peers. */
 export function seatOf(
   model: NodeModel,
   { options, bug }: { readonly options: OptionValues; readonly bug: string | null },
@@ -58,7 +58,7 @@ export function seatOf(
   return { model, options, bug: model.front === undefined ? bug : planted(model), peers };
 }
 
-/** The mistakes that can be planted in a cluster of this model. */
+/** The bugs that can be planted in a cluster of this model, including those of its front. */
 export function plantable({ bugs, front }: NodeModel): NodeModel['bugs'] {
   return [...bugs, ...(front?.model.bugs ?? [])];
 }

@@ -1,10 +1,10 @@
 /**
- * What schemas of messages and requests are made of. They are on the path of every message, so that they say what costs little to
- * look at: alternatives are told apart by a tag, and tried one only.
+ * Building blocks for message and request schemas. Every message is validated, so the schemas must be cheap to
+ * evaluate: unions are discriminated by a tag, and only one alternative is tried.
  */
 import type { JsonSchema } from './model.ts';
 
-/** A schema for each member. */
+/** A schema for each field. */
 type Members = Readonly<Record<string, JsonSchema>>;
 
 export const anyJson: JsonSchema = {};
@@ -16,7 +16,7 @@ export const key: JsonSchema = { type: 'string', minLength: 1 };
 /** The name of a node. */
 export const node: JsonSchema = { type: 'string', pattern: '^n[1-9][0-9]*$' };
 
-/** A whole number below this one. */
+/** An integer in [0, limit). */
 export function below(limit: number): JsonSchema {
   return { type: 'integer', minimum: 0, exclusiveMaximum: limit };
 }
@@ -25,12 +25,12 @@ export function listOf(items: JsonSchema): JsonSchema {
   return { type: 'array', items };
 }
 
-/** A list of exactly these. */
+/** An array with exactly these items. */
 export function tuple(...items: readonly JsonSchema[]): JsonSchema {
   return { type: 'array', items, minItems: items.length, maxItems: items.length, additionalItems: false };
 }
 
-/** An object with these members, and no others. */
+/** An object with these fields and no others. */
 export function members(required: Members, optional: Members = {}): JsonSchema {
   return {
     type: 'object',
@@ -40,17 +40,17 @@ export function members(required: Members, optional: Members = {}): JsonSchema {
   };
 }
 
-/** An object with these members, and no others but its `type`. */
+/** An object with a `type` tag, these fields and no others. */
 export function typed(type: string, required: Members = {}, optional: Members = {}): JsonSchema {
   return members({ type: { const: type }, ...required }, optional);
 }
 
-/** One of these objects, each of a `type` of its own. */
+/** A union of objects, discriminated by `type`. */
 export function oneOfTypes(...alternatives: readonly JsonSchema[]): JsonSchema {
   return { type: 'object', discriminator: { propertyName: 'type' }, oneOf: alternatives };
 }
 
-/** What fits `condition` must be `then`, all else `otherwise`. Unlike `anyOf` it tries one alternative only. */
+/** A value must match `then` if it matches `condition`, else `otherwise`. Unlike `anyOf`, tries one alternative. */
 export function choice(condition: JsonSchema, then: JsonSchema, otherwise: JsonSchema): JsonSchema {
   return { if: condition, then, else: otherwise };
 }

@@ -1,6 +1,6 @@
 /**
- * How clients speak to a node: an option of every model. Nodes speak HTTP with each other in any case. What gRPC calls
- * the service and its methods stands in nodes/host/kv.proto.
+ * The client transport, an option of every model. Nodes always use HTTP among themselves. The gRPC service and its
+ * methods are defined in nodes/host/kv.proto.
  */
 import type { OptionSpec, OptionValues } from './model.ts';
 
@@ -23,7 +23,7 @@ export const grpcService = 'ordeal.KeyValue';
 export const rpcs = ['Read', 'Write', 'Cas', 'Delete', 'Txn', 'Leader'] as const;
 export type Rpc = (typeof rpcs)[number];
 
-/** Where a call goes, as HTTP/2 has it. */
+/** The HTTP/2 path of an RPC. */
 export function rpcPath(rpc: Rpc): string {
   return `/${grpcService}/${rpc}`;
 }

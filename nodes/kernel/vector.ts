@@ -1,4 +1,4 @@
-/** Version vectors (Parker et al. 1983): a counter for each node, by its number. A missing entry is 0. */
+/** Version vectors (Parker et al. 1983): one counter per node, keyed by node number. A missing entry is 0. */
 
 export type Vector = Readonly<Record<string, number>>;
 
@@ -23,7 +23,7 @@ export function joined(one: Vector, other: Vector): Vector {
   return greater.length === 0 ? one : { ...one, ...Object.fromEntries(greater) };
 }
 
-/** Grows with every write that a vector includes: a vector that covers another one has the larger sum. */
+/** The sum of all counters. If one vector dominates another, it has the larger sum. */
 export function sumOf(vector: Vector): number {
   return Object.values(vector).reduce((sum, counter) => sum + counter, 0);
 }

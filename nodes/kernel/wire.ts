@@ -1,6 +1,6 @@
 /**
- * The wire between clients and nodes, as data: what a client sends, what it is answered. Real hosts carry it over HTTP;
- * the simulator hands the same values over directly, so both worlds share the mapping of every model.
+ * Client requests and responses as plain data. Real hosts send them over HTTP and the simulator passes them directly,
+ * so both runtimes share each model's API mapping.
  */
 import { errorKind, type ErrorName } from './errors.ts';
 
@@ -9,24 +9,24 @@ export type Json = null | boolean | number | string | readonly Json[] | JsonObje
 
 export type JsonObject = { readonly [key: string]: Json };
 
-/** Whether a JSON value is an object, and no list. */
+/** Whether a JSON value is an object other than an array. */
 export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The members of an object; of any other value none. */
+/** The fields of an object, or no fields for any other value. */
 export function fieldsOf(value: unknown): JsonObject {
   return isObject(value) ? value : {};
 }
 
-/** Our nodes know the first two; services of others have more. */
+/** Reference nodes use only the first two; external services may use the others. */
 export type WireMethod = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 export interface WireRequest {
   readonly method: WireMethod;
   /** Path with percent-encoded segments and an optional query: `/get/k%2F1`. */
   readonly path: string;
-  /** `<client>/<n>`: all attempts of one operation carry the same one. */
+  /** `<client>/<n>`. All attempts of an operation carry the same id. */
   readonly requestId?: string;
   readonly body?: Json;
 }
@@ -36,7 +36,7 @@ export interface WireAnswer {
   readonly body: Json;
 }
 
-/** The answer of a refused or failed request: `{error, code}` and whatever helps the client. */
+/** The response to a rejected or failed request: `{error, code}`, plus any details in `more`. */
 export function errorAnswer(name: ErrorName, error: string, more: { [key: string]: Json } = {}): WireAnswer {
   const { code, status } = errorKind(name);
   const problems = name === 'malformed-request' ? { problems: [error] } : {};

@@ -34,7 +34,7 @@ export interface Rounds<Read extends LeaderRead = LeaderRead> {
   reads: Read[];
 }
 
-/** Unconfirmed rounds at a time. More rounds lower read latency and cost more messages. */
+/** The maximum number of unconfirmed rounds. More rounds lower read latency and cost more messages. */
 const openRoundsMax = 2;
 
 /** Whether a new round should start now. Later reads wait for later rounds, so the last read decides. */

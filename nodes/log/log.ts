@@ -1,15 +1,15 @@
 /**
- * A replicated log: consecutive entries after a base, the place up to which a snapshot stands for them. Appending extends
- * the shared array; truncation and compaction make a new one, so that a view handed out earlier never changes.
+ * A replicated log: consecutive entries after a base index, up to which a snapshot replaces them. Appending extends
+ * the shared array, while truncation and compaction allocate a new one, so existing views never change.
  */
 import { assert } from '../kernel/assert.ts';
 
-/** A position in the log, from 1; 0 stands for "before the first entry". */
+/** A position in the log, starting at 1. 0 means "before the first entry". */
 export type Index = number;
-/** Numbers the leaders, in the order in which they lead: that of an entry is its leader's. */
+/** Numbers successive leaders. An entry has the term of the leader that created it. */
 export type Term = number;
 
-/** What a log knows of an entry. Each model has its own word for the term, and says how it is read. */
+/** The fields common to all entries. Each model has its own name for the term, and supplies an accessor for it. */
 export interface LogEntry {
   readonly index: Index;
   readonly command: unknown;
@@ -44,7 +44,7 @@ export class Log<E extends LogEntry> {
     return last === undefined ? this.termOfBase : this.termOf(last);
   }
 
-  /** The term of the entry at `index`; null if it is compacted, or not there yet. */
+  /** The term of the entry at `index`, or null if it is compacted or past the end of the log. */
   termAt(index: Index): Term | null {
     if (index === this.base) return this.termOfBase;
     const entry = this.entryAt(index);
@@ -55,14 +55,14 @@ export class Log<E extends LogEntry> {
     return index > this.base ? this.entries[index - this.base - 1] : undefined;
   }
 
-  /** At most `count` entries from `from` on, which must not be compacted. */
+  /** Up to `count` entries starting at `from`, which must not be compacted. */
   slice(from: Index, count: number): E[] {
     assert(from > this.base, 'compacted entries cannot be read');
     const start = from - this.base - 1;
     return this.entries.slice(start, start + count);
   }
 
-  /** Adds entries at the end; the first must follow the last one there is. */
+  /** Appends entries, which must directly follow the current last entry. */
   append(entries: readonly E[]): void {
     for (const entry of entries) {
       assert(entry.index === this.lastIndex + 1, 'a log has no gaps');
@@ -70,14 +70,14 @@ export class Log<E extends LogEntry> {
     }
   }
 
-  /** Takes away the entry at `index` and all after it. */
+  /** Deletes the entry at `index` and all that follow it. */
   truncateFrom(index: Index): void {
     assert(index > this.base, 'compacted entries cannot be truncated');
     if (index > this.lastIndex) return;
     this.entries = this.entries.slice(0, index - this.base - 1);
   }
 
-  /** Forgets the entries up to `index`, which must be one that is there. */
+  /** Discards the entries up to and including `index`, which must be in the log. */
   compactTo(index: Index): void {
     const term = this.termAt(index);
     assert(term !== null, 'the compaction index must be within the log');
@@ -86,7 +86,7 @@ export class Log<E extends LogEntry> {
     this.termOfBase = term;
   }
 
-  /** Starts anew after a snapshot: no entries, and `index` as base. */
+  /** Empties the log after a snapshot, with `index` as the new base. */
   reset(index: Index, term: Term): void {
     this.entries = [];
     this.base = index;
@@ -94,9 +94,9 @@ export class Log<E extends LogEntry> {
   }
 
   /**
-   * The last index up to `index` whose term is not above `term`: where a log that has `term` at `index` may still
-   * agree with this one. Since terms never decrease along a log, everything in between can be skipped, on both sides
-   * of the wire: one rejection passes over a whole term of conflicting entries (Ongaro §3.5). O(entries passed over).
+   * The highest index ≤ `index` whose term is ≤ `term`: the last position at which a log that has `term` at `index`
+   * can match this log. Terms never decrease along a log, so both leader and follower can skip everything in between,
+   * and one rejection skips a whole term of conflicting entries (Ongaro §3.5). O(entries skipped).
    */
   lastPossibleMatch(index: Index, term: Term): Index {
     let candidate = Math.min(index, this.lastIndex);
@@ -104,7 +104,7 @@ export class Log<E extends LogEntry> {
     return candidate;
   }
 
-  /** O(1): it shares the entries. The same view until the log changes. */
+  /** O(1), because the view shares the entries. Returns the same view until the log changes. */
   view(): LogView<E> {
     if (this.latestView?.shows(this.entries) !== true)
       this.latestView = new LogView(this.base, this.termOfBase, this.entries, this.termOf);
@@ -112,10 +112,10 @@ export class Log<E extends LogEntry> {
   }
 }
 
-/** How many entries a view shows of itself to people; a whole log may be too long for one text. */
+/** The maximum number of entries in a view's JSON form. A whole log may be too long for one string. */
 const shownEntriesMax = 20;
 
-/** A log as it was at one moment. The array of its entries may have grown since: only the first `length` ones count. */
+/** A point-in-time view of a log. The shared array may have grown since, so only its first `length` entries count. */
 export class LogView<E extends LogEntry> {
   readonly baseIndex: Index;
   readonly baseTerm: Term;
@@ -135,12 +135,12 @@ export class LogView<E extends LogEntry> {
     return this.baseIndex + this.length;
   }
 
-  /** Whether these entries are the same, and as many. */
+  /** Whether this view covers exactly this array at its current length. */
   shows(entries: readonly E[]): boolean {
     return entries === this.shared && entries.length === this.length;
   }
 
-  /** A copy of the entries of that moment. */
+  /** A copy of the view's entries. */
   get entries(): readonly E[] {
     return this.shared.slice(0, this.length);
   }
@@ -151,7 +151,7 @@ export class LogView<E extends LogEntry> {
       : undefined;
   }
 
-  /** The term at `index`; null if it is compacted, or not there. */
+  /** The term at `index`, or null if it is compacted or past the end of the log. */
   termAt(index: Index): Term | null {
     if (index === this.baseIndex) return this.baseTerm;
     const entry = this.entryAt(index);
@@ -159,8 +159,8 @@ export class LogView<E extends LogEntry> {
   }
 
   /**
-   * The first index from which this log may differ from what it was `before`: past the end of `before` if it was only
-   * appended to. O(1) unless it was truncated, compacted or read from the journal since; then O(entries).
+   * The first index at which this view may differ from `before`; one past the end of `before` if the log was only
+   * appended to. O(1), or O(entries) if the log has since been truncated, compacted or recovered from the journal.
    */
   firstChangeSince(before: LogView<E>): Index {
     if (before.shared === this.shared) return before.lastIndex + 1;
@@ -170,7 +170,7 @@ export class LogView<E extends LogEntry> {
     return index;
   }
 
-  /** As JSON: the last entries of this moment, and none that came later into the array that is shared. */
+  /** Serializes the view's last entries, excluding any that were appended to the shared array later. */
   toJSON(): object {
     const { baseIndex, baseTerm, length } = this;
     const lastEntries = this.shared.slice(Math.max(0, length - shownEntriesMax), length);

@@ -1,5 +1,5 @@
-/** What reads that wait look like in messages between nodes. */
+/** Schema fragments for the messages of follower reads. */
 import { count } from '../kernel/schemas.ts';
 
-/** The members of a ticket. */
+/** The fields of a `Ticket`. */
 export const ticket = { incarnation: count, ticket: count };

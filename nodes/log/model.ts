@@ -1,4 +1,6 @@
-/** What the models with a replicated log have in common: their client API, and their claims when reads may lag. */
+/**
+ * Definitions shared by the models with a replicated log: their client API, and their claims when reads may be stale.
+ */
 import type { Claim, Guarantee, NodeModel, Settling } from '../kernel/model.ts';
 import { checkedMachine, machineOf, prepareMachine } from '../machines/index.ts';
 

@@ -38,8 +38,8 @@ export const snapshotEntriesOption = {
 export const sessionLimitOption = {
   name: 'sessionLimit',
   type: 'number',
-  // With fewer, the clients that come between a request and its repetition could evict its session, and it would take
-  // effect twice: no claim would hold.
+  // With a smaller table, other clients could evict a session between a request and its retry. The request would then
+  // be applied twice, which violates every claim.
   min: 1000,
   max: 1_000_000,
   default: 4096,

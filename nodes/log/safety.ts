@@ -1,33 +1,33 @@
 /**
- * The safety properties of a replicated log (Ongaro 2014, Figure 3.2, and what they rest on), as observers of all nodes of
- * a run. They see released states only: what a node holds in memory before it is durable has not happened yet. Each
- * costs O(change) per status. A model names them, cites its paper, and says in its own words what they find.
+ * The safety properties of a replicated log (Ongaro 2014, Figure 3.2, and supporting invariants), as observers of all
+ * nodes in a run. Observers see only released statuses, so state that is not yet durable does not count. Each costs
+ * O(change) per status. Each model supplies the names, citations and terminology.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Index, LogEntry, LogView, Term } from './log.ts';
 
-/** What these properties look at in a released status. */
+/** The part of a released status that these properties need. */
 export interface Shown<E extends LogEntry> {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly isLeader: boolean;
   readonly term: Term;
   readonly log: LogView<E>;
-  /** Up to here no change of leaders may lose an entry. */
+  /** Entries up to this index must survive any change of leader. */
   readonly committedIndex: Index;
 }
 
-/** A sentence once the property is broken. */
+/** Returns a description of the violation, or null if the property holds. */
 export type Observe<S> = (shown: S) => string | null;
 
-/** The model's words for a term and for what is committed, and its printer of entries. */
+/** The model's words for "term" and "committed", and its entry formatter. */
 export interface Wording<E extends LogEntry> {
   readonly term: string;
   readonly committed: string;
   entry(entry: E): string;
 }
 
-/** An observer that compares each status with the one before it of the same node. */
+/** An observer that compares each status with the same node's previous status. */
 export function sinceBefore<S extends { readonly node: NodeId }>(
   check: (current: S, previous: S) => string | null,
 ): Observe<S> {
@@ -62,16 +62,16 @@ export function leaderAppendsOnly<E extends LogEntry>(words: Wording<E>): Observ
   });
 }
 
-/** A restart loses no entry that was released, unless the entry of a later leader stands in its place. */
+/** A restart loses no released entry, unless a later leader has overwritten it. */
 export function durableLog<E extends LogEntry>(): Observe<Shown<E>> {
   return sinceBefore((current, previous) => {
     if (current.incarnation === previous.incarnation) return null;
     const [now, before] = [current.log, previous.log];
     const last = before.lastIndex;
     if (now.baseIndex > last || now.termAt(last) === before.termAt(last)) return null;
-    // A later leader may have replaced entries in a step that was durable, but not released, when the node crashed. Its
-    // own term is later than that of any entry that it replaces; what it puts there may be from an earlier one, or a
-    // snapshot. What was compacted stays. The logs differ at the last entry, so the search ends.
+    // A later leader may have overwritten entries in a step that was durable but not yet released at the crash. Its
+    // term is higher than that of any entry it overwrites, but the replacement may be an entry of an earlier term, or
+    // a snapshot. Compacted entries are never overwritten. The logs differ at the last entry, so the loop terminates.
     let index = Math.max(now.baseIndex, before.baseIndex);
     while (now.termAt(index) === before.termAt(index)) index++;
     const isReplaced = index > before.baseIndex && now.termAt(index) !== null;
@@ -80,7 +80,7 @@ export function durableLog<E extends LogEntry>(): Observe<Shown<E>> {
   });
 }
 
-/** A log up to an entry: that entry, and the log before it. Two logs that are the same so far share it. */
+/** A log prefix as a linked list: its last entry and the prefix before it. Identical prefixes share one object. */
 interface Prefix {
   readonly entry: LogEntry | null;
   readonly before: Prefix | null;
@@ -88,7 +88,7 @@ interface Prefix {
 
 /** Logs that have an entry with the same index and term are the same up to that entry (log matching). */
 export function logMatching<E extends LogEntry>(words: Wording<E>): Observe<Shown<E>> {
-  // The log up to an entry, first as seen anywhere, then as each node has it.
+  // The prefix ending at each entry: in `seen` as first observed on any node, and in `nodes` for each node.
   const seen = new Map<string, Prefix>([['0/0', { entry: null, before: null }]]);
   const nodes = new Map<NodeId, { log: LogView<E>; prefixes: Prefix[] }>();
   return ({ node, log }) => {
@@ -97,7 +97,7 @@ export function logMatching<E extends LogEntry>(words: Wording<E>): Observe<Show
     const from = known === undefined ? log.baseIndex + 1 : log.firstChangeSince(known.log);
     const prefixes = known?.prefixes ?? [];
     if (from === log.baseIndex + 1) {
-      // What is compacted may have come in a snapshot: its prefix is the one that was seen with these entries.
+      // The compacted part may have arrived in a snapshot, so use the prefix already seen for the base entry.
       const base = seen.get(`${log.baseIndex}/${log.baseTerm}`);
       if (base === undefined) return null;
       prefixes[log.baseIndex] = base;
@@ -117,7 +117,7 @@ export function logMatching<E extends LogEntry>(words: Wording<E>): Observe<Show
   };
 }
 
-/** No two nodes hold different entries to be committed at the same index (state machine safety). */
+/** No two nodes commit different entries at the same index (state machine safety). */
 export function committedAgree<E extends LogEntry>(words: Wording<E>): Observe<Shown<E>> {
   const committed = new Map<Index, { entry: E; term: Term; node: NodeId }>();
   const latest = new Map<NodeId, { log: LogView<E>; committedIndex: Index }>();
@@ -169,12 +169,12 @@ export function leaderHasCommitted<E extends LogEntry>(words: Wording<E>): Obser
   };
 }
 
-/** An entry that is there, and its term. */
+/** The entry at `index`, which must exist, and its term. */
 function at<E extends LogEntry>(log: LogView<E>, index: Index): readonly [E, Term] {
   return [log.entryAt(index) as E, log.termAt(index) as Term];
 }
 
-/** Whether two entries of one term are the same. In a simulation they usually are one object. */
+/** Whether two entries of the same term are equal. In a simulation they are usually the same object. */
 function isSame(a: LogEntry | null, b: LogEntry | null): boolean {
   return a === b || JSON.stringify(a?.command) === JSON.stringify(b?.command);
 }
