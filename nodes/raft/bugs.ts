@@ -1,6 +1,6 @@
 /**
- * Deliberately planted mistakes, for `--bug NAME`: each replaces a rule or two of rules.ts. They are the classic ones;
- * the tests show for each a run in which it does harm.
+ * Classic Raft bugs, planted with `--bug NAME`. Each overrides one or two rules from rules.ts, and the tests include
+ * a run that exposes it.
  */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
 import { correctRules, type Rules } from './rules.ts';

@@ -1,7 +1,8 @@
 /**
- * Membership changes, one node at a time (§4.1): none while another is not committed, and none before an entry of the
- * leader's own term is (Ongaro 2015). A new server first catches up, in rounds, without a vote (§4.2.1). A leader that
- * is taken out leads until that is committed, without counting itself, and then steps down (§4.2.2).
+ * Single-server membership changes (§4.1). A change may start only once the previous change and an entry of the
+ * leader's own term are committed (Ongaro 2015). A new server first catches up in rounds as a non-voting member
+ * (§4.2.1). A leader that removes itself keeps leading, without counting itself in majorities, until the change is
+ * committed, and then steps down (§4.2.2).
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import { notLeader } from '../log/leaderReads.ts';
@@ -10,7 +11,9 @@ import { changedMembers, type MembershipChange } from './membership.ts';
 import { appendEntries, committedTerm, type Leadership, type Raft } from './raft.ts';
 import { Progress } from './progress.ts';
 
-/** Rounds of catching up; each is shorter than the one before unless the new server is too slow (§4.2.1). */
+/**
+ * The maximum number of catch-up rounds. Each is shorter than the last unless the new server is too slow (§4.2.1).
+ */
 const catchUpRoundsMax = 10;
 
 type CatchingUp = Extract<MembershipChange, { phase: 'catching-up' }>;
@@ -72,7 +75,7 @@ function appendMembers(raft: Raft, leadership: Leadership, id: RequestId, member
   leadership.change = { phase: 'committing', id, index };
 }
 
-/** Goes on with the change that is under way, as far as the followers and the commit index allow. */
+/** Advances the current membership change as far as replication and the commit index allow. */
 export function advanceChange(raft: Raft, leadership: Leadership): void {
   const { change } = leadership;
   if (change === null) return;
@@ -85,7 +88,7 @@ export function advanceChange(raft: Raft, leadership: Leadership): void {
   }
 }
 
-/** One round brings the new server what was there at its beginning; a short enough one shows that it keeps up. */
+/** Each round replicates the entries that existed at its start. A short round shows that the server has caught up. */
 function catchUp(raft: Raft, leadership: Leadership, change: CatchingUp): void {
   const progress = leadership.followers.get(change.node);
   const nowMs = raft.now.monotonicMs;
@@ -112,7 +115,7 @@ function catchUp(raft: Raft, leadership: Leadership, change: CatchingUp): void {
   };
 }
 
-/** A leader that is not a member any more, for good. */
+/** Whether a committed configuration excludes this node. */
 export function isRemoved(raft: Raft): boolean {
   const { membership, self, commitIndex } = raft;
   return !membership.includes(self) && membership.index <= commitIndex;

@@ -32,7 +32,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
     this.isRestart = init.recovered.length > 0;
   }
 
-  /** The same object until something changes: most steps change nothing that is shown. */
+  /** Returns the same object until a field changes. Most steps change none. */
   status(): Status {
     const { state: raft, shown } = this;
     const status: Status = {
@@ -72,7 +72,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
 
   protected onStart(): void {
     const raft = this.state;
-    // This node may have acknowledged a leader's heartbeat just before it went down: a lease may rest on it.
+    // This node may have acknowledged a heartbeat just before it crashed, and the leader's lease may depend on that.
     if (this.isRestart && raft.rules.restartWithholdsVotes) raft.leaderContactMs = raft.now.monotonicMs;
     resetElectionTimer(raft);
   }
@@ -100,7 +100,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
     }
   }
 
-  /** A later term deposes any role (§3.3), except in votes, which have rules of their own. */
+  /** A higher term makes any node a follower (§3.3). Vote requests and granted pre-votes have their own rules. */
   protected onMessage(from: NodeId, message: Message): void {
     const raft = this.state;
     assert(from !== raft.self, 'a node must not send messages to itself');
@@ -143,7 +143,9 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
     }
   }
 
-  /** A leader speaks: whoever waits or runs for election in its term follows it (§3.4). */
+  /**
+   * Handles a message from a leader. A follower or candidate in the same term accepts the sender as leader (§3.4).
+   */
   private onLeader(from: NodeId, message: FromLeader): void {
     const raft = this.state;
     if (!raft.rules.acceptsAppend(message.term, raft.term)) {
@@ -158,7 +160,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
     else onInstallSnapshot(raft, from, message);
   }
 
-  /** A follower answers; whatever it says, it has recognised this leader in this term. */
+  /** Handles a follower's response. Even a rejection shows that the follower accepts this leader in this term. */
   private onFollower(from: NodeId, message: FromFollower): void {
     const raft = this.state;
     const progress = raft.leadership?.followers.get(from);
@@ -187,17 +189,19 @@ export function isSameStatus(a: Status, b: Status): boolean {
   );
 }
 
-/** Commits what a majority has, if that is of this term; earlier entries follow with it (§3.6.2). */
+/**
+ * Commits the highest entry stored on a majority if it is from this term, and all earlier entries with it (§3.6.2).
+ */
 function maybeCommit(raft: Raft, { followers }: Leadership): void {
   const { log, rules } = raft;
   if (raft.commitIndex === log.lastIndex) return;
-  // The leader's own entries count at once: nothing leaves before they are durable (host law 2).
+  // The leader counts its own entries immediately, because no output is released until they are durable (host law 2).
   const index = quorumValue(raft, (member) => followers.get(member)?.match ?? log.lastIndex);
   if (index > raft.commitIndex && rules.commitsByCount(log.termAt(index), raft.term))
     raft.commitIndex = index;
 }
 
-/** The leader's clock: a round of heartbeats, and a look at who still answers (§6.2). */
+/** Starts a heartbeat round, or steps down if a majority has stopped responding (§6.2). */
 function onHeartbeatTimeout(raft: Raft): void {
   const { leadership, options, now } = raft;
   assert(leadership !== null, 'only leaders send heartbeats');
@@ -217,8 +221,8 @@ function onHeartbeatTimeout(raft: Raft): void {
 }
 
 /**
- * Lets a deposed leader know the later term, and nothing else. Above all not the round that it asked in: the same node
- * may lead again in this very term by now, and would take this for an answer to a round of its new leadership.
+ * Sends a deposed leader the current term and nothing else. In particular, it must not echo the round: the sender may
+ * since have been elected in the current term, and would count the response towards one of its new rounds.
  */
 function refuseDeposed(raft: Raft, to: NodeId): void {
   raft.out.send(to, {

@@ -1,6 +1,7 @@
 /**
- * Elections (§3.4) with pre-vote (§9.6). Nobody gives a vote within the shortest election timeout after hearing from
- * a leader (§4.2.3): a node that comes back from a partition disturbs nobody, and leases can rest on it (§6.4.1).
+ * Leader election (§3.4) with Pre-Vote (§9.6). A node grants no vote within the minimum election timeout of hearing
+ * from a leader (§4.2.3). This keeps a node that rejoins after a partition from disrupting the cluster, and leases
+ * depend on it (§6.4.1).
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId } from '../kernel/ids.ts';
@@ -17,7 +18,7 @@ import {
 type RequestVote = Extract<Message, { type: 'request-vote' }>;
 type Vote = Extract<Message, { type: 'vote' }>;
 
-/** No leader was heard of for a whole election timeout: asks whether this node would be elected. */
+/** Starts a pre-vote after an election timeout without contact with a leader. */
 export function onElectionTimeout(raft: Raft): void {
   assert(raft.role !== 'leader', 'a leader has no election timer');
   resetElectionTimer(raft);
@@ -27,8 +28,8 @@ export function onElectionTimeout(raft: Raft): void {
 }
 
 /**
- * Only members run, and a node that was removed by an entry that is not committed: it may be needed to commit that
- * (§4.2.2). A node that is yet to be added has no members at all.
+ * Members may campaign. So may a node whose removal is not yet committed, because it may be needed to commit that
+ * entry (§4.2.2). A node that is waiting to be added has an empty configuration.
  */
 function mayCampaign(raft: Raft): boolean {
   const { membership, self, commitIndex } = raft;
@@ -36,7 +37,7 @@ function mayCampaign(raft: Raft): boolean {
   return membership.includes(self) || membership.index > commitIndex;
 }
 
-/** Asks all members for their vote, or, with `preVote`, whether they would give it. */
+/** Requests votes, or pre-votes, from all other members. */
 export function campaign(raft: Raft, how: { preVote: boolean; transfer: boolean }): void {
   if (how.preVote) becomePreCandidate(raft);
   else becomeCandidate(raft);
@@ -54,7 +55,7 @@ export function campaign(raft: Raft, how: { preVote: boolean; transfer: boolean 
   maybeWin(raft);
 }
 
-/** Goes on to the next stage of the election once a majority is behind this node. */
+/** Once a majority has granted its votes, a pre-candidate becomes a candidate, and a candidate becomes leader. */
 function maybeWin(raft: Raft): void {
   const hasMajority = quorumValue(raft, (member) => (raft.votes.has(member) ? 1 : 0)) === 1;
   if (!hasMajority) return;
@@ -62,7 +63,7 @@ function maybeWin(raft: Raft): void {
   else if (raft.role === 'candidate') becomeLeader(raft);
 }
 
-/** Whether a leader was heard of so lately that there is no reason to vote for another one. */
+/** Whether this node has heard from a leader (as leader: from a majority) within the minimum election timeout. */
 export function sticksToLeader(raft: Raft): boolean {
   const { now, leadership, options } = raft;
   const since = now.monotonicMs - options.electionTimeoutMs;
@@ -73,7 +74,7 @@ export function sticksToLeader(raft: Raft): boolean {
 }
 
 export function onRequestVote(raft: Raft, from: NodeId, message: RequestVote): void {
-  // What a node that sticks to its leader is asked leaves no trace in it, not even the term (§4.2.3).
+  // A node with a current leader ignores the request, and does not even update its term (§4.2.3).
   const ignored = !message.transfer && sticksToLeader(raft);
   if (!message.preVote && !ignored && message.term > raft.term) becomeFollower(raft, message.term, null);
   const { log } = raft;
@@ -93,7 +94,7 @@ export function onRequestVote(raft: Raft, from: NodeId, message: RequestVote): v
   raft.out.send(from, { type: 'vote', term: raft.term, granted, preVote: false });
 }
 
-/** Counts a vote, or a pre-vote, of the campaign that is going on. A later term has been noticed before. */
+/** Counts a vote or pre-vote for the current campaign. The caller has already handled higher terms. */
 export function onVote(raft: Raft, from: NodeId, message: Vote): void {
   if (!message.granted) return;
   const counts = message.preVote
@@ -104,7 +105,7 @@ export function onVote(raft: Raft, from: NodeId, message: Vote): void {
   maybeWin(raft);
 }
 
-/** The leader wants this node to take over at once: no pre-vote, and voters need not wait (§3.10). */
+/** Starts an election at the leader's request. It skips the pre-vote, and voters do not withhold votes (§3.10). */
 export function onTimeoutNow(raft: Raft): void {
   if (raft.role === 'leader' || !raft.membership.includes(raft.self)) return;
   resetElectionTimer(raft);

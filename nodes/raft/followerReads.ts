@@ -1,16 +1,18 @@
 /**
- * Reads that a node answers without leading, for clients who come through a proxy (`proxyReads`). The node learns an
- * index that holds everything answered before the read came, waits until it has applied that far, and answers from its
- * own state. Where the index comes from:
+ * Follower reads, for clients that connect through a proxy (`proxyReads`). The node obtains an index that covers
+ * every write acknowledged before the read arrived, waits until it has applied that index, and serves the read from
+ * local state. The index comes from one of two sources:
  *
- *     follower  the leader's read index: it confirms its leadership as for a read of its own (§6.4)
- *     quorum    the ends of the logs of a majority (Charapko et al. 2019, "Linearizable Quorum Reads in Paxos"): what is
- *               committed is in one of them. Nobody has to lead; an end that is not committed yet is waited for
+ *     follower  the leader's read index, which the leader confirms as it would for its own reads (§6.4)
+ *     quorum    the highest last log index in a majority (Charapko et al. 2019, "Linearizable Quorum Reads in Paxos"),
+ *               since every committed entry is in one of those logs. This needs no leader. If that index is not
+ *               committed yet, the read waits.
  *
- * A majority is one of the members that the most advanced log among its own knows (later term first, as in elections): a
- * log of a deposed leader may name later members further behind, which never came to be. Members change one at a time, each
- * change committed before the next (§4.1). So where that log lacks a committed change, the majority would meet that of
- * the first one that it lacks, in a node whose log is more advanced.
+ * The majority is taken over the configuration of the most up-to-date log among the responses, comparing terms first
+ * as in elections, because a deposed leader's longer log may contain a configuration that was never committed.
+ * Membership changes one server at a time, and each change commits before the next starts (§4.1). So if the chosen
+ * log lacked a committed change, its majority would intersect the majority of the first missing change, in a node
+ * with a more up-to-date log.
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { Query } from '../machines/index.ts';
@@ -26,7 +28,7 @@ export function onFollowerRead(raft: Raft, id: RequestId, query: Query): void {
   else if (leader !== null) out.send(leader, { type: 'ask-read-index', term, ...queued.ticket });
 }
 
-/** A node that does not lead asks how far its log reaches. */
+/** Responds to another node's quorum read with the end of this node's log. */
 export function onAskLogEnd(raft: Raft, from: NodeId, { incarnation, ticket }: Ticket): void {
   raft.out.send(from, { type: 'log-end', term: raft.term, incarnation, ticket, ...ownEnd(raft) });
 }
@@ -43,10 +45,10 @@ export function onLogEnd(raft: Raft, from: NodeId, message: Extract<Message, { t
   gatherEnds(raft, read, message);
 }
 
-/** Takes the highest end once a majority has told its own; else asks the members who were not asked yet. */
+/** Sets the read index once a majority has responded. Until then, queries the members not yet queried. */
 function gatherEnds(raft: Raft, read: WaitingRead<LogEnd | null>, { incarnation, ticket }: Ticket): void {
   const { self, term, rules } = raft;
-  // What is in this log counts at once: nothing leaves before it is durable (host law 2).
+  // This node's own log counts immediately, because no output is released until it is durable (host law 2).
   read.ends.set(self, ownEnd(raft));
   const told = new Map([...read.ends].filter((one): one is [NodeId, LogEnd] => one[1] !== null));
   const ends = [...told.values()];

@@ -1,4 +1,4 @@
-/** The client API: that of the machine, and what is asked of the cluster itself. Pure mapping. */
+/** The HTTP mapping of Raft's client API: the state machine's routes, plus cluster administration. */
 import type { NodeId } from '../kernel/ids.ts';
 import type { MembershipRequests, Route } from '../kernel/model.ts';
 import { members, node } from '../kernel/schemas.ts';
@@ -7,7 +7,7 @@ import { answerOfResult, redirectAnswer } from '../machines/http.ts';
 import { machineRoutes, routesOfMachine, type MachineName } from '../machines/index.ts';
 import type { RaftProtocol, Response } from './messages.ts';
 
-/** Bodies have passed their schema; this is where they get their types. */
+/** Bodies have already been validated against their schema, so the cast is safe. */
 type Fields = { readonly node: NodeId; readonly to: NodeId };
 const fields = (value: Json): Fields => value as unknown as Fields;
 
@@ -38,16 +38,16 @@ const adminRoutes: readonly Route<RaftProtocol>[] = [
   },
 ];
 
-/** The requests of the routes above, for whoever changes the members of a running cluster. */
+/** Builds requests for the membership routes above. */
 export const membership: MembershipRequests = {
   add: (node) => ({ method: 'POST', path: '/members/add', body: { node } }),
   remove: (node) => ({ method: 'POST', path: '/members/remove', body: { node } }),
 };
 
-/** Everything a client may ask of a Raft node. */
+/** All routes of a Raft node. */
 export const routes: readonly Route<RaftProtocol>[] = [...machineRoutes, ...adminRoutes];
 
-/** Those that make sense to a node with this machine. */
+/** The routes that apply to a node with this state machine. */
 export function servedRoutes(machine: MachineName): readonly Route<RaftProtocol>[] {
   return [...routesOfMachine(machine), ...adminRoutes];
 }

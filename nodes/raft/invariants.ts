@@ -1,6 +1,7 @@
 /**
- * The safety properties of Raft (Figure 3.2 of the thesis, and what they rest on), as observers of all nodes of a run.
- * Those of the log are shared with other models (nodes/log/safety.ts); what concerns votes and restarts is Raft's own.
+ * Raft's safety properties (Figure 3.2 of the thesis, and supporting invariants), as observers of all nodes in a run.
+ * The log properties are shared with other models (nodes/log/safety.ts); those about votes and restarts are defined
+ * here.
  */
 import type { Invariant, Released } from '../kernel/model.ts';
 import * as safety from '../log/safety.ts';
@@ -9,7 +10,7 @@ import type { Entry, RaftProtocol, Status } from './messages.ts';
 
 const words: safety.Wording<Entry> = { term: 'term', committed: 'committed', entry: describeEntry };
 
-/** Shows an observer of logs what Raft calls these things. */
+/** Adapts a generic log observer to Raft's status. */
 function ofLog(observe: safety.Observe<safety.Shown<Entry>>): safety.Observe<Released<Status>> {
   return ({ node, incarnation, status: { role, term, log, commitIndex } }) =>
     observe({ node, incarnation, isLeader: role === 'leader', term, log, committedIndex: commitIndex });

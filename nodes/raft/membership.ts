@@ -1,7 +1,7 @@
 /**
- * Who belongs to the cluster (§4.1). A configuration is in force as soon as it is in the log, committed or not; it
- * falls with its entry when that is truncated. Changes add or remove a single node, so that any majority of the old
- * members meets any majority of the new ones.
+ * Cluster configurations (§4.1). A configuration takes effect as soon as it is in the log, committed or not, and is
+ * rolled back if its entry is truncated. Each change adds or removes a single server, so any majority of the old
+ * configuration intersects any majority of the new one.
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
@@ -13,7 +13,7 @@ interface Configuration {
 }
 
 export class Membership {
-  /** Oldest first. The first one is the snapshot's, or that of the cluster as it was set up; it never falls. */
+  /** Oldest first. The first is the initial configuration or the snapshot's, and is never rolled back. */
   private configurations: Configuration[];
 
   constructor(members: readonly NodeId[], index: Index = 0) {
@@ -38,7 +38,7 @@ export class Membership {
     return this.members.includes(node);
   }
 
-  /** Takes note of the configurations among entries that join the log. What the first one covers is known already. */
+  /** Records the configurations among newly appended entries, skipping those that the base configuration covers. */
   append(entries: readonly Entry[]): void {
     for (const { index, command } of entries) {
       if (command.type !== 'members' || index <= this.index) continue;
@@ -46,7 +46,7 @@ export class Membership {
     }
   }
 
-  /** The entries from `index` on have left the log. */
+  /** Rolls back the configurations at `index` and later. */
   truncateFrom(index: Index): void {
     this.configurations = this.configurations.filter((one, at) => at === 0 || one.index < index);
   }
@@ -59,7 +59,7 @@ export class Membership {
   }
 }
 
-/** The new list of members, sorted by number, so that all nodes spell it alike. */
+/** The new member list, sorted by node number so that it is identical on all nodes. */
 export function changedMembers(
   members: readonly NodeId[],
   kind: 'add' | 'remove',
@@ -69,9 +69,9 @@ export function changedMembers(
   return [...members, node].sort((left, right) => Number(left.slice(1)) - Number(right.slice(1)));
 }
 
-/** A change that a leader is carrying out; its progress is in changes.ts. */
+/** The state of a membership change at the leader. changes.ts advances it. */
 export type MembershipChange =
-  /** A new server first gets the log, in rounds, without a vote (§4.2.1). */
+  /** The new server is catching up in rounds, as a non-voting member (§4.2.1). */
   | {
       readonly phase: 'catching-up';
       readonly id: RequestId;
@@ -80,5 +80,5 @@ export type MembershipChange =
       readonly roundEnd: Index;
       readonly roundStartMs: number;
     }
-  /** The entry is in the log. */
+  /** The configuration entry is appended and waiting to commit. */
   | { readonly phase: 'committing'; readonly id: RequestId; readonly index: Index };

@@ -1,6 +1,6 @@
 /**
- * The six types of the protocol: Raft, as in Ongaro's thesis "Consensus: Bridging Theory and Practice" (all section
- * numbers in this folder are the thesis's). Everything is plain JSON. describe.ts prints each of them.
+ * The protocol types of Raft, all plain JSON. They follow Ongaro's thesis, "Consensus: Bridging Theory and Practice",
+ * to which all section numbers in this folder refer. describe.ts formats them.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
@@ -12,15 +12,15 @@ import type { MachineRequest } from '../machines/requests.ts';
 import type { SavedSessions, Serial } from '../machines/sessions.ts';
 
 export type { Index };
-/** A number that increases with every election; at most one leader each (§3.3). */
+/** Increases with every election. Each term has at most one leader (§3.3). */
 export type Term = number;
 
-/** What an entry of the log tells the state machine, or the cluster. */
+/** The payload of a log entry. */
 export type Command =
-  /** The first entry of every leader, so that it learns at once what is committed (§6.4). */
+  /** Every leader's first entry. Committing it establishes which entries are committed (§6.4). */
   | { readonly type: 'no-op' }
   | { readonly type: 'operation'; readonly operation: Operation; readonly serial?: Serial }
-  /** The members from here on, in force as soon as the entry is in the log (§4.1). */
+  /** A new configuration, which takes effect as soon as the entry is in the log (§4.1). */
   | { readonly type: 'members'; readonly members: readonly NodeId[] };
 
 export interface Entry {
@@ -29,7 +29,7 @@ export interface Entry {
   readonly command: Command;
 }
 
-/** Everything up to `index`, in place of the entries (§5.1). */
+/** Replaces all entries up to and including `index` (§5.1). */
 export interface Snapshot {
   readonly index: Index;
   readonly term: Term;
@@ -41,20 +41,22 @@ export interface Snapshot {
 export type Message =
   | {
       readonly type: 'request-vote';
-      /** The term in which the votes are wanted; for a pre-vote the candidate is not there yet. */
+      /** The term of the election. In a pre-vote, the candidate has not entered this term yet. */
       readonly term: Term;
       readonly lastIndex: Index;
       readonly lastTerm: Term;
-      /** A question without consequences: would you vote for me? (§9.6) */
+      /** Asks whether the vote would be granted, without changing the voter's state (§9.6). */
       readonly preVote: boolean;
-      /** The old leader wants this election: do not stick to it (§4.2.3, §3.10). */
+      /** The leader requested this election, so voters must not withhold their votes (§4.2.3, §3.10). */
       readonly transfer: boolean;
     }
   | { readonly type: 'vote'; readonly term: Term; readonly granted: boolean; readonly preVote: boolean }
   | {
       readonly type: 'append-entries';
       readonly term: Term;
-      /** Echoed by the answer; an acknowledged round shows that the leader still led when the round began (§6.4). */
+      /**
+       * Echoed in the response. A confirmed round proves that the sender was leader when the round started (§6.4).
+       */
       readonly round: number;
       readonly previousIndex: Index;
       readonly previousTerm: Term;
@@ -66,7 +68,7 @@ export type Message =
       readonly term: Term;
       readonly round: number;
       readonly success: true;
-      /** The follower's log equals the leader's up to here. */
+      /** The follower's log matches the leader's up to this index. */
       readonly matchIndex: Index;
     }
   | {
@@ -74,9 +76,9 @@ export type Message =
       readonly term: Term;
       readonly round: number;
       readonly success: false;
-      /** `previousIndex` of the request that is refused. */
+      /** `previousIndex` of the rejected request. */
       readonly previousIndex: Index;
-      /** The last place where the logs may still agree: skips a whole term at a time (§3.5). */
+      /** The last index at which the logs may still match. Lets the leader skip a whole term at a time (§3.5). */
       readonly conflictIndex: Index;
       readonly conflictTerm: Term;
     }
@@ -86,7 +88,7 @@ export type Message =
       readonly round: number;
       readonly lastIndex: Index;
       readonly lastTerm: Term;
-      /** Where this chunk begins in the JSON text of the snapshot, in UTF-16 code units. */
+      /** The chunk's offset in the snapshot's JSON text, in UTF-16 code units. */
       readonly offset: number;
       readonly chunk: string;
       readonly done: boolean;
@@ -96,24 +98,24 @@ export type Message =
       readonly term: Term;
       readonly round: number;
       readonly lastIndex: Index;
-      /** How much has arrived; the next chunk begins here. */
+      /** The length received so far, which is the offset of the next chunk. */
       readonly offset: number;
-      /** The snapshot is in force, or was not needed any more. */
+      /** The snapshot is installed, or is no longer needed. */
       readonly installed: boolean;
     }
   | { readonly type: 'timeout-now'; readonly term: Term }
-  /** What is committed for sure, if you lead? From a node that takes reads without leading; echoed by the answer. */
+  /** A follower requests a read index from the leader. The response echoes the ticket. */
   | ({ readonly type: 'ask-read-index'; readonly term: Term } & Ticket)
-  /** Null: not from this node, which does not lead. */
+  /** `index` is null if the sender is not the leader or could not confirm its leadership. */
   | ({ readonly type: 'read-index'; readonly term: Term; readonly index: Index | null } & Ticket)
-  /** How far does your log reach, committed or not? */
+  /** Requests the end of the receiver's log, committed or not, for a quorum read. */
   | ({ readonly type: 'ask-log-end'; readonly term: Term } & Ticket)
   | ({
       readonly type: 'log-end';
       readonly term: Term;
       readonly lastIndex: Index;
       readonly lastTerm: Term;
-      /** The latest members that the log knows. */
+      /** The latest configuration in the log. */
       readonly members: readonly NodeId[];
     } & Ticket);
 
@@ -131,14 +133,13 @@ export type Response =
 
 export type Timer = 'election' | 'heartbeat' | 'transfer' | 'reads';
 
-/** A line of the journal. */
 export type JournalRecord =
-  /** Before a vote leaves, and before anything is said in a new term (§3.8). */
+  /** Persisted before sending a vote, or any message in a new term (§3.8). */
   | { readonly type: 'hard-state'; readonly term: Term; readonly votedFor: NodeId | null }
-  /** Consecutive entries; they replace what the log held from the first one on. */
+  /** Consecutive entries. They overwrite the log from the first entry's index onward. */
   | { readonly type: 'entries'; readonly entries: readonly Entry[] }
   | { readonly type: 'commit'; readonly index: Index }
-  /** The log before the entries that follow ends at `baseIndex`, at or below the snapshot. */
+  /** A snapshot, and the log's base. `baseIndex` is at most the snapshot's index; later records hold the entries. */
   | {
       readonly type: 'snapshot';
       readonly snapshot: Snapshot;
@@ -148,7 +149,7 @@ export type JournalRecord =
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** What a node shows of itself. O(1) to make: it shares the log. */
+/** The state that a node exposes. O(1) to build, because it shares the log. */
 export interface Status {
   readonly role: Role;
   readonly term: Term;
@@ -157,10 +158,10 @@ export interface Status {
   readonly log: LogView<Entry>;
   readonly commitIndex: Index;
   readonly appliedIndex: Index;
-  /** The commit index as the journal has it: a restart does not go below. */
+  /** The commit index in the journal, a lower bound for the commit index after a restart. */
   readonly journaledCommitIndex: Index;
   readonly snapshotIndex: Index;
-  /** The members in force (the latest in the log, committed or not), and the entry that says so. */
+  /** The current configuration (the latest in the log, committed or not), and the index of its entry. */
   readonly members: readonly NodeId[];
   readonly membersIndex: Index;
 }

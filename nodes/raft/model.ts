@@ -1,4 +1,4 @@
-/** Raft as a model: what it claims with which options, what it survives, and how to make a node. */
+/** Raft's model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
 import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { keptByOneLog, localReadsClaim, logModel, logSettling } from '../log/model.ts';
@@ -12,8 +12,8 @@ import { messageSchemas } from './messageSchemas.ts';
 import { clockDriftRatio, optionSpecs, parseOptions, type RaftOptions } from './options.ts';
 
 /**
- * Behind proxies. They go from node to node, so a claim for processes that stay with one node would be made for nobody;
- * and a proxy that restarts has forgotten whom it asked.
+ * The claim with `proxy=on`. Proxies move between nodes, and forget on restart which node they used, so guarantees
+ * that require a client to stay on one node do not apply.
  */
 function claimBehindProxies(options: RaftOptions): Claim {
   const { reads, proxyReads } = options;
@@ -61,7 +61,7 @@ function claim(values: OptionValues): Claim {
   }
 }
 
-/** Proxies know those nodes that there were when they were started. */
+/** Proxies know only the initial nodes, so they rule out membership changes. */
 function survives(values: OptionValues): readonly FaultKind[] {
   const members = parseOptions(values).proxy ? [] : (['members'] as const);
   return ['partitions', 'crashes', ...members, 'pauses', 'poor-links', 'clocks', 'disks'];

@@ -4,7 +4,7 @@ import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 import { proxyOption, proxyReadsOption, sessionLimitOption, snapshotEntriesOption } from '../log/options.ts';
 import { machineOption } from '../machines/index.ts';
 
-/** ρ: how much faster or slower than another a monotonic clock may run. Leases rest on it (§6.4.1). */
+/** ρ: the maximum relative drift between two monotonic clocks. Leases depend on this bound (§6.4.1). */
 export const clockDriftRatio = 0.1;
 
 export const optionSpecs = [

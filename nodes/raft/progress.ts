@@ -1,14 +1,14 @@
 /**
- * What a leader knows of one follower, and how much it dares to send (§3.5, §10.2). Invariant: 0 ≤ match < next.
+ * The leader's replication progress and flow control for one follower (§3.5, §10.2). Invariant: 0 ≤ match < next.
  *
- *     probe      one message at a time, until it is known where the logs agree
- *     replicate  pipelined: `next` advances as messages are sent, up to a window of unacknowledged ones
- *     snapshot   the follower needs entries that are compacted; only chunks and empty heartbeats are sent
+ *     probe      one message at a time, until the leader finds where the logs match
+ *     replicate  pipelined: `next` advances as messages are sent, up to a window of unacknowledged messages
+ *     snapshot   the follower needs compacted entries; only chunks and empty heartbeats are sent
  */
 import { assert } from '../kernel/assert.ts';
 import type { Index, Term } from './messages.ts';
 
-/** Unacknowledged AppendEntries per follower. When they are used up, entries gather, and the next ack sends them all. */
+/** The window of unacknowledged AppendEntries per follower. While it is full, entries accumulate into a batch. */
 const inFlightMax = 8;
 
 export class Progress {
@@ -18,12 +18,12 @@ export class Progress {
   private inFlight: Index[] = [];
   private mode: 'probe' | 'replicate' = 'probe';
   private probeIsOut = false;
-  /** The snapshot that is on its way, if the follower needs one. */
+  /** The snapshot being sent, if the follower needs one. */
   outgoing: OutgoingSnapshot | null = null;
   /** The latest heartbeat round that was sent, and the latest that was acknowledged. */
   sentRound = 0;
   ackedRound = 0;
-  /** When the follower was last heard of. */
+  /** When the follower last responded. */
   lastAckMs: number;
 
   constructor(next: Index, nowMs: number) {
@@ -40,12 +40,12 @@ export class Progress {
     return this.nextIndex;
   }
 
-  /** Whether a message with entries may leave now. */
+  /** Whether a message with entries may be sent now. */
   get mayCarryEntries(): boolean {
     return this.mode === 'probe' ? !this.probeIsOut : this.inFlight.length < inFlightMax;
   }
 
-  /** A message with `count` entries from `next` on leaves. */
+  /** Records that `count` entries starting at `next` were sent. */
   sent(count: number): void {
     assert(this.mayCarryEntries, 'the window of unacknowledged entries is full');
     if (this.mode === 'probe') {
@@ -56,7 +56,7 @@ export class Progress {
     this.inFlight.push(this.nextIndex - 1);
   }
 
-  /** The follower's log agrees up to `match`; late acknowledgements change nothing. */
+  /** Records that the follower's log matches up to `match`. Stale acknowledgements have no effect. */
   acknowledged(match: Index): void {
     this.matchIndex = Math.max(this.matchIndex, match);
     if (this.mode === 'probe' && match >= this.nextIndex - 1) this.mode = 'replicate';
@@ -65,8 +65,8 @@ export class Progress {
   }
 
   /**
-   * The follower's log disagrees at `previousIndex`, and may agree up to `possibleMatch`. Says whether this was news:
-   * a rejection of what was meanwhile acknowledged, or is not what was asked last, is late.
+   * Records that the follower's log conflicts at `previousIndex` and may match up to `possibleMatch`. Returns false
+   * for a stale rejection: one for an index that has since been acknowledged, or for an earlier probe.
    */
   rejected(previousIndex: Index, possibleMatch: Index): boolean {
     if (previousIndex <= this.matchIndex) return false;
@@ -79,12 +79,12 @@ export class Progress {
     return true;
   }
 
-  /** A probe may be lost: it is repeated with every heartbeat. */
+  /** Called on every heartbeat, because the probe may have been lost. */
   retryProbe(): void {
     this.probeIsOut = false;
   }
 
-  /** The follower has everything up to the snapshot's last entry. */
+  /** Records that the follower has installed the snapshot that ends at `index`. */
   installed(index: Index): void {
     this.outgoing = null;
     this.mode = 'probe';
@@ -94,12 +94,12 @@ export class Progress {
   }
 }
 
-/** A snapshot on its way to a follower, one chunk at a time. */
+/** A snapshot being sent to a follower, one chunk at a time. */
 export interface OutgoingSnapshot {
   readonly lastIndex: Index;
   readonly lastTerm: Term;
   readonly text: string;
   offset: number;
-  /** When the chunk at `offset` left; null if it has not. */
+  /** When the chunk at `offset` was sent, or null if it has not been. */
   sentAtMs: number | null;
 }

@@ -1,6 +1,6 @@
 /**
- * The state of one node, as in Figure 3.1 of the thesis: what is durable, what is volatile, and what only a leader
- * has. The other files are the concepts that work on it; core.ts drives them.
+ * The state of one node, as in Figure 3.1 of the thesis: persistent state, volatile state and leader state. The other
+ * files operate on this state, and core.ts drives them.
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
@@ -20,25 +20,25 @@ import type { Rules } from './rules.ts';
 
 /** A read that waits to be confirmed and applied. */
 export interface WaitingRead extends LeaderRead {
-  /** The commit index that must be applied; null until the leader knows what is committed. */
+  /** The index that must be applied first. Null until the leader has committed an entry of its own term. */
   readIndex: Index | null;
 }
 
-/** What a leader has, from its election to the end of its leadership. */
+/** Volatile leader state, created on election and discarded on stepping down. */
 export interface Leadership extends Rounds<WaitingRead> {
   readonly followers: Map<NodeId, Progress>;
-  /** When the heartbeat timer last ran out. */
+  /** When the heartbeat timer last fired. */
   heartbeatAtMs: number;
-  /** When the rounds that are not confirmed yet began, oldest first. */
+  /** The start times of unconfirmed rounds, oldest first. */
   openRounds: { readonly round: number; readonly sentAtMs: number }[];
-  /** Until when reads need no confirmation (§6.4.1). */
+  /** The end of the lease. Until then, reads need no confirmation (§6.4.1). */
   leaseUntilMs: number;
-  /** Set by a transfer: followers may vote at any moment from now on, however late TimeoutNow reaches its target. */
+  /** Set by a transfer. TimeoutNow may arrive arbitrarily late, so followers may vote at any time from then on. */
   leaseEnded: boolean;
-  /** Clients of appended entries. */
+  /** Client requests waiting for their entries to be applied, by log index. */
   readonly pending: Map<Index, RequestId>;
   change: MembershipChange | null;
-  /** A transfer in progress: no new entries are taken (§3.10). */
+  /** The leadership transfer in progress. The leader accepts no new entries during it (§3.10). */
   transfer: { readonly to: NodeId; readonly timeoutNowSent: boolean } | null;
 }
 
@@ -48,40 +48,40 @@ export interface Raft {
   readonly rules: Rules;
   readonly prng: Prng;
   readonly out: Outbox<RaftProtocol>;
-  /** The time of the step. */
+  /** The time of the current step. */
   now: Now;
 
-  // Durable (§3.8): every change goes through a function below, or snapshot.ts, which journals it.
+  // Persistent state (§3.8). Change it only through the functions below or snapshot.ts, which journal it.
   term: Term;
   votedFor: NodeId | null;
   readonly log: Log<Entry>;
   membership: Membership;
   /** The latest snapshot; null before the first. */
   snapshot: Snapshot | null;
-  /** What the journal says about the commit index; may lag behind it. */
+  /** The commit index in the journal. May lag behind `commitIndex`. */
   journaledCommitIndex: Index;
 
-  // Volatile.
+  // Volatile state.
   role: Role;
   leader: NodeId | null;
   commitIndex: Index;
   appliedIndex: Index;
   machine: Machine;
   sessions: Sessions;
-  /** Who has granted a vote (or a pre-vote) in this campaign. */
+  /** The nodes that have granted a vote (or pre-vote) in this campaign. */
   votes: Set<NodeId>;
-  /** When a leader was last heard of; no vote is given for a while after that (§4.2.3). */
+  /** When this node last heard from a leader. It withholds votes for an election timeout afterwards (§4.2.3). */
   leaderContactMs: number;
   incoming: IncomingSnapshot | null;
-  /** With the ends of logs that were told; null of whom was asked. */
+  /** Each quorum read holds the log ends reported so far, with null for a node that has not responded yet. */
   readonly followerReads: WaitingReads<LogEnd | null>;
-  /** A client that waits to hear who leads after a transfer. */
+  /** The client waiting for the outcome of a leadership transfer. */
   transferClient: { readonly id: RequestId; readonly to: NodeId; readonly term: Term } | null;
-  /** Present exactly while the role is `leader`. */
+  /** Non-null exactly when the role is `leader`. */
   leadership: Leadership | null;
 }
 
-/** Enters a term or casts a vote, and journals it before anything leaves. */
+/** Sets the term and vote, and journals them before any output is released. */
 export function setHardState(raft: Raft, term: Term, votedFor: NodeId | null): void {
   if (raft.term === term && raft.votedFor === votedFor) return;
   raft.term = term;
@@ -90,38 +90,38 @@ export function setHardState(raft: Raft, term: Term, votedFor: NodeId | null): v
   if (record !== null) raft.out.persist(record);
 }
 
-/** Adds entries to the log and the journal; configurations among them are in force at once (§4.1). */
+/** Appends entries to the log and the journal. Configuration entries take effect immediately (§4.1). */
 export function appendEntries(raft: Raft, entries: readonly Entry[]): void {
   raft.log.append(entries);
   raft.membership.append(entries);
   const record = raft.rules.entriesRecord(entries);
   if (record !== null) raft.out.persist(record);
-  // The commit index rides along: what is journaled anyway costs no fsync of its own.
+  // Piggyback the commit index on this write, so that it needs no fsync of its own.
   journalCommit(raft);
 }
 
-/** Makes sure that a restart does not fall behind what is applied now. */
+/** Journals the commit index, so that a restart does not roll back applied entries. */
 export function journalCommit(raft: Raft): void {
   if (!raft.rules.journalsCommit || raft.journaledCommitIndex >= raft.commitIndex) return;
   raft.journaledCommitIndex = raft.commitIndex;
   raft.out.persist({ type: 'commit', index: raft.commitIndex });
 }
 
-/** The highest value that a majority of the members in force has reached. */
+/** The highest value that a majority of the current configuration has reached. */
 export function quorumValue(raft: Raft, valueOf: (member: NodeId) => number): number {
   const { members } = raft.membership;
   return reachedBy(raft.rules.quorumOf(members.length), members.map(valueOf));
 }
 
-/** Whether an entry of the leader's own term is committed; until then it does not know what is (§6.4). */
+/** The term of the last committed entry. Until it is the leader's term, the commit index may be stale (§6.4). */
 export function committedTerm(raft: Raft): Term | null {
   return raft.log.termAt(raft.commitIndex);
 }
 
-/** What a node tells of its log. */
+/** The end of a node's log, as reported for a quorum read. */
 export type LogEnd = Pick<Extract<Message, { type: 'log-end' }>, 'lastIndex' | 'lastTerm' | 'members'>;
 
-/** A snapshot that is arriving. It is not durable: after a restart the leader begins again. */
+/** A partly received snapshot. It is not persisted, so the transfer starts over after a restart. */
 export interface IncomingSnapshot {
   readonly from: NodeId;
   readonly lastIndex: Index;

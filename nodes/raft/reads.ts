@@ -1,13 +1,13 @@
 /**
- * Reads that bypass the log (§6.4). What makes a read current depends on the option `reads`:
+ * Reads that bypass the log (§6.4). The `reads` option selects how they are served:
  *
- *     read-index  the leader notes its commit index and confirms by a round of heartbeats that it still leads
- *     lease       the same, but within a lease that a recent round gave it, no new round is needed (§6.4.1)
- *     leader      whoever believes to lead answers from its state; a deposed leader may be behind
- *     follower    every node answers from what it has applied
+ *     read-index  the leader records its commit index, and confirms its leadership with a heartbeat round
+ *     lease       the same, but no new round is needed while the lease from a recent round is valid (§6.4.1)
+ *     leader      any node that believes it is leader reads local state, which is stale if it has been deposed
+ *     follower    every node reads its applied state
  *
- * A leader takes no read index before an entry of its own term is committed. One round confirms all reads that came
- * before it began.
+ * A leader assigns no read index until it has committed an entry of its own term. One round confirms all reads that
+ * arrived before it started.
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
@@ -39,14 +39,14 @@ export function onQuery(raft: Raft, id: RequestId, query: Query): void {
   const isLocal = raft.options.reads === 'follower';
   if (isFollowerRead(raft, isLocal)) onFollowerRead(raft, id, query);
   else if (isLocal) {
-    // A restart must not take back what a read has shown: the commit index is durable before the answer leaves.
+    // Make the commit index durable before responding, so that reads stay monotonic across a restart.
     journalCommit(raft);
     raft.out.reply(id, raft.machine.query(query));
   } else if (raft.leadership === null) raft.out.reply(id, notLeader(raft));
   else addRead(raft, raft.leadership, { kind: 'client', id, query });
 }
 
-/** A node that does not lead asks up to where its own read has to see. */
+/** Handles a follower's request for a read index. */
 export function onAskReadIndex(raft: Raft, node: NodeId, { incarnation, ticket }: Ticketed): void {
   const reader = { kind: 'node', node, incarnation, ticket } as const;
   if (raft.leadership === null) sendReadIndex(raft, reader, null);
@@ -55,7 +55,7 @@ export function onAskReadIndex(raft: Raft, node: NodeId, { incarnation, ticket }
 
 function addRead(raft: Raft, leadership: Leadership, reader: Reader): void {
   const { rules, now } = raft;
-  // Without confirmation, round 0 counts as confirmed.
+  // Round 0 is always confirmed, so it marks a read that needs no confirmation.
   const round = needsRound(raft, leadership)
     ? rules.roundOfRead(leadership.round, leadership.confirmedRound)
     : 0;
@@ -66,19 +66,19 @@ function addRead(raft: Raft, leadership: Leadership, reader: Reader): void {
 function needsRound(raft: Raft, leadership: Leadership): boolean {
   if (!raft.rules.confirmsReads || raft.options.reads === 'leader') return false;
   if (raft.options.reads !== 'lease' || raft.now.monotonicMs >= leadership.leaseUntilMs) return true;
-  // A lease covers what is answered at once: a read that has to wait may outlive it.
+  // The lease covers only reads that are served immediately. A read that must wait could outlast it.
   return !raft.rules.mayServeReads(committedTerm(raft), raft.term);
 }
 
 /**
- * Looks how far heartbeat rounds are confirmed, prolongs the lease, and begins the round that reads wait for.
- * A round counts from its beginning: later than that the followers have heard of this leader.
+ * Updates the confirmed round, extends the lease, and starts a new round if reads are waiting for one. The lease
+ * counts from the start of a round, because followers received that round's heartbeat no earlier.
  */
 export function advanceRounds(raft: Raft, leadership: Leadership): void {
   confirmRounds(raft, leadership);
   if (!isRoundDue(leadership)) return;
   beginRound(raft, leadership);
-  // Nobody answers a leader that is a majority by itself.
+  // A leader that is a majority by itself gets no responses, so confirm the round now.
   confirmRounds(raft, leadership);
 }
 
@@ -108,7 +108,7 @@ export function endLease(raft: Raft, leadership: Leadership): void {
   leadership.leaseUntilMs = 0;
 }
 
-/** Answers the reads that are confirmed and applied. */
+/** Serves the reads whose round is confirmed and whose read index is applied. */
 export function answerReads(raft: Raft, leadership: Leadership): void {
   if (leadership.reads.length === 0) return;
   if (!raft.rules.mayServeReads(committedTerm(raft), raft.term)) return;
@@ -139,7 +139,7 @@ function rejectReader(raft: Raft, reader: Reader, error: Response): void {
   else sendReadIndex(raft, reader, null);
 }
 
-/** The leader steps down: its readers must retry at the next one. */
+/** Rejects pending reads when the leader steps down. Clients must retry at the next leader. */
 export function leaveReaders(raft: Raft, { reads }: Leadership): void {
   for (const { reader } of reads) rejectReader(raft, reader, notLeader(raft));
 }

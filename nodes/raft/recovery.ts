@@ -1,4 +1,4 @@
-/** Builds the state of a node from the journal of its earlier incarnations (§3.8), or of a fresh one. */
+/** Builds a node's state by replaying its journal (§3.8), which is empty for a new node. */
 import { assertNever } from '../kernel/assert.ts';
 import { nodeNumber, type NodeId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
@@ -16,8 +16,8 @@ import { applyCommitted } from './requests.ts';
 import { restoreSnapshot } from './snapshot.ts';
 
 /**
- * The members of the cluster as it was set up. A node without peers is to be added to a running cluster, and belongs
- * to none until then; only the first node of all may be a cluster of its own.
+ * The initial configuration. A node without peers is waiting to join a running cluster, so its configuration is
+ * empty. The exception is node 1, which forms a single-node cluster.
  */
 function initialMembers({ self, peers }: CoreInit<RaftProtocol>): readonly NodeId[] {
   if (peers.length === 0 && nodeNumber(self) !== 1) return [];
@@ -54,7 +54,7 @@ export function recover(init: CoreInit<RaftProtocol>): Raft {
     leadership: null,
   };
   for (const record of init.recovered) replay(raft, record);
-  // A commit index without its entries comes from a journal that lost them: nothing but a broken rule does that.
+  // The commit index exceeds the log only if a planted bug lost entries from the journal.
   raft.commitIndex = Math.min(raft.commitIndex, raft.log.lastIndex);
   raft.journaledCommitIndex = raft.commitIndex;
   applyCommitted(raft);

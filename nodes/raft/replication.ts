@@ -1,6 +1,6 @@
 /**
- * Log replication (§3.5): the leader sends what each follower lacks, pipelined and in batches; the follower checks
- * that it fits, and answers. Heartbeats are the same messages without entries.
+ * Log replication (§3.5). The leader sends each follower its missing entries, pipelined and batched. The follower
+ * runs the consistency check and responds. A heartbeat is an AppendEntries without entries.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Entry, Index, Message } from './messages.ts';
@@ -11,21 +11,23 @@ import { sendSnapshot } from './snapshot.ts';
 type AppendEntries = Extract<Message, { type: 'append-entries' }>;
 type Appended = Extract<Message, { type: 'appended' }>;
 
-/** The most that one message carries: a follower that is far behind catches up in pieces. */
+/** The maximum number of entries per message. A follower that is far behind catches up in several batches. */
 const batchEntriesMax = 512;
-/** In UTF-16 code units of JSON. An entry that alone is larger travels alone. */
+/** The maximum batch size, in UTF-16 code units of JSON. A larger entry is sent alone. */
 const batchCharactersMax = 1024 * 1024;
 
-/** So many heartbeats in a row may be spared: at each one the leader also sends again what may be lost, and renews its lease. */
+/** How many consecutive heartbeats may be skipped. Heartbeats also retry lost messages and renew the lease. */
 const sparedMax = 2;
 
-/** Begins a round of heartbeats: its acknowledgement shows that this node still led at this moment (§6.4). */
+/**
+ * Starts a heartbeat round. Once confirmed, the round proves that this node was still leader at this moment (§6.4).
+ */
 export function beginRound(raft: Raft, leadership: Leadership): void {
   leadership.round++;
   leadership.openRounds.push({ round: leadership.round, sentAtMs: raft.now.monotonicMs });
 }
 
-/** Sends to each follower what it lacks: entries, as the window allows, and the latest round in any case. */
+/** Sends each follower its missing entries, as far as the window allows, and always the latest round. */
 export function replicate(raft: Raft, leadership: Leadership): void {
   const { followers } = leadership;
   let heard = 0;
@@ -40,17 +42,17 @@ export function replicate(raft: Raft, leadership: Leadership): void {
   if (heard > 0 && heard === followers.size) putOffHeartbeat(raft, leadership);
 }
 
-/** Heartbeats are for times in which followers would hear nothing of their leader (§3.4). */
+/** Postpones the heartbeat, which is needed only while followers receive no other messages (§3.4). */
 function putOffHeartbeat({ options, now, out }: Raft, { heartbeatAtMs }: Leadership): void {
   const latestMs = heartbeatAtMs + (sparedMax + 1) * options.heartbeatMs;
   out.setTimer('heartbeat', Math.max(0, Math.min(options.heartbeatMs, latestMs - now.monotonicMs)));
 }
 
-/** Whether anything was sent. */
+/** Returns whether anything was sent. */
 function sendEntries(raft: Raft, leadership: Leadership, follower: NodeId, progress: Progress): boolean {
   const { log } = raft;
   let isSent = false;
-  // Several messages when much has gathered; usually there is one, and often none.
+  // A backlog takes several messages. Usually there is at most one.
   while (progress.next <= log.lastIndex && progress.mayCarryEntries) {
     const previousIndex = progress.next - 1;
     const entries = withinBatch(log.slice(progress.next, batchEntriesMax));
@@ -63,7 +65,7 @@ function sendEntries(raft: Raft, leadership: Leadership, follower: NodeId, progr
   return true;
 }
 
-/** How many characters an entry takes, measured once. */
+/** Caches the length of each entry's JSON. */
 const measured = new WeakMap<Entry, number>();
 
 function charactersOf(entry: Entry): number {
@@ -74,7 +76,7 @@ function charactersOf(entry: Entry): number {
   return characters;
 }
 
-/** The first of the entries, as many as go into one message; at least one. */
+/** The longest prefix of `entries` that fits in one message, but at least one entry. */
 function withinBatch(entries: readonly Entry[]): readonly Entry[] {
   if (entries.length <= 1) return entries;
   let characters = 0;
@@ -85,7 +87,7 @@ function withinBatch(entries: readonly Entry[]): readonly Entry[] {
   return end < 0 ? entries : entries.slice(0, end);
 }
 
-/** One AppendEntries; `previousIndex` must not be compacted. */
+/** Sends one AppendEntries. `previousIndex` must not be compacted. */
 function sendAppend(
   raft: Raft,
   leadership: Leadership,
@@ -106,7 +108,7 @@ function sendAppend(
   });
 }
 
-/** The follower's side: checks that the entries fit, and takes what is new (§3.5). The leader is known already. */
+/** Follower: runs the consistency check and appends new entries (§3.5). The caller has already checked the term. */
 export function receiveEntries(raft: Raft, from: NodeId, message: AppendEntries): void {
   const { log, rules } = raft;
   const { previousIndex, previousTerm, entries } = message;
@@ -136,7 +138,7 @@ export function receiveEntries(raft: Raft, from: NodeId, message: AppendEntries)
   });
 }
 
-/** Refuses, and says where the logs may still agree, so that the leader need not try every index (§3.5). */
+/** Rejects with a hint of where the logs may still match, so that the leader need not probe every index (§3.5). */
 function rejectEntries(raft: Raft, to: NodeId, message: AppendEntries): void {
   const conflictIndex = raft.log.lastPossibleMatch(message.previousIndex, message.previousTerm);
   raft.out.send(to, {
@@ -150,7 +152,7 @@ function rejectEntries(raft: Raft, to: NodeId, message: AppendEntries): void {
   });
 }
 
-/** The leader's side: what the follower has, or where to try next. */
+/** Leader: advances the follower's match index on success, or backs up its next index on rejection. */
 export function onAppended(raft: Raft, progress: Progress, message: Appended): void {
   if (message.success) {
     progress.acknowledged(raft.rules.matchOfAcknowledgement(message.matchIndex, raft.log.lastIndex));

@@ -1,4 +1,4 @@
-/** What clients ask, and where each request goes: into the log, to the reads, or to an admin procedure. */
+/** Dispatches client requests to the log, the read path or cluster administration. */
 import { assert, assertNever } from '../kernel/assert.ts';
 import type { RequestId } from '../kernel/ids.ts';
 import { notLeader } from '../log/leaderReads.ts';
@@ -36,14 +36,14 @@ export function onRequest(raft: Raft, id: RequestId, request: Request): void {
   }
 }
 
-/** Answers what makes no sense to this machine; says whether it did. */
+/** Rejects a request that the state machine does not accept. Returns true if it did so. */
 function refuses(raft: Raft, id: RequestId, asked: Operation | Query): boolean {
   const refusal = raft.machine.refusal(asked);
   if (refusal !== null) raft.out.reply(id, refusal);
   return refusal !== null;
 }
 
-/** Appends a client's operation to the leader's log; its client waits until the entry is applied (§3.5). */
+/** Appends a client's operation to the leader's log. The client waits until the entry is applied (§3.5). */
 function propose(raft: Raft, id: RequestId, command: Extract<Request, { type: 'operation' }>): void {
   const { leadership, log, rules } = raft;
   if (leadership === null) {
@@ -61,10 +61,10 @@ function propose(raft: Raft, id: RequestId, command: Extract<Request, { type: 'o
   else leadership.pending.set(index, id);
 }
 
-/** Applies what is committed, in order, and answers the clients that wait for it (§3.5). */
+/** Applies committed entries in order, and responds to the clients waiting for them (§3.5). */
 export function applyCommitted(raft: Raft): void {
   const { log, leadership } = raft;
-  // Bounded by the log as well: nothing but a broken rule commits what is not there.
+  // The commit index exceeds the log only with a planted bug.
   const last = Math.min(raft.commitIndex, log.lastIndex);
   while (raft.appliedIndex < last) {
     const entry = log.entryAt(++raft.appliedIndex);

@@ -1,9 +1,9 @@
 /**
- * The transitions between the roles (Figure 3.3):
+ * Role transitions (Figure 3.3):
  *
  *     follower ──timeout──▶ pre-candidate ──pre-votes──▶ candidate ──votes──▶ leader
  *        ▲                        │                          │                  │
- *        └──── a leader or a later term is seen, or no majority is heard of ────┘
+ *        └──── discovers a leader or a higher term, or loses its majority ──────┘
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId } from '../kernel/ids.ts';
@@ -13,13 +13,13 @@ import { Progress } from './progress.ts';
 import { appendEntries, setHardState, type Leadership, type Raft } from './raft.ts';
 import { leaveReaders } from './reads.ts';
 
-/** Waits for a leader anew. Each timeout is drawn again, so that split votes do not repeat (§3.4). */
+/** Restarts the election timer with a new random timeout, so that split votes do not repeat (§3.4). */
 export function resetElectionTimer(raft: Raft): void {
   const { electionTimeoutMs } = raft.options;
   raft.out.setTimer('election', electionTimeoutMs + raft.prng.next() * electionTimeoutMs);
 }
 
-/** Follows `leader`, or whoever will lead, in this or a later term. */
+/** Becomes a follower in the current or a higher term. `leader` is null if it is not known yet. */
 export function becomeFollower(raft: Raft, term: Term, leader: NodeId | null): void {
   assert(term >= raft.term, 'terms never decrease');
   const { leadership } = raft;
@@ -35,9 +35,9 @@ export function becomeFollower(raft: Raft, term: Term, leader: NodeId | null): v
   leaveClients(raft, leadership);
 }
 
-/** Answers everyone who waits for a leader that is none any more. */
+/** Responds to all pending requests when the leader steps down. */
 function leaveClients(raft: Raft, leadership: Leadership): void {
-  // The entries are in the log, perhaps on other nodes too: the next leader may commit them, or not.
+  // The entries may already be on other nodes, so the next leader may or may not commit them.
   const error = raft.rules.outcomeAfterStepDown;
   for (const id of leadership.pending.values()) {
     raft.out.reply(id, {
@@ -60,7 +60,7 @@ function leaveClients(raft: Raft, leadership: Leadership): void {
   }
 }
 
-/** Asks whether an election could be won, before it disturbs anyone (§9.6). */
+/** Enters the pre-vote phase, which tests whether an election can be won without disrupting the cluster (§9.6). */
 export function becomePreCandidate(raft: Raft): void {
   assert(raft.role !== 'leader', 'a leader does not run for election');
   raft.role = 'pre-candidate';
@@ -68,7 +68,7 @@ export function becomePreCandidate(raft: Raft): void {
   raft.votes = new Set([raft.self]);
 }
 
-/** Runs for election in the next term, with the own vote (§3.4). */
+/** Increments the term and votes for itself (§3.4). */
 export function becomeCandidate(raft: Raft): void {
   assert(raft.role !== 'leader', 'a leader does not run for election');
   setHardState(raft, raft.term + 1, raft.self);
@@ -78,7 +78,7 @@ export function becomeCandidate(raft: Raft): void {
   raft.out.probe('election-started');
 }
 
-/** Leads: a no-op shows what is committed (§6.4), and goes out with the first round of heartbeats. */
+/** Becomes leader, and appends a no-op to establish the commit index (§6.4). The first heartbeat round carries it. */
 export function becomeLeader(raft: Raft): void {
   assert(raft.role === 'candidate', 'only candidates are elected');
   const { now, log, self } = raft;

@@ -1,6 +1,6 @@
 /**
- * The decisions of the protocol, each a small named function with its section of the thesis. The core asks these
- * rules and takes no such decision anywhere else, so that a planted bug (bugs.ts) is one rule replaced.
+ * Raft's protocol decisions, each a small named function that cites its section of the thesis. The core makes these
+ * decisions only through the rules, so a planted bug (bugs.ts) just overrides a rule.
  */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { NodeId } from '../kernel/ids.ts';
@@ -10,86 +10,88 @@ import type { Entry, Index, JournalRecord, Term } from './messages.ts';
 import { clockDriftRatio } from './options.ts';
 import { majority } from '../kernel/quorum.ts';
 
-/** Where a log ends. */
+/** The index and term of a log's last entry. */
 export interface LogEnd {
   readonly lastIndex: Index;
   readonly lastTerm: Term;
 }
 
-/** What a leader looks at before it changes members. */
+/** The leader state that determines whether a membership change may start. */
 export interface ChangeState {
   readonly term: Term;
   /** The term of the last committed entry. */
   readonly committedTerm: Term | null;
-  /** Whether the members in force are not committed yet, or a new server is catching up. */
+  /** Whether the current configuration is uncommitted, or a new server is catching up. */
   readonly isChanging: boolean;
 }
 
 export interface Rules {
-  /** §3.4: how many of the members decide. */
+  /** §3.4: the quorum size for a configuration with this many members. */
   quorumOf(members: number): number;
 
-  /** §3.8: what is durable before a vote, or anything said in a new term, leaves. Null journals nothing. */
+  /** §3.8: the record to persist before sending a vote or any message in a new term. Null persists nothing. */
   hardStateRecord(term: Term, votedFor: NodeId | null): JournalRecord | null;
   /** §3.8: entries are durable before they are acknowledged. */
   entriesRecord(entries: readonly Entry[]): JournalRecord | null;
-  /** A follower that serves reads does not go back in a restart (only `reads=follower` needs it). */
+  /** The commit index survives restarts, which keeps follower reads monotonic. Only `reads=follower` needs this. */
   journalsCommit: boolean;
 
-  /** §3.4: one vote a term, first come, first served. */
+  /** §3.4: one vote per term, first come, first served. */
   mayVoteFor(candidate: NodeId, votedFor: NodeId | null): boolean;
-  /** §3.6.1: the candidate's log holds all that is committed, as its end is at least as late as the voter's. */
+  /** §3.6.1, the election restriction: the candidate's log must be at least as up to date as the voter's. */
   isUpToDate(candidate: LogEnd, voter: LogEnd): boolean;
-  /** §3.4: only votes of this very term elect. */
+  /** §3.4: only votes from the current term count. */
   countsVote(voteTerm: Term, term: Term): boolean;
-  /** §4.2.3, §6.4.1: who has heard a leader within the shortest election timeout, or restarted, gives no vote. */
+  /** §4.2.3, §6.4.1: a restarted node withholds votes for the minimum election timeout, as after a heartbeat. */
   restartWithholdsVotes: boolean;
-  /** §6.4: an entry of its own term tells a new leader what is committed. */
+  /** §6.4: a new leader commits an entry of its own term to learn which entries are committed. */
   appendsNoOp: boolean;
 
-  /** §3.3: messages of an earlier term come from a deposed leader. */
+  /** §3.3: messages from an earlier term come from a deposed leader, and are rejected. */
   acceptsAppend(messageTerm: Term, term: Term): boolean;
-  /** §3.5, the consistency check: the entry before the new ones is the same on both sides. */
+  /** §3.5, the consistency check: the entry that precedes the new entries must match the leader's. */
   matchesPrevious(log: Log<Entry>, previousIndex: Index, previousTerm: Term): boolean;
-  /** §3.5: the first of the entries that is not in the log yet, or lies in conflict with it; everything from there on
-   * goes. Null if all are there: then nothing may go, since the message may be old. */
+  /**
+   * §3.5: the first entry that is missing from the log or conflicts with it. The log is truncated from that index.
+   * Null if all entries are present; nothing may be truncated then, because the message may be stale.
+   */
   firstNewEntry(log: Log<Entry>, entries: readonly Entry[]): Entry | null;
-  /** Figure 3.1: a follower knows its log to agree with the leader's only up to the last entry of this message. */
+  /** Figure 3.1: a follower's log is known to match the leader's only up to the last entry of this message. */
   followerCommit(leaderCommit: Index, lastNewIndex: Index, lastIndex: Index): Index;
-  /** §3.5: what an acknowledgement proves to the leader. */
+  /** §3.5: the match index that an acknowledgement proves. */
   matchOfAcknowledgement(matchIndex: Index, leaderLastIndex: Index): Index;
-  /** §3.6.2: only entries of the leader's own term are committed by counting; earlier ones follow with them. */
+  /** §3.6.2: only entries of the leader's own term are committed by counting replicas; earlier ones, indirectly. */
   commitsByCount(entryTerm: Term | null, term: Term): boolean;
 
-  /** §3.5: a client is answered once its entry is applied. */
+  /** §3.5: must be false, because the leader responds only after applying the entry. */
   answersBeforeCommit: boolean;
-  /** All that an operation does happens at one moment, or nothing does (machine=sql). */
+  /** An operation is applied atomically (machine=sql). */
   appliesWhole: boolean;
-  /** §6.3: a request that was applied before is answered, not applied. */
+  /** §6.3: a duplicate request gets its saved response and is not applied again. */
   deduplicates: boolean;
-  /** What the client of an appended entry hears when the leader steps down: another leader may still commit it. */
+  /** The error for pending writes when the leader steps down. It is indefinite: another leader may commit them. */
   outcomeAfterStepDown: ErrorName;
 
-  /** §6.4: whether a leader makes sure that it still is one before it answers a read. */
+  /** §6.4: a leader confirms its leadership before serving a read. */
   confirmsReads: boolean;
-  /** §6.4: a read is confirmed by a round of heartbeats that begins after the read has arrived. */
+  /** §6.4: a read is confirmed by a heartbeat round that starts after the read arrives. */
   roundOfRead(latestRound: number, confirmedRound: number): number;
-  /** §6.4: before an entry of its own term is committed, a leader does not know what is. */
+  /** §6.4: a leader's commit index may be stale until it has committed an entry of its own term. */
   mayServeReads(committedTerm: Term | null, term: Term): boolean;
-  /** §6.4: a follower that is asked for a read needs an index of its leader (`proxyReads=follower`). */
+  /** §6.4: a follower gets a read index from the leader before serving a read (`proxyReads=follower`). */
   followersAskForIndex: boolean;
-  /** `proxyReads=quorum`: what is committed, and not yet known to be, is in the log of one of a majority. */
+  /** `proxyReads=quorum`: the index to report. It must cover committed entries not yet known to be committed. */
   endForReads(lastIndex: Index, commitIndex: Index): Index;
-  /** §6.4.1: the lease counts from the sending of the round; a follower heard of the leader after that. */
+  /** §6.4.1: the lease starts when the round was sent, because followers received it no earlier. */
   leaseStartMs(sentAtMs: number, acknowledgedAtMs: number): number;
-  /** §6.4.1: shorter than any follower's election timeout, by a clock that may run slower than theirs. */
+  /** §6.4.1: shorter than any follower's election timeout, even if the leader's clock runs slow. */
   leaseDurationMs(electionTimeoutMs: number): number;
-  /** §6.4.1: a transfer lets followers vote at once, so no lease holds in this term any more. */
+  /** §6.4.1: a transfer lets followers vote immediately, so it invalidates leases for the rest of the term. */
   transferEndsLease: boolean;
 
-  /** §6.3: sessions are part of the state. */
+  /** §6.3: snapshots include the client sessions. */
   snapshotSessions(sessions: SavedSessions): SavedSessions;
-  /** §5.1: a snapshot of what is already known to be committed changes nothing. */
+  /** §5.1: a snapshot is ignored unless it extends past the commit index. */
   installsSnapshot(snapshotIndex: Index, commitIndex: Index): boolean;
 
   /** §4.1: one change at a time, and (Ongaro 2015) none before an entry of the leader's own term is committed. */
@@ -112,7 +114,7 @@ export const correctRules: Rules = {
   appendsNoOp: true,
 
   acceptsAppend: (messageTerm, term) => messageTerm >= term,
-  // What lies below the base is committed, and so the same everywhere.
+  // Entries below the base are committed, so they match on all nodes.
   matchesPrevious: (log, previousIndex, previousTerm) =>
     previousIndex < log.baseIndex || log.termAt(previousIndex) === previousTerm,
   firstNewEntry: (log, entries) =>

@@ -1,6 +1,6 @@
 /**
- * Log compaction (§5.1) and InstallSnapshot in chunks (Figure 5.3). A snapshot stands for everything up to its index. The
- * log keeps half of `snapshotEntries` behind it, so that a follower that lags a little needs no snapshot.
+ * Log compaction (§5.1) and chunked InstallSnapshot (Figure 5.3). A snapshot replaces all entries up to its index.
+ * The log retains the last `snapshotEntries / 2` of them, so that a slightly lagging follower needs no snapshot.
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId } from '../kernel/ids.ts';
@@ -14,7 +14,9 @@ import type { Leadership, Raft } from './raft.ts';
 type InstallSnapshot = Extract<Message, { type: 'install-snapshot' }>;
 type SnapshotReceived = Extract<Message, { type: 'snapshot-received' }>;
 
-/** Takes a snapshot once enough entries were applied since the last one, and compacts log and journal (§5.1). */
+/**
+ * Takes a snapshot, and compacts the log and journal, once enough entries have been applied since the last (§5.1).
+ */
 export function maybeCompact(raft: Raft): void {
   const { log, options, appliedIndex } = raft;
   if (appliedIndex - (raft.snapshot?.index ?? 0) < options.snapshotEntries) return;
@@ -32,7 +34,7 @@ export function maybeCompact(raft: Raft): void {
   raft.out.probe('log-compacted');
 }
 
-/** The journal as short as it gets: the snapshot, the hard state, what is left of the log, the commit index. */
+/** Rewrites the journal as the snapshot, the hard state, the remaining log and the commit index. */
 function compactJournal(raft: Raft, snapshot: Snapshot): void {
   const { log, rules } = raft;
   const { baseIndex, baseTerm, lastIndex } = log;
@@ -46,7 +48,7 @@ function compactJournal(raft: Raft, snapshot: Snapshot): void {
   raft.out.compact(records.filter((record) => record !== null));
 }
 
-/** Sends the next chunk, again if it seems lost, and a heartbeat for each round. */
+/** Sends the next chunk, resends a chunk that appears lost, and sends a heartbeat for each round. */
 export function sendSnapshot(raft: Raft, leadership: Leadership, follower: NodeId, progress: Progress): void {
   const { snapshot, now, options } = raft;
   assert(snapshot !== null, 'compacted entries must be covered by a snapshot');
@@ -57,7 +59,7 @@ export function sendSnapshot(raft: Raft, leadership: Leadership, follower: NodeI
     outgoing.sentAtMs !== null && now.monotonicMs - outgoing.sentAtMs < options.electionTimeoutMs / 2;
   if (isWaiting && progress.sentRound === leadership.round) return;
   progress.sentRound = leadership.round;
-  // While a chunk is on its way, a round takes an empty chunk along instead of the same one again.
+  // While a chunk is in flight, a heartbeat carries an empty chunk instead of a duplicate.
   const chunk = isWaiting
     ? ''
     : outgoing.text.slice(outgoing.offset, outgoing.offset + options.snapshotChunkBytes);
@@ -74,7 +76,7 @@ export function sendSnapshot(raft: Raft, leadership: Leadership, follower: NodeI
   });
 }
 
-/** The follower has more of the snapshot, or all of it: goes on with the next chunk, or with entries. */
+/** Leader: continues with the next chunk, or with entries once the follower has installed the snapshot. */
 export function onSnapshotReceived(progress: Progress, message: SnapshotReceived): void {
   const { outgoing } = progress;
   if (outgoing === null || outgoing.lastIndex !== message.lastIndex) return;
@@ -82,13 +84,13 @@ export function onSnapshotReceived(progress: Progress, message: SnapshotReceived
     progress.installed(message.lastIndex);
     return;
   }
-  // An answer that asks for the chunk that is on its way already tells nothing new.
+  // The follower still expects the chunk that is in flight.
   if (message.offset === outgoing.offset) return;
   outgoing.offset = Math.min(message.offset, outgoing.text.length);
   outgoing.sentAtMs = null;
 }
 
-/** Gathers the chunks in order; the last one puts the snapshot in force. The leader has been recognised before. */
+/** Follower: collects chunks in order, and installs the snapshot after the last. The caller has checked the term. */
 export function onInstallSnapshot(raft: Raft, from: NodeId, message: InstallSnapshot): void {
   const { lastIndex, lastTerm } = message;
   const isNeeded = raft.rules.installsSnapshot(lastIndex, raft.commitIndex);
@@ -110,7 +112,7 @@ export function onInstallSnapshot(raft: Raft, from: NodeId, message: InstallSnap
   });
 }
 
-/** Takes a chunk that continues what has arrived; says whether the snapshot is complete and in force. */
+/** Appends a chunk if it has the expected offset. Returns true if the snapshot is now complete and installed. */
 function receiveChunk(raft: Raft, message: InstallSnapshot): boolean {
   const { incoming } = raft;
   assert(incoming !== null, 'a chunk must belong to an incoming snapshot');
@@ -122,9 +124,7 @@ function receiveChunk(raft: Raft, message: InstallSnapshot): boolean {
   return true;
 }
 
-/**
- * Puts a snapshot in place of what this node has. Entries after it stay if the log agrees with it at its index (§5.1).
- */
+/** Replaces this node's state with a snapshot. Later entries are retained if the log matches at its index (§5.1). */
 function install(raft: Raft, snapshot: Snapshot): void {
   const { log } = raft;
   const { index, term } = snapshot;
@@ -137,7 +137,7 @@ function install(raft: Raft, snapshot: Snapshot): void {
   raft.out.probe('snapshot-installed');
 }
 
-/** State, sessions, members and commit index as of a snapshot; the log is the caller's. */
+/** Restores the state machine, sessions, configuration and commit index. The caller updates the log. */
 export function restoreSnapshot(raft: Raft, snapshot: Snapshot): void {
   raft.snapshot = snapshot;
   raft.membership = new Membership(snapshot.members, snapshot.index);

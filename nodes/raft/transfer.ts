@@ -1,6 +1,6 @@
 /**
- * Leadership transfer (§3.10): the leader takes no more entries, brings the target up to date, and tells it to run for
- * election at once. If nobody else leads within an election timeout, it goes on leading.
+ * Leadership transfer (§3.10). The leader stops accepting entries, brings the target up to date, and sends it
+ * TimeoutNow to start an election. If no node takes over within the maximum election timeout, the leader resumes.
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import { notLeader } from '../log/leaderReads.ts';
@@ -32,7 +32,7 @@ export function onTransferRequest(raft: Raft, id: RequestId, to: NodeId): void {
   raft.out.setTimer('transfer', 2 * raft.options.electionTimeoutMs);
 }
 
-/** Hands over as soon as the target has the whole log. */
+/** Sends TimeoutNow as soon as the target has the whole log. */
 export function advanceTransfer(raft: Raft, leadership: Leadership): void {
   const { transfer } = leadership;
   if (transfer === null || transfer.timeoutNowSent) return;
@@ -41,7 +41,7 @@ export function advanceTransfer(raft: Raft, leadership: Leadership): void {
   raft.out.send(transfer.to, { type: 'timeout-now', term: raft.term });
 }
 
-/** Nobody took over in time: goes on as before, but without leases, since the target may still act. */
+/** Aborts a transfer that timed out. Leases stay disabled, because the target may still start its election. */
 export function onTransferTimeout(raft: Raft): void {
   if (raft.leadership !== null) raft.leadership.transfer = null;
   const { transferClient } = raft;
@@ -54,7 +54,7 @@ export function onTransferTimeout(raft: Raft): void {
   });
 }
 
-/** Tells the client of a transfer who leads now, once a later leader is known. */
+/** Responds to the transfer request once the leader of a later term is known. */
 export function resolveTransfer(raft: Raft): void {
   const { transferClient, leader } = raft;
   if (transferClient === null || leader === null || raft.term === transferClient.term) return;
