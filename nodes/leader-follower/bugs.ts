@@ -1,6 +1,6 @@
 /**
- * Deliberately planted mistakes, for `--bug NAME`: each replaces a rule or a few of rules.ts. The tests show for each a
- * run in which it does harm.
+ * Planted bugs for `--bug NAME`. Each overrides a few rules from rules.ts, and the tests include a run that exposes
+ * it.
  */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
 import { correctRules, type Rules } from './rules.ts';

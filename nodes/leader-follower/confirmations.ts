@@ -1,24 +1,25 @@
 /**
- * How many copies of an entry, the leader's own included, each promise takes. Any two majorities share a node, so what a
- * majority has is found by whoever asks a majority before a new leader is chosen.
+ * The number of copies of an entry, including the leader's, that each guarantee requires. Any two majorities
+ * intersect, so a failover that queries a majority finds every entry stored on a majority.
  */
 import { majority } from '../kernel/quorum.ts';
 import type { LeaderFollowerOptions } from './options.ts';
 
-/** Numbers of copies. */
+/** Replication thresholds, as numbers of copies. */
 export interface Copies {
-  /** Before a client is answered. */
+  /** Required to acknowledge the write. */
   readonly toAnswer: number;
-  /** Before a read shows the entry. */
+  /** Required to make the entry visible to reads. */
   readonly toShow: number;
-  /** Before it is certain that no change of leaders loses it. */
+  /** Required for the entry to survive any change of leader. */
   readonly toBeSafe: number;
 }
 
 /**
- * Without failover nothing that the leader has on its disk is ever lost, so it is safe and shown at once, and
- * confirmations only delay the answer. With failover a read must not show what another leader may not have; but where
- * answers do not wait for a majority, reads cannot either: a client would miss what it was told is written.
+ * Without failover, entries on the leader's disk are never lost, so they are safe and visible immediately, and
+ * confirmations only delay the response. With failover, a read should not see an entry that the next leader may lack.
+ * But if writes are acknowledged before they reach a majority, reads cannot wait for one either, or a client would
+ * miss its own acknowledged write.
  */
 export function copiesOf({ ack, failover }: LeaderFollowerOptions, nodes: number): Copies {
   const toAnswer = copiesToAnswer(ack, nodes);

@@ -59,15 +59,15 @@ export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
   }
 
   /**
-   * The first node leads epoch 1. Where others may follow it, only in its first life: later somebody else may lead, and
-   * it has to ask like anyone.
+   * Node 1 leads epoch 1. With failover it does so only on its first start: after a restart another node may be
+   * leader, so it has to go through a failover like any other node.
    */
   protected onStart(): void {
     const { state: replica, isFresh } = this;
     const { failover } = replica.options;
     replica.leader = failover === 'none' ? firstLeader : null;
     if (replica.self === firstLeader && (failover === 'none' || isFresh)) {
-      // Even a life without a single entry must be known to the next one as not the first.
+      // Journal something even if no entry follows, so that the next start is recognised as a restart.
       if (isFresh) setEpoch(replica, replica.epoch);
       lead(replica);
     } else watchForSilence(replica);

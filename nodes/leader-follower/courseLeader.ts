@@ -1,7 +1,7 @@
 /**
- * A leader that only speaks the course's protocol (POST /replicar) says neither which epoch it leads in nor where its
- * entries belong. What it sends is kept apart from the log, durable, and shown on top of it. A leader with an epoch
- * speaks for the whole log: once it does, what came without an epoch goes. So nobody can write around the epochs.
+ * Supports leaders that implement only the course protocol (POST /replicar), which has no epochs or log indexes.
+ * Their writes are stored durably outside the log and overlaid on its state. They are discarded as soon as a leader
+ * with an epoch appears, so they cannot bypass fencing.
  */
 import type { RequestId } from '../kernel/ids.ts';
 import type { KeyValues } from '../machines/keyValue.ts';
@@ -21,13 +21,13 @@ export function onReplicate(replica: Replica, id: RequestId, values: KeyValues):
   out.reply(id, { type: 'replicated' });
 }
 
-/** Newest value of each key, and at once in the state. */
+/** Records the latest value of each key, and applies it immediately. */
 export function addReplicated(replica: Replica, values: KeyValues): void {
   replica.replicated = new Map([...replica.replicated, ...values]);
   for (const [key, value] of values) replica.machine.apply({ type: 'put', key, value });
 }
 
-/** Before anything of a leader with an epoch is taken, and before this node asks to follow one. */
+/** Discards the /replicar writes. Called before following or becoming a leader with an epoch, and on failover. */
 export function forgetReplicated(replica: Replica): void {
   if (replica.replicated.size === 0) return;
   replica.replicated = new Map();

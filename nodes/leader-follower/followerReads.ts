@@ -1,11 +1,11 @@
 /**
- * Reads that a node answers without leading, for clients who come through a proxy (`proxyReads`). The node learns an
- * index that holds everything answered before the read came, waits until it shows as much, and answers from its own
- * state. Where the index comes from:
+ * Follower reads, for clients that connect through a proxy (`proxyReads`). The node obtains an index that covers
+ * every write acknowledged before the read arrived, waits until it has applied that index, and serves the read from
+ * local state. The index comes from one of two sources:
  *
- *     follower  what the leader shows, once that one is certain to lead, as for a read of its own
- *     quorum    the ends of the logs of a majority: where answers and reads wait for a majority, all that was answered or
- *               shown is in one of them. What is not shown yet is waited for
+ *     follower  the leader's applied index, once it has confirmed its leadership as it would for its own reads
+ *     quorum    the highest last log index in a majority. If writes and reads both wait for a majority, every
+ *               acknowledged or visible entry is in one of those logs. The read waits until that index is visible.
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import { majority } from '../kernel/quorum.ts';
@@ -21,7 +21,7 @@ export function onFollowerRead(replica: Replica, id: RequestId, query: Query): v
   if (queued === null) return;
   const { read, ticket } = queued;
   if (options.proxyReads === 'quorum') {
-    // What is in this log counts at once: nothing leaves before it is durable (host law 2).
+    // This node's own log counts immediately, because no output is released until it is durable (host law 2).
     hearEnd(replica, read, replica.self, replica.log.lastIndex);
     for (const to of peers) out.send(to, { type: 'ask-log-end', to, ...ticket });
   } else if (leader !== null) {
@@ -29,7 +29,7 @@ export function onFollowerRead(replica: Replica, id: RequestId, query: Query): v
   }
 }
 
-/** Somebody reads elsewhere and asks how far this log reaches. */
+/** Responds to another node's quorum read with the end of this node's log. */
 export function onAskLogEnd(
   { self, log, out }: Replica,
   from: NodeId,
@@ -52,7 +52,7 @@ function hearEnd({ peers }: Replica, read: WaitingRead<Index>, node: NodeId, las
   if (read.ends.size >= majority(peers.length + 1)) read.index = Math.max(...read.ends.values());
 }
 
-/** What this node shows, for a read elsewhere; null: it does not lead. */
+/** Sends a follower its read index, or null to reject the read. */
 export function sendReadIndex(
   { out }: Replica,
   { node, incarnation, ticket }: FollowerReader,

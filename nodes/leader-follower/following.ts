@@ -1,6 +1,6 @@
 /**
- * The follower: it copies the leader's log into its own, and confirms what is on its disk. It takes nothing from a leader
- * whose epoch is over, and no entry before it has all that come earlier.
+ * The follower copies the leader's log and confirms entries once they are durable. It rejects leaders of earlier
+ * epochs, and entries that would leave a gap.
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId } from '../kernel/ids.ts';
@@ -13,7 +13,7 @@ import { compactJournal, restore, stateAt } from './snapshot.ts';
 type Append = Extract<Message, { type: 'append' }>;
 type Install = Extract<Message, { type: 'install' }>;
 
-/** A leader speaks. */
+/** Handles a message from a leader. */
 export function onLeader(replica: Replica, from: NodeId, message: Append | Install): void {
   if (message.to !== replica.self) {
     replica.out.probe('wrong-address');
@@ -25,7 +25,7 @@ export function onLeader(replica: Replica, from: NodeId, message: Append | Insta
     return;
   }
   if (message.epoch > replica.epoch) enterEpoch(replica, message.epoch);
-  // Only a broken rule gives an epoch two leaders; neither listens to the other then.
+  // Only a planted bug gives an epoch two leaders. They then ignore each other.
   if (replica.role === 'leader') return;
   follow(replica, from);
   if (message.type === 'append') onAppend(replica, from, message);
@@ -61,7 +61,7 @@ function onAppend(replica: Replica, from: NodeId, message: Append): void {
   replica.out.send(from, { type: 'confirmed', epoch, round, matchIndex });
 }
 
-/** Puts entries in place of what the log has from the first one on. */
+/** Appends entries, overwriting the log from the first entry's index onward. */
 function take(replica: Replica, entries: readonly Entry[]): void {
   const [first] = entries;
   if (first === undefined) return;
@@ -69,7 +69,7 @@ function take(replica: Replica, entries: readonly Entry[]): void {
   appendEntries(replica, entries);
 }
 
-/** What another leader wrote goes, also from the state if it was shown: nobody was promised that it stays. */
+/** Deletes a previous leader's conflicting entries, and rolls back the state if any were applied. None was safe. */
 function truncate(replica: Replica, from: Index): void {
   replica.log.truncateFrom(from);
   replica.out.probe('log-truncated');
@@ -79,7 +79,7 @@ function truncate(replica: Replica, from: Index): void {
   replica.out.probe('shown-entries-taken-back');
 }
 
-/** Puts a snapshot in place of what this node has, unless it has all that already. */
+/** Installs a snapshot, unless the log already covers it. */
 function onInstall(replica: Replica, from: NodeId, { snapshot, round }: Install): void {
   const { log, epoch } = replica;
   const { index } = snapshot;

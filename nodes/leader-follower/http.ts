@@ -1,6 +1,6 @@
 /**
- * The client API: that of the machine, and the old routes of the course, whose names, bodies and statuses are
- * as they were there. Pure mapping.
+ * The HTTP mapping of the client API: the state machine's routes, plus the legacy course routes with their original
+ * names, bodies and statuses.
  */
 import { errorKind } from '../kernel/errors.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
@@ -19,7 +19,7 @@ function valuesOf(body: Json): KeyValues {
   return Object.entries(body as { readonly [key: string]: Json });
 }
 
-/** All keys at one moment, or none. */
+/** Writes all keys atomically. */
 function writeAllRequest(values: KeyValues, requestId: string | undefined): Request {
   const txn = values.map(([key, value]) => ['w', key, value] as const);
   const request = operationRequest({ type: 'txn', txn }, requestId);
@@ -59,10 +59,12 @@ const courseRoutes: readonly Route<LeaderFollowerProtocol>[] = [
   },
 ];
 
-/** Everything that a client may ask. */
+/** All routes of a leader–follower node. */
 export const routes: readonly Route<LeaderFollowerProtocol>[] = [...machineRoutes, ...courseRoutes];
 
-/** Those that make sense to a node with this machine: the old ones read and write keys, but for those that tell of it. */
+/**
+ * The routes that apply to this state machine. The course's POST routes write keys, so they need the `kv` machine.
+ */
 export function servedRoutes(machine: MachineName): readonly Route<LeaderFollowerProtocol>[] {
   const others = machine === 'kv' ? courseRoutes : courseRoutes.filter(({ method }) => method === 'GET');
   return [...routesOfMachine(machine), ...others];
@@ -92,7 +94,7 @@ function courseAnswer(outcome: Outcome): WireAnswer {
       return forbidden('this node is not the leader', { leader: outcome.leader });
     case 'refused': {
       if (outcome.error !== 'timeout') return answerOfResult(outcome);
-      // The write is in the leader's log and may still be kept: nothing definite may be said.
+      // The write is in the leader's log and may still take effect, so the error must be indefinite.
       const { body } = errorAnswer('timeout', outcome.why);
       return { status: 500, body };
     }
@@ -101,7 +103,7 @@ function courseAnswer(outcome: Outcome): WireAnswer {
   }
 }
 
-/** Definite: nothing was started here. */
+/** A definite error: the request was not started. */
 function forbidden(error: string, more: { readonly [name: string]: Json } = {}): WireAnswer {
   const { code } = errorKind('temporarily-unavailable');
   return { status: 403, body: { error, code, ...more } };

@@ -1,7 +1,7 @@
 /**
- * The safety properties, as observers of all nodes of a run. Those of the log are shared with other models
- * (nodes/log/safety.ts). "Safe" is what no change of leaders may lose; where answers wait for a majority, whatever was
- * answered is safe.
+ * The safety properties, as observers of all nodes in a run. The log properties are shared with other models
+ * (nodes/log/safety.ts). An entry is "safe" if it must survive any change of leader. If acknowledgements wait for a
+ * majority, every acknowledged write is safe.
  */
 import type { Invariant, Released } from '../kernel/model.ts';
 import * as safety from '../log/safety.ts';
@@ -15,7 +15,7 @@ function describeEntry({ index, epoch, command }: Entry): string {
 
 const words: safety.Wording<Entry> = { term: 'epoch', committed: 'safe', entry: describeEntry };
 
-/** Shows an observer of logs what this model calls these things. */
+/** Adapts a generic log observer to this model's status. */
 function ofLog(observe: safety.Observe<safety.Shown<Entry>>): safety.Observe<Released<Status>> {
   return ({ node, incarnation, status: { role, epoch, log, safeIndex } }) =>
     observe({ node, incarnation, isLeader: role === 'leader', term: epoch, log, committedIndex: safeIndex });

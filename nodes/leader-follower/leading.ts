@@ -1,6 +1,7 @@
 /**
- * The leader: it appends what clients write, sends each follower what it lacks, and counts confirmations. Heartbeats are
- * the same messages without entries; a round of them that a majority answers shows that nobody has followed it yet.
+ * The leader appends client writes, sends each follower its missing entries, and counts confirmations. A heartbeat is
+ * an `append` without entries. A heartbeat round acknowledged by a majority proves that the leader had not been
+ * replaced when the round started.
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId } from '../kernel/ids.ts';
@@ -14,17 +15,17 @@ import { stepDown } from './roles.ts';
 
 type Answer = Extract<Message, { type: 'confirmed' | 'mismatch' }>;
 
-/** The most entries of one message: a follower that is far behind catches up in pieces. */
+/** The maximum number of entries per message. A follower that is far behind catches up in several batches. */
 const batchEntriesMax = 128;
 
-/** The leader's clock: a round of heartbeats, and a look at who still answers and who has waited too long. */
+/** Checks which followers are alive, expires old requests, and starts a heartbeat round. */
 export function onHeartbeatTimeout(replica: Replica): void {
   const { leadership, options, now } = replica;
   assert(leadership !== null, 'only leaders send heartbeats');
   const { heartbeatTimeout, heartbeatInterval } = options;
   noteWhoIsAlive(replica, leadership);
   if (options.failover !== 'none' && !hearsMajority(replica, leadership)) {
-    // By now those behind the silence may follow another leader; whoever goes on here only gathers what will be lost.
+    // The other nodes may have a new leader by now, so further writes here would probably be lost.
     stepDown(replica);
     return;
   }
@@ -49,7 +50,7 @@ function hearsMajority({ now, options }: Replica, { followers }: Leadership): bo
   return reachedBy(majority(followers.size + 1), [now.monotonicMs, ...heardMs]) > sinceMs;
 }
 
-/** Nothing waits for ever: writes of unknown outcome, reads that no majority confirms. */
+/** Times out old requests: writes with an unknown outcome, and reads that no majority has confirmed. */
 function refuseOldRequests(replica: Replica, leadership: Leadership, beforeMs: number): void {
   for (const [index, { id, form, sinceMs }] of leadership.writes) {
     if (sinceMs > beforeMs) break;
@@ -61,7 +62,7 @@ function refuseOldRequests(replica: Replica, leadership: Leadership, beforeMs: n
     rejectReader(replica, reader, unconfirmedRead);
 }
 
-/** A follower answers; whatever it says, it has recognised this leader in this epoch. */
+/** Handles a follower's response. Even a mismatch shows that the follower accepts this leader in this epoch. */
 export function onAnswer(replica: Replica, from: NodeId, message: Answer): void {
   const progress = replica.leadership?.followers.get(from);
   if (progress === undefined || message.epoch !== replica.epoch) return;
@@ -75,7 +76,7 @@ export function onAnswer(replica: Replica, from: NodeId, message: Answer): void 
   progress.mismatched(message.previousIndex, possible);
 }
 
-/** How far so many copies of the log reach, as far as counting says anything. */
+/** The highest index that has `copies` copies, or 0 if that entry is from an earlier epoch. */
 function reach(replica: Replica, { followers }: Leadership, copies: number): Index {
   const { log, rules, epoch } = replica;
   const matches = [...followers.values()].map(({ match }) => match);
@@ -83,14 +84,14 @@ function reach(replica: Replica, { followers }: Leadership, copies: number): Ind
   return rules.countsCopies(log.termAt(index), epoch) ? index : 0;
 }
 
-/** Draws the consequences of what was confirmed: what is safe, and what may be shown. */
+/** Advances the safe and visible indexes according to the followers' confirmations. */
 export function advance(replica: Replica, leadership: Leadership): void {
   const { toShow, toBeSafe } = replica.copies;
   replica.safeIndex = Math.max(replica.safeIndex, reach(replica, leadership, toBeSafe));
   replica.shownIndex = Math.max(replica.shownIndex, reach(replica, leadership, toShow));
 }
 
-/** Answers the writes that have been confirmed often enough. */
+/** Acknowledges the writes that have enough copies. */
 export function answerWrites(replica: Replica, leadership: Leadership): void {
   if (leadership.writes.size === 0) return;
   const last = reach(replica, leadership, replica.copies.toAnswer);
@@ -101,7 +102,7 @@ export function answerWrites(replica: Replica, leadership: Leadership): void {
   }
 }
 
-/** Sends each follower what it lacks, and the latest round in any case. */
+/** Sends each follower its missing entries, and always the latest round. */
 export function replicate(replica: Replica, leadership: Leadership): void {
   for (const [follower, progress] of leadership.followers) {
     if (progress.wants(replica.log.lastIndex)) sendWhatLacks(replica, leadership, follower, progress);
@@ -123,7 +124,7 @@ function sendWhatLacks(replica: Replica, leadership: Leadership, follower: NodeI
   replica.out.send(follower, { type: 'install', to: follower, epoch, round: leadership.round, snapshot });
 }
 
-/** Says nothing about entries but what the follower has confirmed already. */
+/** A heartbeat refers only to entries that the follower has already confirmed. */
 function sendHeartbeat(replica: Replica, leadership: Leadership, follower: NodeId, progress: Progress): void {
   progress.sentRound = leadership.round;
   const agreed = replica.log.termAt(progress.match) === null ? 0 : progress.match;

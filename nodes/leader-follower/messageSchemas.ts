@@ -1,4 +1,4 @@
-/** What each message looks like (messages.ts says what it means). */
+/** JSON schemas for the messages in messages.ts. */
 import type { MessageSchemas } from '../kernel/model.ts';
 import { count, flag, listOf, members, node, oneOfTypes, orNull, typed } from '../kernel/schemas.ts';
 import { ticket } from '../log/messageSchemas.ts';

@@ -1,7 +1,4 @@
-/**
- * The six types of the protocol: a leader that writes a log, followers that copy it, and, if it is wanted, another
- * leader after it. Everything is plain JSON. describe.ts prints each of them.
- */
+/** The protocol types of leader–follower replication with optional failover, all plain JSON. */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Json } from '../kernel/wire.ts';
@@ -14,11 +11,11 @@ import type { MachineRequest } from '../machines/requests.ts';
 import type { SavedSessions, Serial } from '../machines/sessions.ts';
 
 export type { Index };
-/** Numbers the leaders: each epoch has one at most, and epoch 1 belongs to the first node. */
+/** Numbers successive leaders. Each epoch has at most one leader, and node 1 leads epoch 1. */
 export type Epoch = number;
 
 export type Command =
-  /** The first entry of every later leader: with it all entries before it are confirmed. */
+  /** A leader's first entry when failover is enabled. Confirming it also confirms all earlier entries. */
   | { readonly type: 'epoch-begins' }
   | { readonly type: 'operation'; readonly operation: Operation; readonly serial?: Serial };
 
@@ -28,13 +25,13 @@ export interface Entry {
   readonly command: Command;
 }
 
-/** Where a log ends. Of two logs the one with the later epoch is more advanced, then the longer one. */
+/** The end of a log. The log with the later last epoch is more up to date; for equal epochs, the longer log is. */
 export interface LogEnd {
   readonly lastEpoch: Epoch;
   readonly lastIndex: Index;
 }
 
-/** Everything up to `index`, in place of the entries. */
+/** Replaces all entries up to and including `index`. */
 export interface Snapshot {
   readonly index: Index;
   readonly epoch: Epoch;
@@ -42,19 +39,19 @@ export interface Snapshot {
   readonly sessions: SavedSessions;
 }
 
-/** What a leader says carries whom it means: a node that was given the wrong number must not answer for another. */
+/** Leader messages name their recipient in `to`, so that a misnumbered node cannot respond in place of another. */
 export type Message =
-  /** Entries, or none: then it is a heartbeat. */
+  /** Replicates entries. Without entries, it is a heartbeat. */
   | {
       readonly type: 'append';
       readonly to: NodeId;
       readonly epoch: Epoch;
-      /** Echoed by every answer; an answered round shows that the leader still led when the round began. */
+      /** Echoed in every response. A confirmed round proves that the sender was leader when the round started. */
       readonly round: number;
       readonly previousIndex: Index;
       readonly previousEpoch: Epoch;
       readonly entries: readonly Entry[];
-      /** Up to here reads may show entries, and up to here no change of leaders loses any. */
+      /** Entries are visible to reads up to `shownIndex`, and survive any change of leader up to `safeIndex`. */
       readonly shownIndex: Index;
       readonly safeIndex: Index;
     }
@@ -65,9 +62,9 @@ export type Message =
       readonly round: number;
       readonly snapshot: Snapshot;
     }
-  /** The follower's log, on its disk, equals the leader's up to `matchIndex`. */
+  /** The follower's durable log matches the leader's up to `matchIndex`. */
   | { readonly type: 'confirmed'; readonly epoch: Epoch; readonly round: number; readonly matchIndex: Index }
-  /** The follower lacks what comes before the entries; up to `conflictIndex` the logs may agree. */
+  /** The follower's log does not match at `previousIndex`. It may match up to `conflictIndex`. */
   | {
       readonly type: 'mismatch';
       readonly epoch: Epoch;
@@ -76,67 +73,66 @@ export type Message =
       readonly conflictIndex: Index;
       readonly conflictEpoch: Epoch;
     }
-  /** A later epoch is known: whoever hears it does not lead any more. */
+  /** Reports the sender's epoch. A leader of an earlier epoch steps down. */
   | { readonly type: 'fenced'; readonly epoch: Epoch }
-  /** Has the leader fallen silent for you, too? If `binding`: then follow nobody before this epoch any more. */
+  /** Asks if the receiver has also lost the leader. If `binding`, requests a promise to reject earlier epochs. */
   | { readonly type: 'ask'; readonly to: NodeId; readonly epoch: Epoch; readonly binding: boolean }
   | { readonly type: 'promise'; readonly epoch: Epoch; readonly binding: boolean; readonly end: LogEnd }
-  /** To the node with the most advanced log among a majority: this epoch is yours. */
+  /** Nominates the node with the most up-to-date log in a majority as leader of this epoch. */
   | { readonly type: 'lead'; readonly epoch: Epoch }
-  /** What do you show, if you lead? From a node that takes reads without leading; echoed by the answer. */
+  /** A follower requests a read index from the leader. The response echoes the ticket. */
   | ({ readonly type: 'ask-read-index'; readonly to: NodeId } & Ticket)
-  /** Null: not from this node, which does not lead. */
+  /** `index` is null if the sender is not the leader or cannot serve the read. */
   | ({ readonly type: 'read-index'; readonly index: Index | null } & Ticket)
-  /** How far does your log reach? */
+  /** Requests the end of the receiver's log, for a quorum read. */
   | ({ readonly type: 'ask-log-end'; readonly to: NodeId } & Ticket)
   | ({ readonly type: 'log-end'; readonly lastIndex: Index } & Ticket);
 
-/** The old routes answer with other words and other statuses than the key–value ones. */
+/** The response format. The course routes use different bodies and statuses than the key–value routes. */
 export type Form = 'key-value' | 'course';
 
 export type Request =
   | MachineRequest
-  /** By the old route, to be answered in its words. */
+  /** A write through the course route, which gets a response in the course format. */
   | { readonly type: 'write-all'; readonly operation: Operation; readonly serial?: Serial }
   | { readonly type: 'replicate'; readonly values: KeyValues }
   | { readonly type: 'heartbeat' }
   | { readonly type: 'about' };
 
-/** What became of a read or a write. */
+/** The outcome of a read or a write. */
 export type Outcome = MachineResult | { readonly type: 'not-leader'; readonly leader: NodeId };
 
 export type Response =
   | Outcome
-  /** In the words of the old routes. */
+  /** An outcome to be sent in the course format. */
   | { readonly type: 'course'; readonly outcome: Outcome }
   | { readonly type: 'replicated' }
-  /** A leader copies nobody. */
+  /** The leader rejects /replicar. */
   | { readonly type: 'leads-itself' }
   | { readonly type: 'about'; readonly about: { readonly [name: string]: Json } };
 
 export type Timer = 'heartbeat' | 'silence' | 'reads';
 
-/** A line of the journal. */
 export type JournalRecord =
-  /** Before anything is said in a new epoch: no leader before it is followed any more. */
+  /** Persisted before sending any message in a new epoch. From then on, earlier leaders are rejected. */
   | { readonly type: 'epoch'; readonly epoch: Epoch }
-  /** Consecutive entries; they replace what the log held from the first one on. */
+  /** Consecutive entries. They overwrite the log from the first entry's index onward. */
   | { readonly type: 'entries'; readonly entries: readonly Entry[] }
   | { readonly type: 'shown'; readonly index: Index }
-  /** The log before the entries that follow ends at `baseIndex`, at or below the snapshot. */
+  /** A snapshot, and the log's base. `baseIndex` is at most the snapshot's index; later records hold the entries. */
   | {
       readonly type: 'snapshot';
       readonly snapshot: Snapshot;
       readonly baseIndex: Index;
       readonly baseEpoch: Epoch;
     }
-  /** What a leader without epochs sent (POST /replicar), and that a leader with epochs has spoken since. */
+  /** Writes from a leader without epochs (POST /replicar), and the marker that discards them. */
   | { readonly type: 'replicated'; readonly values: KeyValues }
   | { readonly type: 'replicated-no-more' };
 
 export type Role = 'follower' | 'asking' | 'leader';
 
-/** What a node shows of itself. O(1) to make: it shares the log. */
+/** The state that a node exposes. O(1) to build, because it shares the log. */
 export interface Status {
   readonly role: Role;
   readonly epoch: Epoch;
@@ -144,12 +140,12 @@ export interface Status {
   readonly log: LogView<Entry>;
   readonly shownIndex: Index;
   readonly safeIndex: Index;
-  /** The shown index as the journal has it: a restart does not go below, unless entries are taken back. */
+  /** `shownIndex` in the journal: a lower bound after a restart, unless entries are truncated. */
   readonly journaledShownIndex: Index;
   readonly snapshotIndex: Index;
-  /** Who was heard of within the heartbeat timeout, this node included: a leader hears all, a follower its leader. */
+  /** This node and those heard from within the heartbeat timeout. A follower hears only from its leader. */
   readonly alive: readonly NodeId[];
-  /** How many keys a leader without epochs has sent; they go when one with epochs speaks. */
+  /** The number of keys written through /replicar. They are discarded when a leader with an epoch appears. */
   readonly replicatedKeys: number;
 }
 

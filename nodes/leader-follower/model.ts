@@ -1,4 +1,4 @@
-/** The leader–follower model as hosts and harness see it. */
+/** The leader–follower model definition. */
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { localReadsClaim, logModel, logSettling } from '../log/model.ts';
@@ -10,15 +10,15 @@ import type { LeaderFollowerProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
 import { optionSpecs, parseOptions, type LeaderFollowerOptions } from './options.ts';
 
-/** Whether a change of leaders may lose what was answered. A number of confirmations may be less than a majority. */
+/** Whether a failover may lose acknowledged writes. A numeric `ack` may be less than a majority. */
 function mayLose(values: OptionValues): boolean {
   const { ack, failover } = parseOptions(values);
   return failover !== 'none' && ack !== 'majority' && ack !== 'all';
 }
 
 /**
- * Whose state reads show: the leader's, or something that is as current; or that of any node as it is. Without failover
- * entries are shown before a majority has them, so that the logs of a majority do not say what was shown.
+ * Whether reads are as current as the leader's state, or may return any node's local state. Without failover, entries
+ * are visible before a majority has them, so a quorum read may miss a visible entry.
  */
 function readersOf({ failover, reads, proxy, proxyReads }: LeaderFollowerOptions): 'leader' | 'any' {
   if (!proxy || proxyReads !== 'quorum') return reads;
@@ -32,7 +32,7 @@ function claim(values: OptionValues): Claim {
   const converges = logSettling(heartbeatTimeout, heartbeatInterval);
   if (mayLose(values)) {
     const because = 'a failover loses acknowledged writes that had not reached a majority';
-    // Where the leader alone answers reads, there is nobody else whose answers could agree with its own.
+    // If only the leader serves reads, there are no other nodes to compare for convergence.
     if (reads === 'leader') return { guarantees: [], because };
     return {
       guarantees: ['convergence'],
@@ -57,7 +57,7 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   nodesDefault: 3,
   ...logModel,
   survives: () => ['partitions', 'crashes', 'pauses', 'poor-links', 'clocks', 'disks'],
-  // A request that was applied, and lost with its leader, is a new one to the next leader.
+  // If a failover loses an applied request, the next leader treats its retry as new.
   deduplicates: (options) => !mayLose(options),
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,

@@ -4,10 +4,10 @@ import { optionsParser, type TypedOptions } from '../kernel/options.ts';
 import { proxyOption, proxyReadsOption, sessionLimitOption, snapshotEntriesOption } from '../log/options.ts';
 import { machineOption } from '../machines/index.ts';
 
-/** How many followers confirm a write before its client hears of it. */
+/** How many followers must confirm a write before it is acknowledged. */
 export type Ack = 'none' | 'majority' | 'all' | number;
 
-/** More than any cluster that is tried by hand; who wants all of a larger one says so. */
+/** Enough for typical test clusters. Larger ones can use `majority` or `all`. */
 const confirmations = ['1', '2', '3', '4', '5', '6'] as const;
 
 export const optionSpecs = [

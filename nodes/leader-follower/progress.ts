@@ -1,6 +1,6 @@
 /**
- * What a leader knows of one follower. One message with entries is on its way to it at a time; what gathers meanwhile
- * goes with the next, so a slow follower gets large batches. Invariant: 0 ≤ match < next.
+ * The leader's replication progress for one follower. At most one message with entries is in flight. Entries appended
+ * meanwhile go into the next message, so a slow follower gets large batches. Invariant: 0 ≤ match < next.
  */
 import { assert } from '../kernel/assert.ts';
 import type { Index } from './messages.ts';
@@ -8,15 +8,15 @@ import type { Index } from './messages.ts';
 export class Progress {
   private matchIndex: Index = 0;
   private nextIndex: Index;
-  /** When the message that is not answered yet left; null if there is none. */
+  /** When the message in flight was sent, or null if there is none. */
   private sentAtMs: number | null = null;
-  /** The last index that it carried. */
+  /** The last index in that message. */
   private sentIndex: Index = 0;
   private isProbed = false;
-  /** The latest round that was sent, and the latest that was answered. */
+  /** The latest round that was sent, and the latest that was acknowledged. */
   sentRound = 0;
   answeredRound = 0;
-  /** When the follower was last heard of. */
+  /** When the follower last responded. */
   lastHeardMs: number;
 
   constructor(next: Index, nowMs: number) {
@@ -33,23 +33,23 @@ export class Progress {
     return this.nextIndex;
   }
 
-  /** Whether entries, or the question where the logs agree, shall leave now. */
+  /** Whether to send entries now, or a probe to find where the logs match. */
   wants(lastIndex: Index): boolean {
     return this.sentAtMs === null && (!this.isProbed || this.nextIndex <= lastIndex);
   }
 
-  /** A message with the entries up to `lastIndex` leaves. */
+  /** Records that the entries up to `lastIndex` were sent. */
   sent(lastIndex: Index, nowMs: number): void {
     this.sentAtMs = nowMs;
     this.sentIndex = lastIndex;
   }
 
-  /** A message may be lost, as its answer may be: after a while it leaves again. */
+  /** Allows a resend if the message was sent by `beforeMs`, since it or its response may have been lost. */
   retry(beforeMs: number): void {
     if (this.sentAtMs !== null && this.sentAtMs <= beforeMs) this.sentAtMs = null;
   }
 
-  /** The follower's log agrees up to `match`; late confirmations change nothing. */
+  /** Records that the follower's log matches up to `match`. Stale confirmations have no effect. */
   confirmed(match: Index): void {
     if (this.sentAtMs !== null && match >= this.sentIndex) {
       this.isProbed = true;
@@ -59,7 +59,7 @@ export class Progress {
     this.nextIndex = Math.max(this.nextIndex, this.matchIndex + 1);
   }
 
-  /** The follower's log disagrees at `previousIndex`, and may agree up to `possibleMatch`. Late ones change nothing. */
+  /** Records a conflict at `previousIndex`; the logs may match up to `possibleMatch`. Ignores stale mismatches. */
   mismatched(previousIndex: Index, possibleMatch: Index): void {
     if (previousIndex <= this.matchIndex || previousIndex !== this.nextIndex - 1) return;
     this.sentAtMs = null;

@@ -1,4 +1,4 @@
-/** Builds the state of a node from the journal of its earlier incarnations, or of a fresh one. */
+/** Builds a node's state by replaying its journal, which is empty for a new node. */
 import { assert, assertNever } from '../kernel/assert.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
@@ -46,7 +46,7 @@ export function recover(init: CoreInit<LeaderFollowerProtocol>): Replica {
     leadership: null,
   };
   for (const record of init.recovered) replay(replica, record);
-  // An index without its entries comes from a journal that lost them: nothing but a broken rule does that.
+  // The index exceeds the log only if a planted bug lost entries from the journal.
   replica.journaledShownIndex = Math.min(replica.journaledShownIndex, replica.log.lastIndex);
   restore(replica, stateAt(replica, replica.journaledShownIndex));
   addReplicated(replica, [...replica.replicated]);

@@ -1,6 +1,6 @@
 /**
- * The state of one node: what is durable, what is volatile, and what only a leader has. The other files are the concepts
- * that work on it; core.ts drives them.
+ * The state of one node: persistent state, volatile state and leader state. The other files operate on this state,
+ * and core.ts drives them.
  */
 import { nodeId, type NodeId, type RequestId } from '../kernel/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
@@ -30,28 +30,28 @@ import type { LeaderFollowerOptions } from './options.ts';
 import type { Progress } from './progress.ts';
 import type { Rules } from './rules.ts';
 
-/** The leader of epoch 1: of the whole life of the cluster, if nobody may follow it. */
+/** The leader of epoch 1. Without failover, it is the permanent leader. */
 export const firstLeader = nodeId(1);
 
-/** A client that waits for confirmations of its entry. */
+/** A client write that is waiting for confirmations. */
 export interface WaitingWrite {
   readonly id: RequestId;
   readonly form: Form;
   readonly sinceMs: number;
-  /** What the machine answered; null until the entry is shown. */
+  /** The state machine's result. Null until the entry is applied. */
   result: MachineResult | null;
 }
 
-/** What a leader has, from its beginning to its end. */
+/** Volatile leader state, discarded on stepping down. */
 export interface Leadership extends Rounds {
   readonly followers: ReadonlyMap<NodeId, Progress>;
-  /** The last entry as the leadership began: once it is shown, nothing older is missing in a read. */
+  /** The last log index when this node became leader. Reads wait for it, so that they miss no earlier write. */
   readonly startIndex: Index;
-  /** By index, in their order. */
+  /** Pending writes by log index, in log order. */
   readonly writes: Map<Index, WaitingWrite>;
 }
 
-/** Who has answered an ask, and where its log ends. */
+/** The promises received in the current failover round, with the end of each node's log. */
 export interface Tally {
   readonly epoch: Epoch;
   readonly binding: boolean;
@@ -66,29 +66,29 @@ export interface Replica {
   readonly rules: Rules;
   readonly prng: Prng;
   readonly out: Outbox<LeaderFollowerProtocol>;
-  /** The time of the step. */
+  /** The time of the current step. */
   now: Now;
 
-  // Durable: every change goes through a function below, or through snapshot.ts, which journals it.
+  // Persistent state. Change it only through the functions below or snapshot.ts, which journal it.
   epoch: Epoch;
   readonly log: Log<Entry>;
   /** The latest snapshot; null before the first. */
   snapshot: Snapshot | null;
-  /** What the journal says about the shown index; may lag behind it. */
+  /** `shownIndex` in the journal, which may lag behind. */
   journaledShownIndex: Index;
-  /** Keys that a leader without epochs has sent, newest value each; on top of what the log says. */
+  /** The latest value of each key written through /replicar, overlaid on the log's state. */
   replicated: ReadonlyMap<string, Json>;
-  /** Records of such keys in the journal since it was compacted. */
+  /** The number of `replicated` records in the journal since the last compaction. */
   replicatedRecords: number;
 
-  // Volatile.
+  // Volatile state.
   role: Role;
   leader: NodeId | null;
-  /** When the leader was last heard of. */
+  /** When this node last heard from the leader. */
   leaderHeardMs: number;
-  /** Reads may show the entries up to here; they are applied at the end of each step. */
+  /** Entries up to this index are visible to reads. They are applied at the end of each step. */
   shownIndex: Index;
-  /** No change of leaders loses the entries up to here. */
+  /** Entries up to this index survive any change of leader. */
   safeIndex: Index;
   /** `machine` and `sessions` are the state after the entry at this index. */
   appliedIndex: Index;
@@ -96,13 +96,13 @@ export interface Replica {
   sessions: Sessions;
   alive: readonly NodeId[];
   readonly followerReads: WaitingReads<Index>;
-  /** Present exactly while the role is `asking`. */
+  /** Non-null exactly when the role is `asking`. */
   tally: Tally | null;
-  /** Present exactly while the role is `leader`. */
+  /** Non-null exactly when the role is `leader`. */
   leadership: Leadership | null;
 }
 
-/** Enters a later epoch, and journals it before anything leaves: no earlier leader is followed any more. */
+/** Sets the epoch, and journals it before any output is released. Earlier leaders are rejected from then on. */
 export function setEpoch(replica: Replica, epoch: Epoch): void {
   replica.epoch = epoch;
   const record = replica.rules.epochRecord(epoch);
@@ -114,18 +114,18 @@ export function appendEntries(replica: Replica, entries: readonly Entry[]): void
   replica.log.append(entries);
   const record = replica.rules.entriesRecord(entries, replica.role);
   if (record !== null) replica.out.persist(record);
-  // The shown index rides along: what is journaled anyway costs no fsync of its own.
+  // Piggyback `shownIndex` on this write, so that it needs no fsync of its own.
   journalShown(replica);
 }
 
-/** Makes sure that a restart does not fall behind what reads have shown. */
+/** Journals `shownIndex`, so that a restart does not roll back entries that reads have seen. */
 export function journalShown(replica: Replica): void {
   if (replica.journaledShownIndex >= replica.shownIndex) return;
   replica.journaledShownIndex = replica.shownIndex;
   replica.out.persist({ type: 'shown', index: replica.shownIndex });
 }
 
-/** The same answer in the words of the course, if the client asked by its routes. */
+/** Wraps the outcome in the course format if the request came through a course route. */
 export function inForm(form: Form, outcome: Outcome): Response {
   return form === 'course' ? { type: 'course', outcome } : outcome;
 }

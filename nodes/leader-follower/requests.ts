@@ -1,4 +1,4 @@
-/** What clients ask, and where each request goes: into the log, to the reads, or to what every node knows of itself. */
+/** Dispatches client requests to the log, the read path or the status routes. */
 import { assertNever } from '../kernel/assert.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import { majority, reachedBy } from '../kernel/quorum.ts';
@@ -13,7 +13,7 @@ import { onFollowerRead, rejectReader, sendReadIndex } from './followerReads.ts'
 import type { Command, Form, Message, Request } from './messages.ts';
 import { appendEntries, inForm, journalShown, type Leadership, type Replica } from './replica.ts';
 
-/** So many clients of one kind wait at most: who comes later is refused, and nothing was started. */
+/** The maximum number of pending reads, and of pending writes. Further requests fail with a definite error. */
 const waitingMax = 10_000;
 
 export function onRequest(replica: Replica, id: RequestId, request: Request): void {
@@ -53,7 +53,7 @@ export function onRequest(replica: Replica, id: RequestId, request: Request): vo
   }
 }
 
-/** What makes no sense to this machine. */
+/** The error for a request that the state machine does not accept, or null. */
 function refusalOf({ machine }: Replica, request: Request): MachineResult | null {
   switch (request.type) {
     case 'query':
@@ -68,7 +68,7 @@ function refusalOf({ machine }: Replica, request: Request): MachineResult | null
   }
 }
 
-/** Appends a client's operation to the leader's log; its client waits until enough followers have confirmed it. */
+/** Appends a client's operation to the leader's log. The client waits until enough followers have confirmed it. */
 function write(
   replica: Replica,
   id: RequestId,
@@ -91,10 +91,10 @@ function write(
   leadership.writes.set(index, { id, form, sinceMs: now.monotonicMs, result: null });
 }
 
-/** Applies what may be shown, in order; the clients that wait for it are answered when it is confirmed. */
+/** Applies visible entries in order. Results are held until the writes have enough confirmations. */
 export function applyShown(replica: Replica): void {
   const { log, leadership } = replica;
-  // Bounded by the log as well: nothing but a broken rule shows what is not there.
+  // `shownIndex` exceeds the log only with a planted bug.
   const last = Math.min(replica.shownIndex, log.lastIndex);
   while (replica.appliedIndex < last) {
     const entry = log.entryAt(++replica.appliedIndex);
@@ -110,7 +110,7 @@ function onQuery(replica: Replica, id: RequestId, query: Query): void {
   const isLocal = replica.options.reads === 'any';
   if (isFollowerRead(replica, isLocal)) onFollowerRead(replica, id, query);
   else if (isLocal) {
-    // A restart must not take back what a read has shown: the index is durable before the response leaves.
+    // Make `shownIndex` durable before responding, so that reads stay monotonic across a restart.
     journalShown(replica);
     out.reply(id, replica.machine.query(query));
   } else if (leadership === null) out.reply(id, notLeader(replica));
@@ -118,7 +118,7 @@ function onQuery(replica: Replica, id: RequestId, query: Query): void {
   else addRead(replica, leadership, { kind: 'client', id, query });
 }
 
-/** A node that does not lead asks up to where its own read has to see. */
+/** Handles a follower's request for a read index. */
 export function onAskReadIndex(
   replica: Replica,
   node: NodeId,
@@ -132,13 +132,13 @@ export function onAskReadIndex(
 }
 
 function addRead({ options, rules, now }: Replica, leadership: Leadership, reader: Reader): void {
-  // Without failover nobody else ever leads. Else a round that begins now shows that nobody did until then.
+  // Without failover there is no other leader. With it, a round that starts after the read must confirm leadership.
   const isConfirmed = options.failover === 'none' || !rules.confirmsReads;
   const round = isConfirmed ? 0 : leadership.round + 1;
   leadership.reads.push({ reader, sinceMs: now.monotonicMs, round });
 }
 
-/** Looks how far rounds are confirmed, and begins the one that reads wait for. */
+/** Updates the confirmed round, and starts a new round if reads are waiting for one. */
 export function advanceRounds(leadership: Leadership): void {
   const answered = [...leadership.followers.values()].map(({ answeredRound }) => answeredRound);
   const confirm = (): void => {
@@ -149,11 +149,11 @@ export function advanceRounds(leadership: Leadership): void {
   confirm();
   if (!isRoundDue(leadership)) return;
   leadership.round++;
-  // Nobody answers a leader that is a majority by itself.
+  // A leader that is a majority by itself gets no responses, so confirm the round now.
   confirm();
 }
 
-/** Answers the reads that are confirmed, once all is shown that earlier leaders may have answered. */
+/** Serves confirmed reads, once every write that an earlier leader may have acknowledged is applied. */
 export function answerReads(replica: Replica, leadership: Leadership): void {
   if (leadership.reads.length === 0 || replica.appliedIndex < leadership.startIndex) return;
   for (const { reader } of takeReads(leadership, ({ round }) => round <= leadership.confirmedRound)) {

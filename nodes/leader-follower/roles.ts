@@ -1,11 +1,11 @@
 /**
- * The transitions between the roles:
+ * Role transitions:
  *
- *     follower ──silence──▶ asking ──promises, and the most advanced log──▶ leader
- *        ▲                    │                                               │
- *        └──── a leader speaks, a later epoch is known, or no majority is heard of
+ *     follower ──timeout──▶ asking ──promises, and the most up-to-date log──▶ leader
+ *        ▲                    │                                                 │
+ *        └──── discovers a leader or a later epoch, or loses its majority ──────┘
  *
- * Without failover the first node leads from its start on, and nobody asks.
+ * Without failover, node 1 is always the leader and no node enters `asking`.
  */
 import { assert } from '../kernel/assert.ts';
 import type { Epoch } from './messages.ts';
@@ -13,14 +13,14 @@ import { Progress } from './progress.ts';
 import { rejectReader } from './followerReads.ts';
 import { appendEntries, inForm, setEpoch, type Replica } from './replica.ts';
 
-/** Waits for the leader anew. With failover each wait is drawn again, so that nodes rarely ask at the same time. */
+/** Restarts the leader timeout. With failover it is randomized, so that nodes rarely start a failover together. */
 export function watchForSilence({ options, out, prng }: Replica): void {
   const { heartbeatTimeout, failover } = options;
   const patience = failover === 'none' ? 1 : 1 + prng.next();
   out.setTimer('silence', patience * heartbeatTimeout);
 }
 
-/** Leads this epoch from now on. Where another may have led before, a first entry confirms what that one left. */
+/** Becomes leader of the current epoch. With failover, appends a first entry to confirm those of earlier leaders. */
 export function lead(replica: Replica): void {
   const { log, epoch, options, self, now } = replica;
   replica.role = 'leader';
@@ -44,7 +44,7 @@ export function lead(replica: Replica): void {
   replica.out.probe('leadership-began');
 }
 
-/** Leads no more: in a later epoch, or in none that is known. Everyone who waits is answered. */
+/** Steps down, whether or not a later epoch is known, and responds to all pending requests. */
 export function stepDown(replica: Replica): void {
   const { leadership } = replica;
   assert(leadership !== null, 'only a leader steps down');
@@ -56,14 +56,14 @@ export function stepDown(replica: Replica): void {
   replica.out.probe('leader-stepped-down');
   watchForSilence(replica);
   for (const { id, form } of leadership.writes.values()) {
-    // The entry is in the log, perhaps on other nodes too: whoever leads next may keep it, or not.
+    // The entry may already be on other nodes, so the next leader may or may not keep it.
     const why = 'the leader stepped down before the entry was confirmed';
     replica.out.reply(id, inForm(form, { type: 'refused', error: 'timeout', why }));
   }
   for (const { reader } of leadership.reads) rejectReader(replica, reader);
 }
 
-/** A later epoch is known: fenced. */
+/** Enters a later epoch as a follower, which fences earlier leaders. */
 export function enterEpoch(replica: Replica, epoch: Epoch): void {
   assert(epoch >= replica.epoch, 'epochs never decrease');
   setEpoch(replica, epoch);

@@ -1,6 +1,6 @@
 /**
- * The decisions of the protocol, each a small named function. The core asks these rules and takes no such decision
- * anywhere else, so that a planted bug (bugs.ts) is one or a few rules replaced.
+ * The protocol's decisions, each a small named function. The core makes these decisions only through the rules, so a
+ * planted bug (bugs.ts) just overrides a few rules.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Log } from '../log/log.ts';
@@ -8,7 +8,7 @@ import type { SavedSessions } from '../machines/sessions.ts';
 import type { Copies } from './confirmations.ts';
 import type { Entry, Epoch, Index, JournalRecord, LogEnd, Role } from './messages.ts';
 
-/** Entries as a leader sends them. */
+/** The entries of an `append`, and the position that precedes them. */
 export interface Sent {
   readonly previousIndex: Index;
   readonly previousEpoch: Epoch;
@@ -16,45 +16,45 @@ export interface Sent {
 }
 
 export interface Rules {
-  /** What is durable before anything is said in an epoch. Null journals nothing. */
+  /** The record to persist before sending any message in an epoch. Null persists nothing. */
   epochRecord(epoch: Epoch): JournalRecord | null;
   /** Entries are durable before they are confirmed. */
   entriesRecord(entries: readonly Entry[], role: Role): JournalRecord | null;
 
-  /** Fencing: a leader of an earlier epoch is not listened to. */
+  /** Fencing: leaders of earlier epochs are rejected. */
   acceptsLeader(leaderEpoch: Epoch, epoch: Epoch): boolean;
-  /** Fencing: every leader has an epoch of its own. */
+  /** Fencing: every leader gets a new epoch. */
   nextEpoch(epoch: Epoch): Epoch;
-  /** An epoch is promised once. */
+  /** A node promises each epoch at most once. */
   mayPromise(asked: Epoch, epoch: Epoch): boolean;
-  /** An epoch begins once: whoever has entries of it has led, or followed, in it before. */
+  /** An epoch starts only once. A node with entries from it has already been its leader or a follower. */
   mayBegin(epoch: Epoch, lastEpoch: Epoch): boolean;
-  /** Of those who promised, the node that has all that can have been confirmed. */
+  /** The node with the most up-to-date log among the promises. It has every entry that a majority confirmed. */
   mostAdvanced(ends: ReadonlyMap<NodeId, LogEnd>, self: NodeId): NodeId;
 
-  /** What a follower takes of `sent`; null if it lacks what comes before: it would leave a gap. */
+  /** The entries of `sent` that a follower must append, or null if its log does not match the preceding entry. */
   newEntries(log: Log<Entry>, sent: Sent): readonly Entry[] | null;
 
-  /** Which copies of the log count: that of the leader, and one of each follower. */
+  /** The log positions to count: the leader's, and one per follower. */
   copiesThatCount(own: Index, matches: readonly Index[]): Index[];
-  /** Counting speaks for entries of the leader's own epoch alone; those before follow with them. */
+  /** Copies are counted only for entries of the leader's own epoch. Earlier entries are confirmed indirectly. */
   countsCopies(entryEpoch: Epoch | null, epoch: Epoch): boolean;
-  /** How many copies each promise takes. */
+  /** The replication thresholds. */
   copies(copies: Copies): Copies;
 
-  /** Whether a leader that may have been replaced makes sure that it was not before it answers a read. */
+  /** With failover, a leader confirms its leadership before serving a read. */
   confirmsReads: boolean;
-  /** A follower that is asked for a read needs an index of its leader (`proxyReads=follower`). */
+  /** A follower gets a read index from the leader before serving a read (`proxyReads=follower`). */
   followersAskForIndex: boolean;
 
-  /** All that an operation does happens at one moment, or nothing does (machine=sql). */
+  /** An operation is applied atomically (machine=sql). */
   appliesWhole: boolean;
 
-  /** Sessions are part of the state. */
+  /** Snapshots include the client sessions. */
   snapshotSessions(sessions: SavedSessions): SavedSessions;
 }
 
-/** Whether a log lacks nothing that the other one has. */
+/** Whether `log` is at least as up to date as `other`. */
 export function isAsAdvanced(log: LogEnd, other: LogEnd): boolean {
   return (
     log.lastEpoch > other.lastEpoch || (log.lastEpoch === other.lastEpoch && log.lastIndex >= other.lastIndex)
@@ -65,13 +65,13 @@ function mostAdvanced(ends: ReadonlyMap<NodeId, LogEnd>, self: NodeId): NodeId {
   let best = self;
   for (const [node, end] of ends) {
     const bestEnd = ends.get(best);
-    // Of equals the asker leads: that saves a message.
+    // Ties go to the node that started the failover, which saves a message.
     if (bestEnd === undefined || !isAsAdvanced(bestEnd, end)) best = node;
   }
   return best;
 }
 
-/** From the first entry on that is not in the log, or in conflict with it. What is compacted is safe, and so the same. */
+/** The entries from the first missing or conflicting one onward. Compacted entries are safe, so they always match. */
 function newEntries(
   log: Log<Entry>,
   { previousIndex, previousEpoch, entries }: Sent,

@@ -1,6 +1,6 @@
 /**
- * Snapshots keep log and journal short. One stands for everything up to its index, which must be safe: what a change of
- * leaders may take back stays in the log, so that the state can be made anew without it.
+ * Snapshots bound the size of the log and the journal. A snapshot replaces all entries up to its index, which must be
+ * safe. Entries that a failover may roll back stay in the log, so that the state can be rebuilt without them.
  */
 import { assert } from '../kernel/assert.ts';
 import { createMachine, type Machine } from '../machines/index.ts';
@@ -9,14 +9,14 @@ import { Sessions } from '../machines/sessions.ts';
 import type { Index, JournalRecord } from './messages.ts';
 import type { Replica } from './replica.ts';
 
-/** What the entries up to `index` have made of nothing. */
+/** The state after applying the entries up to `index`. */
 export interface State {
   readonly index: Index;
   readonly machine: Machine;
   readonly sessions: Sessions;
 }
 
-/** The state after the entry at `index`, made anew from the snapshot. O(keys + entries since the snapshot). */
+/** Rebuilds the state at `index` from the snapshot and the log. O(keys + entries since the snapshot). */
 export function stateAt({ snapshot, log, options, rules }: Replica, index: Index): State {
   const settings = { name: options.machine, isAtomic: rules.appliesWhole };
   const machine = createMachine(settings, snapshot?.state ?? null);
@@ -30,7 +30,7 @@ export function stateAt({ snapshot, log, options, rules }: Replica, index: Index
   return state;
 }
 
-/** Shows this state from now on. */
+/** Replaces the replica's applied state. */
 export function restore(replica: Replica, { index, machine, sessions }: State): void {
   replica.machine = machine;
   replica.sessions = sessions;
@@ -38,7 +38,7 @@ export function restore(replica: Replica, { index, machine, sessions }: State): 
   replica.shownIndex = index;
 }
 
-/** Takes a snapshot once enough entries are safe since the last one, and compacts log and journal. */
+/** Takes a snapshot, and compacts the log and journal, once enough entries have become safe since the last. */
 export function maybeCompact(replica: Replica): void {
   const { log, options, appliedIndex, safeIndex, snapshot } = replica;
   const index = Math.min(appliedIndex, safeIndex);
@@ -57,7 +57,7 @@ export function maybeCompact(replica: Replica): void {
   replica.out.probe('log-compacted');
 }
 
-/** The journal as short as it gets: the snapshot, the epoch, what is left of the log, and what is shown. */
+/** Rewrites the journal as the snapshot, the epoch, the remaining log, `shownIndex` and any /replicar writes. */
 export function compactJournal(replica: Replica): void {
   const { log, rules, snapshot, role, replicated } = replica;
   const { baseIndex, baseTerm: baseEpoch, lastIndex } = log;

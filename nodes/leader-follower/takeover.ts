@@ -1,12 +1,14 @@
 /**
- * Failover. A follower that misses its leader asks the others, in two rounds: whether they miss it, too (that binds
- * nobody, so a node that alone is cut off disturbs no one), and then for a promise to follow no leader before the next
- * epoch. The promises of a majority fence the old leader: it gets no confirmation of a majority any more. Of those who
- * promised, the node with the most advanced log leads the epoch; since it has what any majority had confirmed before,
- * nothing of that is lost (the argument is that of Raft's leader completeness, Ongaro 2014, §3.6.3).
+ * Failover. A follower that loses contact with the leader queries the other nodes in two rounds. The first checks
+ * that they have lost contact too; it is non-binding, so an isolated node disrupts nothing. The second requests a
+ * promise to reject leaders of all epochs before the next one. Promises from a majority fence the old leader, which
+ * can no longer reach a majority. Among the nodes that promised, the one with the most up-to-date log leads the new
+ * epoch. It has every entry that a majority confirmed, so none is lost (as in Raft's leader completeness, Ongaro
+ * 2014, §3.6.3).
  *
- * At most one node is asked to lead in an epoch: a promise is given once and durable, so only one asker has a majority,
- * and it names one node. If that one does not lead, the silence goes on, and somebody asks for the epoch after it.
+ * At most one node is nominated per epoch: each node promises an epoch once, durably, so only one initiator gets a
+ * majority, and it nominates one node. If the nominee does not take over, a timeout starts a failover for the next
+ * epoch.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import { majority } from '../kernel/quorum.ts';
@@ -18,12 +20,12 @@ import { enterEpoch, lead, watchForSilence } from './roles.ts';
 type Ask = Extract<Message, { type: 'ask' }>;
 type Promise = Extract<Message, { type: 'promise' }>;
 
-/** The leader was not heard of for its timeout. */
+/** Handles the leader timeout. */
 export function onSilence(replica: Replica): void {
   const { rules, epoch, self } = replica;
   if (replica.leader !== null && replica.leader !== self) replica.out.probe('leader-fell-silent');
   replica.alive = [self];
-  // A node that knows no other belongs to no cluster yet, unless it is the first.
+  // A node without peers belongs to no cluster yet, unless it is node 1.
   const isAlone = replica.peers.length === 0 && self !== firstLeader;
   if (replica.options.failover === 'none' || isAlone) return;
   replica.leader = null;
@@ -44,7 +46,7 @@ function endOf({ log }: Replica): LogEnd {
   return { lastEpoch: log.lastTerm, lastIndex: log.lastIndex };
 }
 
-/** Somebody misses the leader. Whoever leads, or hears the leader, stands by it, and says nothing. */
+/** Handles a failover request. The leader, and any node still in contact with it, ignores the request. */
 export function onAsk(replica: Replica, from: NodeId, { to, epoch, binding }: Ask): void {
   const { rules, out } = replica;
   if (to !== replica.self || hearsLeader(replica)) return;
@@ -70,11 +72,11 @@ export function onPromise(replica: Replica, from: NodeId, { epoch, binding, end 
   countAnswers(replica, tally);
 }
 
-/** Goes on once a majority has answered. */
+/** Moves to the next phase once a majority has responded. */
 function countAnswers(replica: Replica, { epoch, binding, ends }: Tally): void {
   if (ends.size < majority(replica.peers.length + 1)) return;
   if (!binding) {
-    // The own promise comes first: it is durable before anyone else is asked for one.
+    // Promise first, so that this node's promise is durable before it requests any others.
     enterEpoch(replica, epoch);
     replica.out.probe('takeover-begun');
     ask(replica, epoch, true);
@@ -91,12 +93,12 @@ function countAnswers(replica: Replica, { epoch, binding, ends }: Tally): void {
   replica.out.send(chosen, { type: 'lead', epoch });
 }
 
-/** A majority has promised, and this node has the most advanced log of all of them. */
+/** Handles a nomination: this node has the most up-to-date log among a majority of promises. */
 export function onLead(replica: Replica, epoch: Epoch): void {
   if (epoch === replica.epoch && replica.role !== 'leader') begin(replica, epoch);
 }
 
-/** A copy of the message that comes late must not begin the epoch again: rounds are counted anew in each leadership. */
+/** A late duplicate of `lead` must not restart the epoch, because round numbers restart with each leadership. */
 function begin(replica: Replica, epoch: Epoch): void {
   if (!replica.rules.mayBegin(epoch, replica.log.lastTerm)) return;
   forgetReplicated(replica);
