@@ -1,13 +1,13 @@
-/** What the answer of a node means to a proxy: the client's answer, or a reason to try elsewhere. */
+/** Classifies a node's response as either final or a reason to try another node. */
 import { isDefinite } from '../kernel/errors.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import type { Json, WireAnswer } from '../kernel/wire.ts';
 import type { Leading } from './messages.ts';
 
 export type Meaning =
-  /** It was carried out, or nobody will ever do that: the client is told as it is. */
+  /** The request succeeded or failed for good. The response is forwarded to the client unchanged. */
   | { readonly kind: 'final'; readonly answer: WireAnswer }
-  /** Nothing was started; perhaps the node says who leads. */
+  /** The node did not start the request. It may have named the leader. */
   | { readonly kind: 'refused'; readonly leader: NodeId | null }
   | { readonly kind: 'unclear' };
 
@@ -24,7 +24,7 @@ export function meaningOf(answer: WireAnswer | null): Meaning {
   return isClear ? { kind: 'final', answer } : { kind: 'unclear' };
 }
 
-/** `{leader, term}` of a node that knows who leads. */
+/** Parses `{leader, term}` from a node's response. Null if it names no leader. */
 export function leadingOf(answer: WireAnswer | null): Leading | null {
   if (answer?.status !== 200) return null;
   const leader = fieldOf(answer.body, 'leader');

@@ -1,4 +1,4 @@
-/** Deliberately planted mistakes, for `--bug NAME`: each replaces rules of rules.ts. */
+/** Planted bugs for `--bug NAME`. Each overrides rules from rules.ts. */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
 import type { WireRequest } from '../kernel/wire.ts';
 import { correctRules, type Rules } from './rules.ts';

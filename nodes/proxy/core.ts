@@ -1,7 +1,8 @@
 /**
- * The proxy: it takes each request to a node that should answer it, and the answer back. Writes go to the leader, reads
- * where `reads` says. An attempt that was refused is made elsewhere; one whose outcome is unknown, too, if that is safe:
- * reads always, writes only with a Request-Id that nodes recognise (Ongaro §6.3). Whoever asks is answered in the end.
+ * The proxy forwards each request to a suitable node and relays the response. Writes go to the leader, and the
+ * `reads` option routes reads. A rejected attempt is retried on another node. An attempt with an unknown outcome is
+ * retried only if that is safe: always for reads, and for writes only with a Request-Id that the nodes deduplicate
+ * (Ongaro §6.3). Every request eventually gets a response.
  */
 import { assert, assertNever } from '../kernel/assert.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
@@ -17,26 +18,26 @@ import { NodesKnown } from './nodesKnown.ts';
 import { parseOptions, type ProxyOptions } from './options.ts';
 import type { Rules } from './rules.ts';
 
-/** A client who waits. */
+/** A pending client request. */
 interface Open {
   readonly id: RequestId;
   readonly isRead: boolean;
   readonly request: WireRequest;
   readonly lane: Lane | null;
   readonly sinceMs: number;
-  /** The attempt that is awaited; null in a pause. */
+  /** The current attempt, or null during backoff. */
   attempt: number | null;
-  /** When the attempt counts as unclear, or the pause is over. */
+  /** When the attempt times out or the backoff ends. */
   dueMs: number;
-  /** Attempts that came to nothing. */
+  /** The number of failed attempts. */
   failures: number;
-  /** Some attempt may have been taken. */
+  /** Whether any attempt may have taken effect. */
   isUnclear: boolean;
-  /** Who leads, as the last refusal said. */
+  /** The leader named in the last rejection. */
   hint: NodeId | null;
 }
 
-/** So many clients wait at most: who comes later is refused. */
+/** The maximum number of pending requests. Further requests are rejected. */
 const openMax = 256;
 const pauseMinMs = 5;
 const pauseMaxMs = 80;
@@ -48,16 +49,16 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
   private readonly nodes: readonly NodeId[];
   private readonly known: NodesKnown;
   private readonly incarnation: number;
-  /** Made as soon as the time is known: at the start. */
+  /** Created on the `start` event, because it needs the time. */
   private lanes: Lanes | undefined;
   private readonly out = new Outbox<ProxyProtocol>();
   private readonly open = new Map<RequestId, Open>();
-  /** Attempts under way, also of requests that are answered by now. */
+  /** Attempts in flight, including those of requests that have already completed. */
   private readonly attempts = new Map<number, { readonly node: NodeId; readonly id: RequestId }>();
   private readonly polled = new Set<NodeId>();
   private lastAttempt = 0;
   private nowMs = 0;
-  /** When the sweep is set to come; null when it is not. */
+  /** When the sweep timer fires, or null if it is not set. */
   private sweepMs: number | null = null;
 
   constructor({ self, peers, options, bug, incarnation }: CoreInit<ProxyProtocol>) {
@@ -115,7 +116,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
         this.polled.delete(from);
         if (message.said !== null) this.known.heard(message.said);
         return;
-      // These are asked as requests of the nodes' own clients, and nobody asks a proxy so.
+      // These are sent to nodes as client requests, so a proxy never receives them as messages.
       case 'pass-on':
       case 'who-leads':
         return;
@@ -156,7 +157,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     else this.sweep();
   }
 
-  /** Asks every node that owes no answer who leads. */
+  /** Queries each node for the leader, unless a query to that node is still outstanding. */
   private poll(): void {
     for (const node of this.nodes) {
       if (this.polled.has(node)) continue;
@@ -197,7 +198,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     const open = this.open.get(id);
     if (open === undefined) return;
     const meaning = meaningOf(answer);
-    // Also an answer that comes after the next attempt was made is that of the one request.
+    // A late response to an earlier attempt is still a valid response to the request.
     if (meaning.kind === 'final') this.answer(open, meaning.answer);
     else if (open.attempt !== number) return;
     else if (meaning.kind === 'refused') this.onRefused(open, node, meaning.leader);
@@ -209,13 +210,13 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     const isElsewhere = leader !== null && leader !== node && this.nodes.includes(leader);
     if (isElsewhere) open.hint = leader;
     else this.known.failed(node, this.nowMs);
-    // Two nodes that take each other for the leader must not be asked in a tight loop.
+    // Follow only the first redirect immediately, so that two nodes naming each other cause no tight loop.
     if (isElsewhere && open.failures === 1) this.tryAgain(open);
     else this.pause(open);
     this.poll();
   }
 
-  /** Nobody knows what became of the attempt that was awaited. */
+  /** Handles an attempt whose outcome is unknown. */
   private onUnclear(open: Open): void {
     open.failures += 1;
     open.isUnclear = true;
@@ -232,12 +233,12 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     this.wakeAt(open, this.nowMs + pauseMs);
   }
 
-  /** Looks again at this request by then at the latest, whatever happens. */
+  /** Schedules the request to be revisited at `atMs`, or at its deadline if that is earlier. */
   private wakeAt(open: Open, atMs: number): void {
     open.dueMs = Math.min(atMs, open.sinceMs + this.options.patienceMs);
     if (this.sweepMs !== null && this.sweepMs <= open.dueMs) return;
     this.sweepMs = open.dueMs;
-    // Whole milliseconds, upwards: a timer that comes a hair too early would come for ever.
+    // Round up to whole milliseconds. A timer that fires slightly early would be set again forever.
     this.out.setTimer('sweep', Math.max(1, Math.ceil(open.dueMs - this.nowMs)));
   }
 
@@ -249,7 +250,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     }
   }
 
-  /** The pause is over, or the attempt, or the patience. */
+  /** Handles the end of a backoff, an attempt timeout or the request's deadline. */
   private onDue(open: Open): void {
     const isOver = this.nowMs - open.sinceMs >= this.options.patienceMs;
     const awaited = open.attempt === null ? undefined : this.attempts.get(open.attempt);

@@ -1,6 +1,6 @@
 /**
- * The client API: that of the key–value machine, whose requests are passed on as they came. What tells a read from a
- * write is what the machine makes of it: a transaction that only reads is a read. Pure mapping.
+ * The proxy's client API: the routes of the key–value machine, forwarded unchanged. The machine's own mapping
+ * classifies each request as a read or a write, so a read-only transaction is a read.
  */
 import type { Route } from '../kernel/model.ts';
 import type { WireRequest } from '../kernel/wire.ts';
@@ -9,7 +9,7 @@ import type { ProxyProtocol } from './messages.ts';
 
 type Passed = (typeof keyValueRoutes)[number];
 
-/** The path that a request came by: its parameters put back. */
+/** Rebuilds a request's path from its route and parameters. */
 function pathOf({ path }: Passed, params: Readonly<Record<string, string>>): string {
   return path.replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''));
 }

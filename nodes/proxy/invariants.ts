@@ -1,4 +1,4 @@
-/** What holds for a proxy at any moment, whatever nodes and network do. */
+/** The proxy's invariants, which hold regardless of how the nodes and the network behave. */
 import type { Invariant } from '../kernel/model.ts';
 import type { ProxyProtocol } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Request-Ids for clients who gave none. Nodes remember for each client its latest number alone, so a name is used by
- * one request at a time: a lane. What makes a name unique is the number of the proxy's life, which is journaled; and, for
- * a proxy that is started by hand with an empty folder every time, the time of its start.
+ * Generates Request-Ids for clients that send none. Nodes remember only each client's latest sequence number, so a
+ * client name (a lane) serves one request at a time. Names are unique because they include the proxy's journaled
+ * incarnation, and also its start time in case it is started with an empty data directory every time.
  */
 import type { NodeId } from '../kernel/ids.ts';
 
@@ -19,7 +19,7 @@ export class Lanes {
     this.prefix = `proxy-${self}-${incarnation}-${Math.trunc(wallMs)}`;
   }
 
-  /** A lane that no open request uses; give it back at the end. */
+  /** Acquires a free lane. Return it with `giveBack` when the request completes. */
   take(): Lane {
     return this.free.pop() ?? { name: `${this.prefix}-${++this.count}`, lastNumber: 0 };
   }

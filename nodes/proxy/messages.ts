@@ -1,42 +1,42 @@
 /**
- * The six types of the protocol. What a proxy says to nodes are client requests, carried as such; what it hears are
- * their answers. Everything is plain JSON.
+ * The proxy's protocol types, all plain JSON. Its messages to nodes are ordinary client requests, and the messages it
+ * receives are their responses.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { WireAnswer, WireRequest } from '../kernel/wire.ts';
 
-/** Who leads since when, as a node said it. */
+/** A leader and its term, as reported by a node. */
 export interface Leading {
   readonly leader: NodeId;
   readonly term: number;
 }
 
 export type Message =
-  /** One attempt to have a client's request answered. */
+  /** One attempt at a client's request. */
   | { readonly type: 'pass-on'; readonly attempt: number; readonly request: WireRequest }
-  /** How it ended; null when nobody knows. */
+  /** The result of an attempt. `answer` is null if the outcome is unknown. */
   | { readonly type: 'answered'; readonly attempt: number; readonly answer: WireAnswer | null }
   | { readonly type: 'who-leads' }
-  /** Null: no answer, or nobody is known to lead. */
+  /** `said` is null if the node did not respond or knows no leader. */
   | { readonly type: 'leads'; readonly said: Leading | null };
 
 export type Request =
   | { readonly type: 'pass-on'; readonly isRead: boolean; readonly request: WireRequest }
-  /** Passed the schema, and still makes no sense. */
+  /** Matches the schema but is otherwise invalid. */
   | { readonly type: 'malformed'; readonly why: string };
 
 export type Timer = 'poll' | 'sweep';
 
-/** What a proxy shows of itself. */
+/** The state that a proxy exposes. */
 export interface Status {
   readonly role: 'proxy';
-  /** To whom it takes writes, and since which term that node leads. */
+  /** The node that writes are sent to, and the term in which it is leader. */
   readonly leader: NodeId | null;
   readonly term: number;
-  /** The latest term in which anybody was said to lead. */
+  /** The highest term for which any node has reported a leader. */
   readonly latestTerm: number;
-  /** Requests that wait for an answer. */
+  /** The number of pending requests. */
   readonly open: number;
 }
 
@@ -45,7 +45,7 @@ export interface ProxyProtocol extends Protocol {
   request: Request;
   response: WireAnswer;
   timer: Timer;
-  /** A proxy keeps nothing. */
+  /** A proxy persists nothing. */
   record: never;
   status: Status;
 }

@@ -1,4 +1,4 @@
-/** The proxy as hosts and harness see it: a model whose nodes stand in front of those of another one. */
+/** The proxy's model definition. Its nodes run in front of another model's nodes. */
 import type { NodeModel } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { leadingOf } from './answers.ts';

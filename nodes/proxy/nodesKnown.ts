@@ -1,20 +1,20 @@
 /**
- * What a proxy knows of the nodes behind it: who leads, as the latest term has it; who has failed lately; and how much is
- * under way to each. All of it may be out of date: it decides where to try first, and nothing else.
+ * The proxy's view of the nodes behind it: the leader of the latest term, recent failures, and the requests in flight
+ * to each node. The view may be stale, and only determines which node to try first.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Leading } from './messages.ts';
 import type { ProxyOptions } from './options.ts';
 import type { Rules } from './rules.ts';
 
-/** Below what a host carries to one node at a time: what is beyond that would be given up unsent. */
+/** Below the host's limit of concurrent requests per node, beyond which the host drops requests unsent. */
 const underWayMax = 12;
-/** A node that has failed is not asked for reads for so long, if there is another one. */
+/** How long reads avoid a node after a failure, if another node is available. */
 const avoidedMs = 500;
 
 export class NodesKnown {
   leading: Leading | null = null;
-  /** The latest term in which anybody was said to lead. */
+  /** The highest term for which any node has reported a leader. */
   latestTerm = 0;
   private readonly nodes: readonly NodeId[];
   private readonly rules: Rules;
@@ -40,7 +40,7 @@ export class NodesKnown {
     this.failedAtMs.delete(node);
   }
 
-  /** One more request, or one less, is under way. */
+  /** Adjusts the number of requests in flight to `node`. */
   sent(node: NodeId, change: 1 | -1): void {
     this.underWay.set(node, (this.underWay.get(node) ?? 0) + change);
   }
@@ -49,12 +49,12 @@ export class NodesKnown {
     return (this.underWay.get(node) ?? 0) < underWayMax;
   }
 
-  /** The node that leads; while nobody is known to, any in turn: who does not lead says who does. */
+  /** The leader. If it is unknown, picks nodes round-robin, since followers redirect to the leader. */
   leader(): NodeId | null {
     return this.leading?.leader ?? this.nextOf(this.nodes);
   }
 
-  /** Where to take a read; null while all are busy. */
+  /** Chooses the node for a read. Null if all are busy. */
   reader(target: ProxyOptions['reads'], nowMs: number): NodeId | null {
     if (target === 'leader') return this.leader();
     const leader = target === 'follower' ? this.leading?.leader : undefined;

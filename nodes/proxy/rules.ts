@@ -1,19 +1,19 @@
 /**
- * The decisions of a proxy, each a small named function. The core asks these rules and takes no such decision anywhere
- * else, so that a planted bug (bugs.ts) is a rule replaced.
+ * The proxy's decisions, each a small named function. The core makes these decisions only through the rules, so a
+ * planted bug (bugs.ts) just overrides a rule.
  */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { WireRequest } from '../kernel/wire.ts';
 import type { Leading } from './messages.ts';
 
 export interface Rules {
-  /** A write with an unknown outcome may be sent again only if nodes recognise it by its Request-Id. */
+  /** A write with an unknown outcome may be retried only if the nodes deduplicate it by its Request-Id. */
   mayResend(request: WireRequest, resend: boolean): boolean;
-  /** What nodes are sent: with the Request-Id, by which they recognise what they have done already. */
+  /** The request to forward. It keeps its Request-Id, so that nodes can deduplicate it. */
   passedOn(request: WireRequest): WireRequest;
-  /** The error of a write that came to nothing: definite only if none of its attempts may have been taken. */
+  /** The error for a write that the proxy gives up on. It is definite only if no attempt can have taken effect. */
   errorOfWrite(isUnclear: boolean): ErrorName;
-  /** Whether what a node says about who leads is news: a later term wins, whoever said so. */
+  /** Whether a reported leader supersedes the known one. The higher term wins, whichever node reported it. */
   isNews(said: Leading, known: Leading | null): boolean;
 }
 
