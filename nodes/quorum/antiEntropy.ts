@@ -1,7 +1,7 @@
 /**
- * Anti-entropy (DeCandia et al. 2007, §4.7): now and then a node compares what it holds with one of its peers, from the
- * root of their Merkle tree down to the leaves that differ, and both send what the other lacks. Messages are answered by
- * messages and nothing is remembered between them, so that any of them may be lost: the next round begins anew.
+ * Anti-entropy (DeCandia et al. 2007, §4.7). Periodically, a node compares its Merkle tree with one peer's, from the
+ * root down to the leaves that differ, and each sends the versions that the other lacks. The exchange is stateless,
+ * so any message may be lost: the next round starts over.
  *
  *     A: compare, level 0 ──▶ B: compare, level 1 ──▶ A: compare, level 2 ──▶ B: summaries ──▶ A: versions, wanted ──▶ B: versions
  */
@@ -15,11 +15,11 @@ type Compare = Extract<Message, { type: 'compare' }>;
 type Summaries = Extract<Message, { type: 'summaries' }>;
 type Versions = Extract<Message, { type: 'versions' }>;
 
-/** So many leaves, and so many versions, are exchanged at a time; the rest waits for the next round. */
+/** The maximum numbers of leaves and versions per exchange. The rest waits for the next round. */
 const leavesMax = 32;
 const versionsMax = 256;
 
-/** Begins a comparison with the peer whose turn it is. */
+/** Starts a comparison with the next peer, round-robin. */
 export function onAntiEntropyTimeout(replica: Replica): void {
   const { trees, out, options } = replica;
   const peers = [...trees.keys()];
@@ -30,7 +30,7 @@ export function onAntiEntropyTimeout(replica: Replica): void {
   out.setTimer('anti-entropy', options.antiEntropyInterval);
 }
 
-/** Answers with the places below those that differ, or with what lies in the leaves that do. */
+/** Responds with the children of the subtrees that differ or, at leaf level, with summaries of their keys. */
 export function onCompare(replica: Replica, from: NodeId, { level, digests }: Compare): void {
   const tree = replica.trees.get(from);
   if (tree === undefined) return;
@@ -61,7 +61,7 @@ function summaries(replica: Replica, to: NodeId, places: readonly number[]): Sum
   return { type: 'summaries', leaves, summaries: shared };
 }
 
-/** What both nodes are replicas of, and lies in these leaves. O(keys in them). */
+/** The versions in these leaves that both this node and `peer` replicate. O(keys in the leaves). */
 function sharedIn(
   { leaves, versions, ring }: Replica,
   peer: NodeId,
@@ -76,14 +76,14 @@ function sharedIn(
     });
 }
 
-/** Sends what the peer lacks, and asks for what it has. */
+/** Sends the versions that the peer lacks, and requests those that this node lacks. */
 export function onSummaries(replica: Replica, from: NodeId, message: Summaries): void {
   const theirs = new Map(message.summaries.map(([key, timestamp, digest]) => [key, { timestamp, digest }]));
   const versions = sharedIn(replica, from, message.leaves).filter(([key, version]) => {
     const summary = theirs.get(key);
     if (summary === undefined) return true;
     const order = compareTimestamps(version.timestamp, summary.timestamp);
-    // Of the same timestamp and not the same: only the values decide, so both are exchanged.
+    // Equal timestamps with different digests are ordered by value, so both versions are exchanged.
     return order > 0 || (order === 0 && versionDigest(key, version) !== summary.digest);
   });
   const wanted = message.summaries

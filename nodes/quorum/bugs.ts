@@ -1,6 +1,6 @@
 /**
- * Deliberately planted mistakes, for `--bug NAME`: each replaces a rule or two of rules.ts. The tests show for each
- * runs in which it does harm, and the same runs clean without it.
+ * Planted bugs for `--bug NAME`. Each overrides one or two rules from rules.ts. The tests include runs that fail with
+ * the bug and pass without it.
  */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
 import { majority } from '../kernel/quorum.ts';

@@ -1,12 +1,12 @@
 /**
- * A client's operation, as its coordinator carries it out on the replicas of the key, in at most two phases:
+ * The coordinator runs a client operation against the key's replicas in at most two phases:
  *
- *     write   ask r for the highest timestamp ── issue ── store at w ── answer      (Lynch & Shvartsman 1997)
- *     read    ask r for what they hold ───────────────── store at w ── answer      (ABD 1995: write back)
+ *     write   query r for the highest timestamp ── issue ── store at w ── respond      (Lynch & Shvartsman 1997)
+ *     read    query r for their versions ────────────────── store at w ── respond      (ABD 1995: write-back)
  *
- * With wall-clock timestamps a write has no first phase; with `readRepair=async` a read answers before its second one,
- * and with `off` it has none. All n replicas are asked, and the first answers count (Dynamo §4.5). Whoever does not
- * answer is asked again, and again, until the request times out: what replicas do may be repeated.
+ * With wall-clock timestamps, a write skips the first phase. With `readRepair=async` a read responds before its
+ * second phase, and with `off` it skips that phase. Requests go to all n replicas, and the first responses form the
+ * quorum (Dynamo §4.5). Replica operations are idempotent, so they are retried until the request times out.
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { Json } from '../kernel/wire.ts';
@@ -16,14 +16,14 @@ import { type Coordination, hint, isReplica, issue, newestHere, type Replica, st
 import type { Reached } from './rules.ts';
 import { covers, newest } from './timestamps.ts';
 
-/** How often overdue operations are looked for. */
+/** The interval between checks for timeouts and retries. */
 export const sweepMs = 50;
-/** How long a replica may take before it is asked again, and somebody else stands in for it. */
+/** How long to wait for a replica before retrying, or choosing a stand-in for it. */
 const patienceMs = 100;
-/** More operations than this at a time are refused. */
+/** The maximum number of concurrent operations. Further requests are rejected. */
 const coordinationsMax = 10_000;
 
-/** Begins an operation of a client. */
+/** Starts a client operation. */
 export function coordinate(
   replica: Replica,
   id: RequestId,
@@ -58,7 +58,7 @@ export function coordinate(
   settle(replica, coordination);
 }
 
-/** Grows over all lives of the node: the number of the life comes first. */
+/** Operation ids increase across restarts, because the incarnation forms the high bits. */
 function nextOperation(replica: Replica): number {
   return replica.incarnation * 2 ** 32 + ++replica.operationCount;
 }
@@ -75,7 +75,7 @@ function ask(replica: Replica, coordination: Coordination, nodes: readonly NodeI
   }
 }
 
-/** A node says what it holds of the key. */
+/** Handles a replica's response to the query phase. */
 export function onHeld(
   replica: Replica,
   coordination: Coordination,
@@ -91,11 +91,11 @@ function noteHeld(replica: Replica, coordination: Coordination, from: NodeId, he
   coordination.held.set(from, held);
   if (phase === 'ask') coordination.answered.push(from);
   else if (version !== null && covers(held, version)) coordination.answered.push(from);
-  // A write has been sent to everybody already; a read repairs those that turn out to lag.
+  // A write has already gone to all replicas. A read repairs each replica that turns out to be stale.
   else if (write === null) storeAt(replica, coordination, from);
 }
 
-/** A node holds the version that is stored. */
+/** Handles a node's acknowledgement of the version being stored. */
 export function onStored(replica: Replica, coordination: Coordination, from: NodeId): void {
   const { replicas, standIns } = coordination;
   if (!replicas.includes(from) && !standIns.has(from)) return;
@@ -103,7 +103,7 @@ export function onStored(replica: Replica, coordination: Coordination, from: Nod
   settle(replica, coordination);
 }
 
-/** What follows from what was noted. */
+/** Advances the operation as far as the responses so far allow. */
 function settle(replica: Replica, coordination: Coordination): void {
   const { quorums, replicas } = coordination;
   if (coordination.phase === 'ask') {
@@ -117,7 +117,7 @@ function settle(replica: Replica, coordination: Coordination): void {
   if (replicas.every((node) => answered.includes(node))) finish(replica, coordination);
 }
 
-/** Enough is known for the second phase. */
+/** Ends the query phase, once a read quorum has responded. */
 function advance(replica: Replica, coordination: Coordination): void {
   const { options, rules } = replica;
   const { held, write } = coordination;
@@ -139,14 +139,14 @@ function issueWrite(
   highest: Version | null = null,
 ): void {
   const { key, replicas } = coordination;
-  // Whoever does not hold it yet may be down; the hint goes once it says that it does.
+  // Keep a hint for every other replica, in case it is down. Its acknowledgement removes the hint.
   const missing = replica.options.handoff ? replicas.filter((node) => node !== replica.self) : [];
   const version = issue(replica, key, value, { highest, missing });
   enterStore(replica, coordination, version);
   for (const node of replicas) storeAt(replica, coordination, node);
 }
 
-/** Who answered with an older version gets the newest one; those that have not answered yet will be seen to then. */
+/** Writes the newest version back to stale replicas. Those yet to respond are repaired when they do. */
 function repair(replica: Replica, coordination: Coordination, version: Version): void {
   enterStore(replica, coordination, version);
   for (const [node, held] of coordination.held) {
@@ -166,7 +166,7 @@ function enterStore(replica: Replica, coordination: Coordination, version: Versi
   replica.storing.set(key, storing.add(coordination));
 }
 
-/** Has a node hold the version: as a replica, or on behalf of one. */
+/** Stores the version on a node, either as a replica or as a stand-in. */
 function storeAt(replica: Replica, coordination: Coordination, node: NodeId): void {
   const { key, version, standIns } = coordination;
   if (version === null) return;
@@ -180,7 +180,7 @@ function storeAt(replica: Replica, coordination: Coordination, node: NodeId): vo
   coordination.answered.push(node);
 }
 
-/** Answers the client; from now on it relies on what it was told. */
+/** Responds to the client, and records the durability that the response implies, for `promise-kept`. */
 function answer(replica: Replica, coordination: Coordination, version: Version | null): void {
   const { client, write, key, replicas, quorums } = coordination;
   const { out, options, changes } = replica;
@@ -195,7 +195,7 @@ function answer(replica: Replica, coordination: Coordination, version: Version |
   else out.reply(client, { type: 'written', key, version, status: 'success' });
 }
 
-/** Whether so many have answered in this phase. */
+/** Whether `quorum` nodes have responded in this phase. */
 function isReached(replica: Replica, coordination: Coordination, quorum: number): boolean {
   const { answered, replicas } = coordination;
   const { rules, options } = replica;
@@ -208,7 +208,7 @@ function isReached(replica: Replica, coordination: Coordination, quorum: number)
   return rules.count(reached) >= rules.needed(quorum, reached);
 }
 
-/** The replicas that have not answered, once there was time enough to. */
+/** The replicas that have not responded. Empty until `patienceMs` has passed. */
 function silent({ now }: Replica, { replicas, answered, sinceMs }: Coordination): readonly NodeId[] {
   if (now.monotonicMs - sinceMs < patienceMs) return [];
   return replicas.filter((node) => !answered.includes(node));
@@ -231,7 +231,7 @@ function finish(replica: Replica, coordination: Coordination): void {
   if (storing?.size === 0) replica.storing.delete(key);
 }
 
-/** Gives up what is overdue, and asks once more where no answer has come. */
+/** Times out overdue operations, and retries requests that have had no response. */
 export function onSweep(replica: Replica): void {
   const { coordinations, now, out } = replica;
   for (const coordination of [...coordinations.values()]) {
@@ -246,7 +246,7 @@ function askAgain(replica: Replica, coordination: Coordination): void {
   const { options, now } = replica;
   coordination.resendAtMs = now.monotonicMs + coordination.resendDelayMs;
   coordination.resendDelayMs *= 2;
-  // Repair without a client that waits is worth one attempt.
+  // Repair is not retried once the client has its response.
   if (coordination.client === null) return;
   const missing = silent(replica, coordination);
   if (options.sloppy) chooseStandIns(replica, coordination, missing);
@@ -258,7 +258,7 @@ function askAgain(replica: Replica, coordination: Coordination): void {
   settle(replica, coordination);
 }
 
-/** The nodes that follow the replicas on the preference list stand in for those that do not answer, in their order. */
+/** Assigns a stand-in to each unresponsive replica, in order, from the rest of the preference list. */
 function chooseStandIns(replica: Replica, coordination: Coordination, missing: readonly NodeId[]): void {
   const { key, standIns } = coordination;
   const others = replica.ring.preferenceList(key).filter((node) => !isReplica(replica, node, key));
@@ -269,7 +269,9 @@ function chooseStandIns(replica: Replica, coordination: Coordination, missing: r
   if (missing.length > 0 && others.length > 0) replica.out.probe('stand-in-asked');
 }
 
-/** No quorum in time. Refused for sure only if no timestamp was issued: reads leave nothing, a write may take effect. */
+/**
+ * Fails an operation that timed out. The error is definite unless a write was issued, which may still take effect.
+ */
 function giveUp(replica: Replica, coordination: Coordination): void {
   const { client, write, phase } = coordination;
   finish(replica, coordination);

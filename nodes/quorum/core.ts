@@ -1,4 +1,4 @@
-/** The quorum node: an event goes in, effects come out. What each message and request means is in the other files. */
+/** The quorum node's core. It dispatches messages, requests and timers to the handlers in the other files. */
 import { assert, assertNever } from '../kernel/assert.ts';
 import { Core } from '../kernel/core.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
@@ -40,7 +40,7 @@ export class QuorumCore extends Core<QuorumProtocol, Replica> {
     replica.changes = [];
   }
 
-  /** A new incarnation numbers its operations above those of all earlier ones, and records that first. */
+  /** Journals the new incarnation first, so that its operation ids are higher than all earlier ones. */
   protected onStart(): void {
     const replica = this.state;
     const { out, options, hints, trees } = replica;
@@ -129,7 +129,7 @@ export class QuorumCore extends Core<QuorumProtocol, Replica> {
   }
 }
 
-/** Somebody wants this node to hold a version: its own, or one of a node that it stands in for. */
+/** Stores a version as a replica, or as a hint if this node is a stand-in. */
 function onWrite(replica: Replica, from: NodeId, { key, version, standsFor, isHandoff }: Write): void {
   const status =
     standsFor === undefined
@@ -138,7 +138,7 @@ function onWrite(replica: Replica, from: NodeId, { key, version, standsFor, isHa
   replica.out.send(from, { type: 'written', key, timestamp: version.timestamp, status });
 }
 
-/** It holds for ever that the sender has the key at this timestamp or a later one, so all who wait for that may know. */
+/** An acknowledgement stays true forever, so it counts for every hint and operation at or below its timestamp. */
 function onWritten(replica: Replica, from: NodeId, { key, timestamp }: Written): void {
   onDelivered(replica, from, key, timestamp);
   for (const coordination of [...(replica.storing.get(key) ?? [])]) {
@@ -148,7 +148,7 @@ function onWritten(replica: Replica, from: NodeId, { key, timestamp }: Written):
   }
 }
 
-/** A write without a quorum: to this node alone, until anti-entropy or a read spreads it. */
+/** Writes to this node only, without a quorum. Anti-entropy or read repair spreads the version later. */
 function onPut(replica: Replica, id: RequestId, { key, value, timestamp }: Put): void {
   const version = timestamp === undefined ? issue(replica, key, value) : { value, timestamp };
   const status = store(replica, key, version);

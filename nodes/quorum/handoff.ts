@@ -1,6 +1,6 @@
 /**
- * Handing hints over: every now and then to all nodes for which some are kept, and at once when a node has answered all
- * that it was sent. A hint is kept until its node says that it holds the key at that timestamp or a later one.
+ * Hint delivery. Hints are sent periodically, and immediately after a node has acknowledged its previous batch. A
+ * hint is kept until its target acknowledges the key at that timestamp or a later one.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Timestamp } from './messages.ts';
@@ -18,7 +18,7 @@ function handOver(replica: Replica, node: NodeId): void {
   }
 }
 
-/** A node holds the key at this timestamp: no hint is needed for that any more. */
+/** Drops the hint that this acknowledgement covers, and sends the next batch if the last one is complete. */
 export function onDelivered(replica: Replica, node: NodeId, key: string, timestamp: Timestamp): void {
   const { hints, options, changes } = replica;
   const result = hints.drop(node, key, timestamp);

@@ -1,19 +1,19 @@
 /**
- * Hinted handoff (DeCandia et al. 2007, §4.6): versions that other nodes should hold and may not hold yet, the newest of
- * each key. A coordinator keeps one for every other replica from the moment it issues a version until that replica says
- * that it holds it; a node that stands in for a replica keeps one, too. Delivering one twice does no harm, so that a
- * restart may bring back hints that were delivered long ago.
+ * Hinted handoff (DeCandia et al. 2007, §4.6). A hint is the newest version of a key that another node may be
+ * missing. A coordinator keeps one for every other replica from the time it issues a version until that replica
+ * acknowledges it. A stand-in keeps one too. Delivery is idempotent, so it is harmless if a restart restores hints
+ * that were already delivered.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Timestamp, Version } from './messages.ts';
 import { compareTimestamps, compareVersions } from './timestamps.ts';
 
-/** So many hints are under way to a node at a time. */
+/** The maximum number of hints sent to a node in one batch. */
 const batchMax = 64;
 
 interface Kept {
   readonly versions: Map<string, Version>;
-  /** Hints that were sent and not answered yet. */
+  /** The number of hints sent but not yet acknowledged. */
   awaited: number;
 }
 
@@ -26,7 +26,7 @@ export class HandoffHints {
     return size;
   }
 
-  /** Whether it was newer than what was kept. */
+  /** Returns whether the version was added, which requires it to be newer than the existing hint. */
   add(node: NodeId, key: string, version: Version): boolean {
     const kept = this.kept.get(node) ?? { versions: new Map<string, Version>(), awaited: 0 };
     if (compareVersions(version, kept.versions.get(key) ?? null) <= 0) return false;
@@ -36,8 +36,8 @@ export class HandoffHints {
   }
 
   /**
-   * The node holds this key at this timestamp or a later one. The timestamp of the hint that is dropped, if one is; and
-   * whether the node has answered all that it was sent, so that it may be sent more.
+   * Drops the hint for `key` if `timestamp` covers it, else returns null. The result has the dropped hint's
+   * timestamp, and whether the node has now acknowledged its whole batch.
    */
   drop(
     node: NodeId,
@@ -55,7 +55,7 @@ export class HandoffHints {
     return { dropped: version.timestamp, isReady: isLast };
   }
 
-  /** The next hints of a node, the oldest first. */
+  /** The next batch of hints for a node, oldest first. */
   batch(node: NodeId): readonly (readonly [key: string, version: Version])[] {
     const kept = this.kept.get(node);
     if (kept === undefined) return [];
@@ -72,7 +72,7 @@ export class HandoffHints {
     return [...this.kept.keys()];
   }
 
-  /** The newest version of a key that is kept for anybody; null when there is none. O(nodes). */
+  /** The newest hinted version of a key for any node, or null. O(nodes). */
   newestOf(key: string): Version | null {
     let found: Version | null = null;
     for (const { versions } of this.kept.values()) {

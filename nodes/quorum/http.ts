@@ -1,4 +1,4 @@
-/** The client API: how HTTP requests become requests of the protocol, and responses become answers. Pure mapping. */
+/** The HTTP mapping of the client API. */
 import { assertNever } from '../kernel/assert.ts';
 import { errorKind } from '../kernel/errors.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
@@ -7,7 +7,7 @@ import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
 import { levels, type Level, type QuorumProtocol, type Response, type Timestamp } from './messages.ts';
 
 const level: JsonSchema = { enum: levels };
-/** Far below what a number can hold exactly, so that there is always room for a later one. */
+/** Well below the largest exact integer, so that a higher counter always exists. */
 const counterMax = 2 ** 52;
 const timestamp: JsonSchema = {
   anyOf: [
@@ -19,7 +19,7 @@ const timestamp: JsonSchema = {
   ],
 };
 
-/** Bodies have passed their schema; this is where they get their types. */
+/** Bodies have already been validated against their schema, so the cast is safe. */
 interface Fields {
   readonly key: string;
   readonly value: Json;
@@ -92,10 +92,10 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
   },
 ];
 
-/** Everything that may be asked of a node. */
+/** All routes of a quorum node. */
 export const routes: readonly Route<QuorumProtocol>[] = [...quorumRoutes, ...replicaRoutes];
 
-/** 200 with what was asked for, 404 for nothing, 503 without a quorum. */
+/** 200 with the result, 404 for a missing key, or 503 without a quorum. */
 export function toAnswer(response: Response): WireAnswer {
   switch (response.type) {
     case 'value': {
@@ -111,7 +111,7 @@ export function toAnswer(response: Response): WireAnswer {
     case 'replica-written':
       return { status: 200, body: { status: response.status } };
     case 'no-quorum':
-      // The code says whether it may still take effect; the status is the same: no quorum.
+      // The status is always 503. The code distinguishes definite failures from unknown outcomes.
       return { status: 503, body: { error: response.why, code: errorKind(response.error).code } };
     default:
       return assertNever(response);

@@ -1,6 +1,7 @@
 /**
- * The safety properties of quorum replication, as observers of all nodes of a run. They see released changes only: what a
- * node holds in memory before it is durable has not happened yet. Each costs O(change), a restart O(keys of the node).
+ * The safety properties of quorum replication, as observers of all nodes in a run. Observers see only released
+ * changes, so state that is not yet durable does not count. Each costs O(change), or O(keys on the node) after a
+ * restart.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import { nodeNumber } from '../kernel/ids.ts';
@@ -10,7 +11,7 @@ import { compareTimestamps, describeTimestamp } from './timestamps.ts';
 
 type OfType<T extends Change['type']> = Extract<Change, { type: T }>;
 
-/** Looks at every change of one type; the first sentence counts. */
+/** Checks every change of one type, and returns the first violation. */
 function each<T extends Change['type']>(
   { status }: Released<Status>,
   type: T,
@@ -23,14 +24,14 @@ function each<T extends Change['type']>(
   return null;
 }
 
-/** What was last released of a node, by key. */
+/** The last released timestamp of each key, per node. */
 class Known {
   private readonly nodes = new Map<
     NodeId,
     { readonly incarnation: number; readonly keys: Map<string, Timestamp> }
   >();
 
-  /** What the node held in its last life; null if this is no new one. */
+  /** After a restart, returns the previous incarnation's timestamps and starts afresh. Otherwise returns null. */
   lifeBefore({ node, incarnation }: Released<Status>): ReadonlyMap<string, Timestamp> | null {
     const before = this.nodes.get(node);
     if (before?.incarnation === incarnation) return null;
@@ -43,7 +44,7 @@ class Known {
   }
 }
 
-/** The first key that is missing or earlier than it was, in a sentence. */
+/** Describes the first key that is missing or older than before, or returns null. */
 function lostOver(
   before: ReadonlyMap<string, Timestamp>,
   now: ReadonlyMap<string, Timestamp>,
@@ -87,7 +88,7 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
       const latest = new Map<string, Timestamp>();
       return (released) =>
         each(released, 'issued', ({ key, timestamp }) => {
-          // The time of day may be set back.
+          // Wall clocks may go backwards.
           if (typeof timestamp === 'number') return null;
           const { node } = released;
           const place = `${node} ${key}`;

@@ -1,18 +1,19 @@
 /**
- * A Merkle tree over hashed ranges of keys (DeCandia et al. 2007, §4.7): two replicas with the same digest at the root
- * hold the same, and those that differ find the few leaves that do in as many exchanges as there are levels.
+ * A Merkle tree over ranges of key hashes (DeCandia et al. 2007, §4.7). Replicas with equal root digests hold the
+ * same versions. Otherwise they find the differing leaves in one exchange per level. A "place" is a position in a
+ * level.
  *
  *     level 0                 root
  *     level 1       place 0 … place 31
- *     level 2    32 places each: 1024 leaves, by the first ten bits of the hash of a key
+ *     level 2    32 places each: 1024 leaves, selected by the first ten bits of the key's hash
  *
- * A leaf is the exclusive or of the digests of its versions, so that a write costs O(1); what lies above is hashed from
- * its children when it is asked for, and only if something below has changed.
+ * A leaf is the XOR of its versions' digests, so a write costs O(1). Inner digests are computed from their children
+ * on demand, and those of level 1 are cached until a leaf below changes.
  */
 import { digestOf, hash32 } from '../kernel/hash.ts';
 import type { Version } from './messages.ts';
 
-/** Children of a place. */
+/** Children per inner node. */
 export const fanOut = 32;
 /** The level of the leaves. */
 export const leafLevel = 2;
@@ -24,19 +25,19 @@ export function leafOf(key: string): number {
   return hash32(key, 0x51ed270b) >>> 22;
 }
 
-/** A digest of all that there is to know of a version. */
+/** A digest of a version's key, timestamp and value. */
 export function versionDigest(key: string, { timestamp, value }: Version): number {
   return digestOf(JSON.stringify([key, timestamp, value]));
 }
 
 export class MerkleTree {
-  // Digests have 53 bits, of which the bitwise operators of the language only take 32.
+  // Digests have 53 bits, but bitwise operators handle only 32, so each leaf is stored in two halves.
   private readonly high = new Uint32Array(leafCount);
   private readonly low = new Uint32Array(leafCount);
-  /** Digests of level 1; null where a leaf below has changed since. */
+  /** Cached digests of level 1. Null if a leaf below has changed. */
   private readonly inner: (number | null)[] = Array.from({ length: fanOut }, () => null);
 
-  /** Adds a version, or takes one away: the same operation. O(1). */
+  /** Adds or removes a version's digest; with XOR these are the same operation. O(1). */
   toggle(key: string, digest: number): void {
     const leaf = leafOf(key);
     this.high[leaf] = (this.high[leaf] ?? 0) ^ Math.floor(digest / lowBits);

@@ -1,4 +1,4 @@
-/** What each message looks like (messages.ts says what it means). */
+/** JSON schemas for the messages in messages.ts. */
 import type { JsonSchema, MessageSchemas } from '../kernel/model.ts';
 import {
   anyJson,
@@ -19,7 +19,7 @@ import type { Message } from './messages.ts';
 const timestamp = choice({ type: 'number' }, anyJson, tuple(count, count));
 const version = members({ value: anyJson, timestamp });
 const status: JsonSchema = { enum: ['success', 'outdated'] };
-/** Of the level with most of them. */
+/** Bounded by the size of the widest level, the leaves. */
 const place = below(fanOut ** leafLevel);
 
 export const messageSchemas: MessageSchemas<Message> = {

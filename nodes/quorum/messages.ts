@@ -1,17 +1,17 @@
 /**
- * The six types of the protocol: replicated registers that are read and written by quorums. Sources: Attiya, Bar-Noy &
- * Dolev 1995 (ABD) and Lynch & Shvartsman 1997 (many writers) for the strict quorums, DeCandia et al. 2007 (Dynamo) for
- * preference lists, sloppy quorums, hinted handoff and anti-entropy. Everything is plain JSON.
+ * The protocol types of quorum-replicated registers, all plain JSON. Strict quorums follow Attiya, Bar-Noy & Dolev
+ * 1995 (ABD) and Lynch & Shvartsman 1997 (multiple writers). Preference lists, sloppy quorums, hinted handoff and
+ * anti-entropy follow DeCandia et al. 2007 (Dynamo).
  */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Json } from '../kernel/wire.ts';
 
-/** A number is the time of day in seconds; a pair is a counter and the number of the node that issued it. */
+/** Either wall-clock time in seconds, or a logical counter paired with the number of the issuing node. */
 export type Timestamp = number | readonly [counter: number, node: number];
 
-/** What a register holds. The value null is a tombstone: it reads as if nothing were there. */
+/** The contents of a register. A null value is a tombstone, and reads as a missing key. */
 export interface Version {
   readonly value: Json;
   readonly timestamp: Timestamp;
@@ -27,7 +27,7 @@ export type WriteStatus = 'success' | 'outdated';
 export type Summary = readonly [key: string, timestamp: Timestamp, digest: number];
 
 export type Message =
-  /** `operation` is never used again, not even by a later life of the coordinator: an old answer is not a new one. */
+  /** `operation` is never reused, even after a restart, so a stale response cannot match a new operation. */
   | { readonly type: 'read'; readonly operation: number; readonly key: string }
   | {
       readonly type: 'version';
@@ -39,46 +39,46 @@ export type Message =
       readonly type: 'write';
       readonly key: string;
       readonly version: Version;
-      /** The replica that cannot be reached; the receiver is no replica of the key, and keeps a hint for it. */
+      /** The unreachable replica. The receiver is a stand-in, and keeps the version as a hint for it. */
       readonly standsFor?: NodeId;
-      /** It was kept as a hint, and may be old. */
+      /** Set when delivering a hint, which may be stale. */
       readonly isHandoff?: true;
     }
-  /** The sender holds this key at this timestamp or a later one, on its disk. True for ever, whoever hears it when. */
+  /** The sender durably holds this key at this timestamp or a later one. This stays true, however late it arrives. */
   | {
       readonly type: 'written';
       readonly key: string;
       readonly timestamp: Timestamp;
       readonly status: WriteStatus;
     }
-  /** Digests of places of one level of the Merkle tree that sender and receiver share. */
+  /** Digests from one level of the Merkle tree over the keys that sender and receiver share. */
   | {
       readonly type: 'compare';
       readonly level: number;
       readonly digests: readonly (readonly [place: number, digest: number])[];
     }
-  /** All that the sender holds in these leaves. */
+  /** Summaries of all shared keys that the sender holds in these leaves. */
   | { readonly type: 'summaries'; readonly leaves: readonly number[]; readonly summaries: readonly Summary[] }
   | {
       readonly type: 'versions';
       readonly versions: readonly (readonly [key: string, version: Version])[];
-      /** Keys whose versions the sender would like in return. */
+      /** Keys whose versions the sender requests in return. */
       readonly wanted: readonly string[];
     };
 
 export type Request =
-  /** Through a quorum; the level is that of the node unless it is given. */
+  /** Quorum operations. `level` defaults to the node's option. */
   | { readonly type: 'read'; readonly key: string; readonly level?: Level }
   | { readonly type: 'write'; readonly key: string; readonly value: Json; readonly level?: Level }
-  /** What this node holds, without a look at others. */
+  /** Reads this node's copy only. */
   | { readonly type: 'local-read'; readonly key: string }
-  /** Keeps the newer one; without a timestamp it gets a new one. */
+  /** Writes this node's copy only; the newer version wins. A missing timestamp is generated. */
   | { readonly type: 'put'; readonly key: string; readonly value: Json; readonly timestamp?: Timestamp }
-  /** The same, as one replica asks another. */
+  /** Like `put`, but sent by another replica. */
   | { readonly type: 'replica-write'; readonly key: string; readonly version: Version };
 
 export type Response =
-  /** Null, or a tombstone: there is nothing. */
+  /** Null or a tombstone means that the key does not exist. */
   | { readonly type: 'value'; readonly key: string; readonly version: Version | null }
   | {
       readonly type: 'written';
@@ -87,7 +87,7 @@ export type Response =
       readonly status: WriteStatus;
     }
   | { readonly type: 'replica-written'; readonly status: WriteStatus }
-  /** No quorum in time. `timeout`: the write was started, and may yet take effect. */
+  /** No quorum responded in time. With `timeout`, the write was issued and may still take effect. */
   | {
       readonly type: 'no-quorum';
       readonly error: Extract<ErrorName, 'timeout' | 'temporarily-unavailable'>;
@@ -96,20 +96,19 @@ export type Response =
 
 export type Timer = 'sweep' | 'handoff' | 'anti-entropy';
 
-/** A line of the journal. */
 export type JournalRecord =
-  /** The start of a life. */
+  /** Written on every start. */
   | { readonly type: 'incarnation'; readonly number: number }
-  /** This node holds the version as a replica. `missing`: it coordinates the write, and keeps hints for these. */
+  /** A version held as a replica. If this node is the coordinator, `missing` lists the nodes it keeps hints for. */
   | {
       readonly type: 'version';
       readonly key: string;
       readonly version: Version;
       readonly missing?: readonly NodeId[];
     }
-  /** This node has issued the timestamp for a key of which it is no replica. */
+  /** A timestamp issued for a key that this node does not replicate. */
   | { readonly type: 'issued'; readonly key: string; readonly timestamp: Timestamp }
-  /** Kept for these nodes until they hold it. */
+  /** A hint, kept until these nodes acknowledge the version. */
   | {
       readonly type: 'hint';
       readonly nodes: readonly NodeId[];
@@ -117,7 +116,7 @@ export type JournalRecord =
       readonly version: Version;
     };
 
-/** What a step has changed, for whoever watches: invariants and tests. */
+/** A state change made by a step, for invariants and tests. */
 export type Change =
   | { readonly type: 'stored'; readonly key: string; readonly timestamp: Timestamp }
   | { readonly type: 'issued'; readonly key: string; readonly timestamp: Timestamp }
@@ -127,14 +126,14 @@ export type Change =
       readonly key: string;
       readonly timestamp: Timestamp;
     }
-  /** The node has it now, so the hint is dropped. */
+  /** The node has acknowledged the version, so its hint was dropped. */
   | {
       readonly type: 'delivered';
       readonly node: NodeId;
       readonly key: string;
       readonly timestamp: Timestamp;
     }
-  /** A client was told that it is there: so many replicas must have it, as the level says. Strict quorums only. */
+  /** The version was returned to a client, so at least `holders` replicas must have it. Strict quorums only. */
   | {
       readonly type: 'promised';
       readonly key: string;
@@ -143,15 +142,15 @@ export type Change =
       readonly holders: number;
     };
 
-/** What a node shows of itself. */
+/** The state that a node exposes. */
 export interface Status {
   readonly incarnation: number;
   readonly keys: number;
-  /** Versions kept for other nodes. */
+  /** The number of hints kept for other nodes. */
   readonly hints: number;
-  /** Client operations under way. */
+  /** The number of client operations in progress. */
   readonly coordinating: number;
-  /** What the last step has changed; the first step of a life shows all that was recovered. */
+  /** The changes of the last step. The first step of an incarnation lists all recovered state. */
   readonly changes: readonly Change[];
 }
 

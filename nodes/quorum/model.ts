@@ -1,4 +1,4 @@
-/** The quorum model: what it claims with which options, what it survives, and how to make a node. */
+/** The quorum model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
 import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
@@ -11,7 +11,9 @@ import { optionSpecs, parseOptions, quorumsOf, sizedOptions, type QuorumOptions 
 
 const nodesDefault = 3;
 
-/** Without a size of the cluster nobody knows whether quorums that are given as numbers meet; then they do not. */
+/**
+ * The cluster size is unknown here, so unless n is given, explicit values of r and w are assumed not to intersect.
+ */
 function optionsOf(values: OptionValues): QuorumOptions {
   const isGiven = ['r', 'w'].some((name) => Number(values[name] ?? 0) > 0);
   return parseOptions(values, isGiven ? Number.MAX_SAFE_INTEGER : nodesDefault);
@@ -43,12 +45,12 @@ function whyEventual({ timestamps, sloppy, level, r, w, n }: QuorumOptions, inte
   return `with r = ${r}, w = ${w} and n = ${n}, a read may miss every replica that has the latest write`;
 }
 
-/** A message may be lost, so an interval in which something reaches its node for sure has room for several. */
+/** Messages may be lost, so the convergence interval allows for this many delivery attempts. */
 const attempts = 3;
 
 /**
- * Every version reaches every replica in the end, if its coordinator keeps hints until then, or if replicas compare what
- * they hold (which does not find what only nodes that stand in keep).
+ * Every version eventually reaches every replica, given hinted handoff or anti-entropy. Anti-entropy alone is not
+ * enough with sloppy quorums, because it misses versions that only stand-ins hold.
  */
 function eventual(options: QuorumOptions, because: string): Claim {
   const { handoff, sloppy, antiEntropyInterval, handoffInterval } = options;
@@ -64,7 +66,7 @@ function eventual(options: QuorumOptions, because: string): Claim {
   return { guarantees: ['convergence'], because, converges: { intervalMs, deadlineMs } };
 }
 
-/** The time of day is no way to order writes when clocks are wrong. */
+/** Wall-clock timestamps do not tolerate clock faults. */
 function survives(values: OptionValues): readonly FaultKind[] {
   const { timestamps } = optionsOf(values);
   const clocks = timestamps === 'logical' ? (['clocks'] as const) : [];

@@ -1,10 +1,10 @@
-/** The options of a quorum node (`--set name=value`), their typed form, and what they are in a cluster of some size. */
+/** The options of a quorum node (`--set name=value`), their typed form, and their values for a given cluster size. */
 import type { OptionSpec, OptionValues } from '../kernel/model.ts';
 import { OptionsError, optionsParser, type TypedOptions } from '../kernel/options.ts';
 import { majority } from '../kernel/quorum.ts';
 import type { Level } from './messages.ts';
 
-/** More than any cluster has nodes. */
+/** Larger than any cluster. */
 const nodesMax = 1000;
 
 const quorumSizes = [
@@ -105,10 +105,10 @@ export const optionSpecs = [
 
 export type QuorumOptions = TypedOptions<typeof optionSpecs>;
 
-/** Sizes may still be 0. */
+/** Leaves n, r and w unresolved, so they may still be 0. */
 const typed = optionsParser(optionSpecs);
 
-/** The options in a cluster of so many nodes: n, r and w are what they stand for. */
+/** Parses the options, and resolves the defaults of n, r and w for a cluster of `nodes` nodes. */
 export function parseOptions(values: OptionValues, nodes: number): QuorumOptions {
   const options = typed(values);
   const n = options.n === 0 ? nodes : options.n;
@@ -117,7 +117,7 @@ export function parseOptions(values: OptionValues, nodes: number): QuorumOptions
   return { ...options, n, r, w };
 }
 
-/** The same as plain values; throws `OptionsError` for quorums that such a cluster cannot have. */
+/** Resolves n, r and w as plain values. Throws `OptionsError` if they are impossible for this cluster size. */
 export function sizedOptions(values: OptionValues, nodes: number): OptionValues {
   const { n, r, w } = parseOptions(values, nodes);
   const problems = Object.entries({ n, r, w })
@@ -130,7 +130,7 @@ export function sizedOptions(values: OptionValues, nodes: number): OptionValues 
   return { ...values, n, r, w };
 }
 
-/** How many replicas a read asks, and a write needs, at a level. */
+/** The read and write quorum sizes for a consistency level. */
 export function quorumsOf(
   { n, r, w }: QuorumOptions,
   level: Level,

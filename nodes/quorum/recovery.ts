@@ -1,4 +1,4 @@
-/** Builds the state of a node from the journal of its earlier lives, and the journal from the state. */
+/** Recovers a node's state from its journal, and compacts the journal. */
 import { assertNever } from '../kernel/assert.ts';
 import { nodeNumber } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
@@ -12,7 +12,7 @@ import { keep, keepHint, type Replica } from './replica.ts';
 import { Ring } from './ring.ts';
 import { compareVersions } from './timestamps.ts';
 
-/** A journal is compacted when it has so many records, and twice as many as it needs. */
+/** The journal is compacted once it has at least this many records, and twice as many as it needs. */
 const recordsMin = 1000;
 
 export function recover(init: CoreInit<QuorumProtocol>): Replica {
@@ -42,7 +42,7 @@ export function recover(init: CoreInit<QuorumProtocol>): Replica {
     changes: [],
   };
   for (const record of init.recovered) replay(replica, record);
-  // Timers are set when the node starts.
+  // Discard the timers set during replay. `onStart` sets them.
   replica.out.drain();
   replica.changes = recoveredChanges(replica);
   return replica;
@@ -70,7 +70,7 @@ function replay(replica: Replica, record: JournalRecord): void {
   }
 }
 
-/** What the replayed journal amounts to. */
+/** The recovered state, expressed as changes for the invariants. */
 function recoveredChanges({ versions, hints }: Replica): Replica['changes'] {
   return [
     ...[...versions].map(([key, { timestamp }]) => ({ type: 'stored', key, timestamp }) as const),
@@ -82,7 +82,7 @@ function recoveredChanges({ versions, hints }: Replica): Replica['changes'] {
   ];
 }
 
-/** Replaces a journal that holds much that no longer counts. Amortised O(1) a record. */
+/** Compacts the journal once at least half of its records are obsolete. Amortised O(1) per record. */
 export function maybeCompact(replica: Replica): void {
   const { versions, issued, hints, recordCount } = replica;
   if (recordCount < recordsMin) return;

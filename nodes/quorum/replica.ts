@@ -1,6 +1,6 @@
 /**
- * The state of one node: what it holds as a replica, what it has issued as a coordinator, and what it keeps for others.
- * The other files are the concepts that work on it; core.ts drives them.
+ * The state of one node: the versions it holds as a replica, the timestamps it has issued as a coordinator, and its
+ * hints for other nodes. The other files operate on this state, and core.ts drives them.
  */
 import { type NodeId, nodeNumber, type RequestId } from '../kernel/ids.ts';
 import type { Json } from '../kernel/wire.ts';
@@ -20,33 +20,33 @@ export interface Replica {
   readonly rules: Rules;
   readonly ring: Ring;
   readonly out: Outbox<QuorumProtocol>;
-  /** The time of the step. */
+  /** The time of the current step. */
   now: Now;
 
-  // Durable: every change goes through a function below, which journals it.
+  // Persistent state. Change it only through the functions below, which journal it.
   incarnation: number;
   readonly versions: Map<string, Version>;
-  /** The last timestamps issued for keys of which this node is no replica. */
+  /** The last timestamp issued for each key that this node does not replicate. */
   readonly issued: Map<string, Timestamp>;
   readonly hints: HandoffHints;
-  /** Records since the journal was last compacted. */
+  /** The number of records in the journal. */
   recordCount: number;
 
-  // Volatile.
+  // Volatile state.
   readonly coordinations: Map<number, Coordination>;
-  /** The coordinations that await the word that a replica holds something, by key. */
+  /** The operations that are waiting for write acknowledgements, by key. */
   readonly storing: Map<string, Set<Coordination>>;
-  /** Operations begun in this life. */
+  /** The number of operations started in this incarnation. */
   operationCount: number;
-  /** The latest tick of the wall clock. */
+  /** The last wall-clock timestamp issued. */
   lastTick: number;
-  /** What this node shares with each peer; empty without anti-entropy. */
+  /** For each peer, a Merkle tree over the keys shared with it. Empty without anti-entropy. */
   readonly trees: ReadonlyMap<NodeId, MerkleTree>;
   /** The keys in each leaf of these trees. */
   readonly leaves: Map<number, Set<string>>;
-  /** How many comparisons were begun: peers take turns. */
+  /** The number of comparisons started, used to pick peers round-robin. */
   comparisons: number;
-  /** Of this step. */
+  /** The changes made in the current step. */
   changes: Change[];
 }
 
@@ -59,7 +59,7 @@ function persist(replica: Replica, record: JournalRecord): void {
   replica.out.persist(record);
 }
 
-/** Keeps the newer of what is there and what is offered (last writer wins). */
+/** Stores the version if it is newer than the current one (last writer wins). */
 export function store(
   replica: Replica,
   key: string,
@@ -80,7 +80,7 @@ export function store(
   return 'success';
 }
 
-/** Puts a version in its place, in memory only. */
+/** Updates the in-memory version and the Merkle trees, without journaling. */
 export function keep(replica: Replica, key: string, version: Version): void {
   const { self, versions, trees, changes } = replica;
   const held = versions.get(key);
@@ -102,7 +102,7 @@ function noteLeaf({ leaves }: Replica, key: string): void {
   leaves.set(leaf, keys.add(key));
 }
 
-/** Keeps a version for other nodes, unless a newer one is kept for all of them. */
+/** Stores and journals a hint for each of `nodes` that does not already have one at least as new. */
 export function hint(replica: Replica, nodes: readonly NodeId[], key: string, version: Version): WriteStatus {
   const added = nodes.filter((node) => keepHint(replica, node, key, version));
   if (added.length === 0) return 'outdated';
@@ -110,7 +110,7 @@ export function hint(replica: Replica, nodes: readonly NodeId[], key: string, ve
   return 'success';
 }
 
-/** The same, in memory only. Whether it was new. */
+/** Adds a hint in memory only. Returns whether it was new. */
 export function keepHint(replica: Replica, node: NodeId, key: string, version: Version): boolean {
   const { hints, out, options, changes } = replica;
   const wasEmpty = hints.size === 0;
@@ -121,8 +121,9 @@ export function keepHint(replica: Replica, node: NodeId, key: string, version: V
 }
 
 /**
- * Gives a value its timestamp, and takes note of it before anything leaves: no timestamp is issued twice. That takes one
- * step, so that two writes of a key at one coordinator never get the same one. `highest` is what a quorum knew.
+ * Assigns a timestamp to a value and journals it before any output is released, so that no timestamp is issued twice.
+ * Both happen in one step, so concurrent writes of a key at one coordinator get different timestamps. `highest` is
+ * the newest version found by the query phase.
  */
 export function issue(
   replica: Replica,
@@ -159,7 +160,7 @@ function nextTimestamp(replica: Replica, known: readonly (Timestamp | undefined)
   return [Math.floor(Math.max(...counters)) + 1, node];
 }
 
-/** The newest version that this node knows of: as a replica, or kept for another node. */
+/** The newest version on this node, held as a replica or as a hint. */
 export function newestHere(replica: Replica, key: string): Version | null {
   const held = replica.versions.get(key) ?? null;
   const kept = isReplica(replica, replica.self, key) ? null : replica.hints.newestOf(key);
@@ -169,22 +170,22 @@ export function newestHere(replica: Replica, key: string): Version | null {
 export interface Coordination {
   readonly operation: number;
   readonly key: string;
-  /** What a client wants to write; null for a read. */
+  /** The value to write, or null for a read. */
   readonly write: { readonly value: Json } | null;
-  /** How many answers each phase needs. */
+  /** How many responses each phase needs. */
   readonly quorums: { readonly r: number; readonly w: number };
   readonly replicas: readonly NodeId[];
   readonly sinceMs: number;
-  /** Null once the client is answered: what is left is to bring the other replicas up to date. */
+  /** Null once the client has its response and only the remaining replicas need updating. */
   client: RequestId | null;
   phase: 'ask' | 'store';
-  /** What those who were asked hold. */
+  /** The version reported by each queried node. */
   readonly held: Map<NodeId, Version | null>;
-  /** Who has answered in this phase, as often as they did. */
+  /** The nodes that have responded in this phase, including duplicates. */
   answered: NodeId[];
-  /** What is stored in the second phase; null before. */
+  /** The version stored in the second phase. Null before that. */
   version: Version | null;
-  /** Who stands in for whom (Dynamo §4.6, sloppy quorums). */
+  /** Maps each stand-in to the replica it replaces (Dynamo §4.6, sloppy quorums). */
   readonly standIns: Map<NodeId, NodeId>;
   resendAtMs: number;
   resendDelayMs: number;

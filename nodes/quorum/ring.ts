@@ -1,22 +1,22 @@
 /**
- * Consistent hashing (DeCandia et al. 2007, §4.2): nodes own many points of a ring, and a key belongs to the first
- * distinct nodes that follow its own point. They are its preference list; the first n are its replicas, and whoever
- * comes after them stands in when they do not answer (§4.6).
+ * Consistent hashing (DeCandia et al. 2007, §4.2). Each node owns many points on a ring. A key's preference list is
+ * the sequence of distinct nodes that follow the key's hash. The first n are its replicas, and the rest stand in for
+ * replicas that do not respond (§4.6).
  */
 import { hash32 } from '../kernel/hash.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import { assert } from '../kernel/assert.ts';
 
-/** Points of a node: enough for shares that differ little, few enough to be laid out in a blink. */
+/** Virtual nodes per node: enough to balance the load, and few enough to build the ring quickly. */
 const pointsPerNode = 32;
 
 export class Ring {
-  /** Where the points lie, ascending; and the preference list of what lies right before each. */
+  /** The points in ascending order, and for each the preference list and replicas of the range that ends there. */
   private readonly points: readonly number[];
   private readonly lists: readonly (readonly NodeId[])[];
   private readonly holders: readonly (readonly NodeId[])[];
 
-  /** All nodes that have the same list of nodes make the same ring. O(points · nodes). */
+  /** The same set of nodes always gives the same ring. O(points · nodes). */
   constructor(nodes: readonly NodeId[], replicaCount: number) {
     assert(nodes.length > 0, 'a ring needs at least one node');
     const owned = nodes
@@ -29,7 +29,7 @@ export class Ring {
     this.holders = this.lists.map((list) => list.slice(0, replicaCount));
   }
 
-  /** All nodes, in the order in which they are asked to hold the key. O(log points). */
+  /** All nodes, in order of preference for the key. O(log points). */
   preferenceList(key: string): readonly NodeId[] {
     return this.lists[this.follower(hash32(key))] ?? [];
   }
@@ -39,7 +39,7 @@ export class Ring {
     return this.holders[this.follower(hash32(key))] ?? [];
   }
 
-  /** The first point at or after this one, around the ring. */
+  /** The index of the first point at or after `point`, wrapping around. */
   private follower(point: number): number {
     let [low, high] = [0, this.points.length];
     while (low < high) {

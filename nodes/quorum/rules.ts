@@ -1,41 +1,41 @@
 /**
- * The decisions of the protocol, each a small named function. The core asks these rules and takes no such decision
- * anywhere else, so that a planted bug (bugs.ts) is one rule replaced.
+ * The protocol's decisions, each a small named function. The core makes these decisions only through the rules, so a
+ * planted bug (bugs.ts) just overrides a rule.
  */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import type { JournalRecord, Version } from './messages.ts';
 import { compareVersions } from './timestamps.ts';
 
-/** What a coordinator knows of the replicas when it looks whether a quorum is reached. */
+/** The inputs for deciding whether a quorum is reached. */
 export interface Reached {
-  /** Who has answered, as often as they did. */
+  /** The nodes that have responded, including duplicates. */
   readonly answered: readonly NodeId[];
   readonly replicas: number;
-  /** How many replicas have not answered, after all patience. */
+  /** The number of replicas that have not responded within `patienceMs`. */
   readonly silent: number;
-  /** Hints are kept for those. */
+  /** Whether hints are kept for the silent replicas. */
   readonly areHinted: boolean;
 }
 
 export interface Rules {
-  /** What is durable before a write is acknowledged, or anything else is said of it. Null journals nothing. */
+  /** The record to persist before a version is acknowledged or sent. Null persists nothing. */
   versionRecord(record: JournalRecord): JournalRecord | null;
   /** Dynamo §4.6: hints survive a crash of the node that keeps them. */
   journalsHints: boolean;
-  /** Last writer wins: whether what is offered takes the place of what is held. */
+  /** Last writer wins: whether the offered version replaces the stored one. */
   replaces(offered: Version, held: Version | null, isHandoff: boolean): boolean;
-  /** Lynch & Shvartsman: a writer first asks a quorum for the highest timestamp. */
+  /** Lynch & Shvartsman: a writer first queries a quorum for the highest timestamp. */
   asksHighest: boolean;
-  /** ABD, second phase of a read: it answers once enough replicas hold what it returns. */
+  /** ABD write-back: a read responds only once a write quorum holds the version that it returns. */
   awaitsRepair: boolean;
-  /** How many answers count. */
+  /** The number of responses that count towards the quorum. */
   count(reached: Reached): number;
-  /** How many must. */
+  /** The number of responses required. */
   needed(quorum: number, reached: Reached): number;
-  /** What a client hears of a write that was issued and did not find its quorum in time: it may still take effect. */
+  /** The error for an issued write that missed its quorum. It is indefinite, as the write may still take effect. */
   outcomeOfIssued: Extract<ErrorName, 'timeout' | 'temporarily-unavailable'>;
-  /** Dynamo §4.7: which of the places that were compared differ. */
+  /** Dynamo §4.7: which of the differing subtrees to descend into. */
   differing(places: readonly number[]): readonly number[];
 }
 
@@ -45,7 +45,7 @@ export const correctRules: Rules = {
   replaces: (offered, held) => compareVersions(offered, held) > 0,
   asksHighest: true,
   awaitsRepair: true,
-  // A set: a message may come twice, and be sent again.
+  // Count distinct nodes, because messages may be duplicated or retried.
   count: ({ answered }) => new Set(answered).size,
   needed: (quorum) => quorum,
   outcomeOfIssued: 'timeout',

@@ -1,8 +1,8 @@
 /**
- * The order of versions. Timestamps of both kinds stand in one total order: a number t counts as the pair (t, 0), and
- * nodes are numbered from 1. Should two versions have the same timestamp after all (two local puts with a timestamp of
- * the client's choice, a clock that was set back over a restart), the text of their values decides. So replicas that
- * have seen the same versions hold the same one, in whatever order they came.
+ * The total order of versions. It spans both kinds of timestamps: a number t compares as the pair (t, 0), and nodes
+ * are numbered from 1. Two versions can still have equal timestamps, after local puts with client-chosen timestamps
+ * or if the clock went back across a restart. Their values' JSON then breaks the tie. So replicas that have seen the
+ * same versions keep the same one, regardless of arrival order.
  */
 import type { Timestamp, Version } from './messages.ts';
 
@@ -14,12 +14,12 @@ function issuerOf(timestamp: Timestamp): number {
   return typeof timestamp === 'number' ? 0 : timestamp[1];
 }
 
-/** Below 0 when the left one is earlier, 0 when they are the same. */
+/** Negative if `left` is earlier, 0 if they are equal. */
 export function compareTimestamps(left: Timestamp, right: Timestamp): number {
   return counterOf(left) - counterOf(right) || issuerOf(left) - issuerOf(right);
 }
 
-/** Below 0 when the left one is older; nothing at all is older than everything. */
+/** Negative if `left` is older. Null is older than any version. */
 export function compareVersions(left: Version | null, right: Version | null): number {
   if (left === null || right === null) return Number(left !== null) - Number(right !== null);
   return compareTimestamps(left.timestamp, right.timestamp) || compareTexts(left, right);
@@ -31,24 +31,24 @@ function compareTexts(left: Version, right: Version): number {
   return leftText < rightText ? -1 : 1;
 }
 
-/** The newest of them; null when there is none. */
+/** The newest version, or null if there is none. */
 export function newest(versions: Iterable<Version | null>): Version | null {
   let found: Version | null = null;
   for (const version of versions) if (compareVersions(version, found) > 0) found = version;
   return found;
 }
 
-/** Whether who holds `held` has `version` or something newer. */
+/** Whether the timestamp of `held` is at least that of `version`. */
 export function covers(held: Version | null, version: Version): boolean {
   return held !== null && compareTimestamps(held.timestamp, version.timestamp) >= 0;
 }
 
-/** Ticks of a node's clock are microseconds that leave its number when divided by this. */
+/** A node's wall-clock timestamps, in microseconds, are congruent to its number modulo this value. */
 const nodesTold = 64;
 
 /**
- * The next tick of a wall clock: the first one of this node that is neither earlier than the time of day nor than the
- * tick before. In seconds, as programs of others have it. Up to 15 writes of a millisecond need no time of the future.
+ * The node's next wall-clock timestamp: its first tick that is at or after the current time, and after `previous`. In
+ * seconds, as external programs expect. Up to 15 writes per millisecond fit without running ahead of the clock.
  */
 export function wallTimestamp(wallMs: number, node: number, previous: number): number {
   const earliestUs = Math.max(Math.floor(wallMs) * 1000, Math.round(previous * 1e6) + 1);
@@ -56,7 +56,7 @@ export function wallTimestamp(wallMs: number, node: number, previous: number): n
   return (earliestUs + (behind < 0 ? behind + nodesTold : behind)) / 1e6;
 }
 
-/** `7.2` for the pair, the number as it is. */
+/** Formats the pair [7, 2] as `7.2`, and a number as itself. */
 export function describeTimestamp(timestamp: Timestamp): string {
   return typeof timestamp === 'number' ? String(timestamp) : `${timestamp[0]}.${timestamp[1]}`;
 }
