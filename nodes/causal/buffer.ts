@@ -1,19 +1,19 @@
 /**
- * Writes that came before something on which they depend. Of each origin only so many are taken: what is dropped comes
- * again by anti-entropy, so a node that was away for long does not fill its memory with what it cannot use yet.
+ * Buffers writes that arrive before their dependencies. The buffer is bounded per origin, so that a node that is far
+ * behind does not fill its memory with writes it cannot apply yet. Anti-entropy redelivers any that are dropped.
  */
 import { counterOf, type Vector } from '../kernel/vector.ts';
 import type { Write } from './messages.ts';
 
-/** How far ahead of what was applied a write of a node may be. */
+/** How far a write's sequence number may be ahead of the last one applied from its origin. */
 const windowMax = 1000;
 
 export class Buffer {
   size = 0;
-  /** By origin, in order of their sequence numbers, each once. */
+  /** By origin, sorted by sequence number, without duplicates. */
   private readonly waiting = new Map<string, Write[]>();
 
-  /** Takes a write that was not applied yet. O(1) where writes come in order. */
+  /** Buffers a write, unless it is already applied or beyond the window. O(1) if writes arrive in order. */
   add(write: Write, applied: Vector): void {
     const { origin, sequence } = write;
     if (sequence <= counterOf(applied, origin) || sequence > counterOf(applied, origin) + windowMax) return;
@@ -25,7 +25,7 @@ export class Buffer {
     this.size++;
   }
 
-  /** Takes out a write for which that holds, the first of its origin; null when there is none. O(nodes). */
+  /** Removes and returns an applicable write that is the first of its origin, or null if there is none. O(nodes). */
   next(isApplicable: (write: Write) => boolean): Write | null {
     for (const writes of this.waiting.values()) {
       const [first] = writes;
@@ -37,7 +37,7 @@ export class Buffer {
     return null;
   }
 
-  /** Forgets what has been applied by other ways. */
+  /** Drops the writes that `applied` covers, as after a state transfer. */
   dropApplied(applied: Vector): void {
     for (const [origin, writes] of this.waiting) {
       const left = writes.filter(({ sequence }) => sequence > counterOf(applied, origin));

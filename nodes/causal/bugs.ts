@@ -1,6 +1,5 @@
 /**
- * Deliberately planted mistakes, for `--bug NAME`: each replaces one rule of rules.ts. The tests show for each the runs
- * in which it does harm.
+ * Planted bugs for `--bug NAME`. Each overrides one rule from rules.ts, and the tests include runs that expose it.
  */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
 import { covers, counterOf } from '../kernel/vector.ts';
@@ -11,7 +10,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'dependencies-ignored',
     mistake: 'applies writes in the order of their origin, without waiting for their dependencies',
     revealedBy: 'causally-closed and ccv, when messages from different nodes are reordered',
-    // Else the cause may come by way of another node first.
+    // With frequent anti-entropy, another node may deliver the dependency first.
     options: { syncInterval: 2000 },
     rules: {
       isApplicable: ({ origin, sequence }, applied) => sequence === counterOf(applied, origin) + 1,
@@ -21,7 +20,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'own-writes-only-as-dependencies',
     mistake: 'a write depends only on earlier writes of its own node, not on what was read there',
     revealedBy: 'writes-know-their-past and ccv, when messages from different nodes are reordered',
-    // Else the cause may come by way of another node first.
+    // With frequent anti-entropy, another node may deliver the dependency first.
     options: { syncInterval: 2000 },
     rules: { dependenciesOf: (applied, self) => ({ [self]: counterOf(applied, self) }) },
   },

@@ -1,11 +1,11 @@
 /**
- * A node of a causal+ store (Lloyd et al. 2011, COPS, §3): it takes reads and writes on its own and answers them from
- * what it has applied, which is causally closed at all times. A write carries what its node had applied, is pushed to
- * all others at once, and waits there until they have applied that too.
+ * A node of a causal+ store (Lloyd et al. 2011, COPS, §3). It serves reads and writes locally from its applied state,
+ * which is always causally closed. Each write depends on everything its node had applied. It is pushed to all peers
+ * immediately, and each peer buffers it until those dependencies are applied.
  *
- *     client ── put ──▶ applied here, journaled ──▶ answered, and pushed to all
- *                                             push ──▶ buffered until its dependencies are applied ──▶ applied there
- *     every interval: `have` to all ──▶ who has more sends the writes that lack, or the whole state
+ *     client ── put ──▶ applied locally, journaled ──▶ acknowledged, and pushed to all peers
+ *                                             push ──▶ buffered until its dependencies are applied ──▶ applied
+ *     every interval: `have` to all peers ──▶ a peer that has more sends the missing writes, or its whole state
  */
 import { assertNever } from '../kernel/assert.ts';
 import { GossipCore } from '../kernel/gossip.ts';
@@ -31,11 +31,11 @@ import { Replica } from './replica.ts';
 import type { Rules } from './rules.ts';
 import { Waiting } from './waiting.ts';
 
-/** The journal is compacted when it holds this many writes for each key, and not before `keptWrites`. */
+/** The journal is compacted when it holds this many writes per key, and at least `keptWrites`. */
 const journalRatioMax = 4;
 
 export class CausalCore extends GossipCore<CausalProtocol> {
-  /** The name of this node in vectors. */
+  /** This node's key in vectors. */
   private readonly self: string;
   private readonly peers: readonly NodeId[];
   protected readonly options: CausalOptions;
@@ -46,7 +46,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
   private readonly waiting: Waiting;
   /** How many writes and versions the journal holds. */
   private journaled = 0;
-  /** What the present step has applied, and which keys it has changed. */
+  /** The writes applied and the keys changed in the current step. */
   private writes: Write[] = [];
   private changed = new Set<string>();
   private appliedBefore: Vector = {};
@@ -181,7 +181,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
     this.out.reply(id, { type: 'read', key, value, session: this.session() });
   }
 
-  /** What a client has seen by now: it may have read all that is here, and that covers what it had seen before. */
+  /** The session token: this node's vector, which covers all that the client can have seen here or earlier. */
   private session(): Vector | null {
     return this.options.sessions === 'roaming' ? this.replica.applied : null;
   }
@@ -196,7 +196,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
       sequence: counterOf(replica.applied, self) + 1,
       dependencies: rules.dependenciesOf(replica.applied, self),
     };
-    // The clock of the node that gave a timestamp has it in any case.
+    // A local write always advances the Lamport clock, regardless of the `lamportAfter` rule.
     replica.lamport = write.lamport;
     this.apply(write);
     for (const peer of this.peers) this.out.send(peer, { type: 'writes', writes: [write] });
@@ -222,7 +222,9 @@ export class CausalCore extends GossipCore<CausalProtocol> {
     });
   }
 
-  /** In the same batch as whatever the step answers, so that nothing is shown or sent that a crash could undo. */
+  /**
+   * Journals the step's writes in the same batch as its output, so that a crash cannot undo anything already sent.
+   */
   private journal(): void {
     if (this.writes.length > 0) {
       this.out.persist({ type: 'writes', writes: this.writes });

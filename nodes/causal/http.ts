@@ -1,4 +1,4 @@
-/** The client API. Pure mapping. */
+/** The HTTP mapping of the client API. */
 import { assertNever } from '../kernel/assert.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { anyJson, key, members } from '../kernel/schemas.ts';
@@ -9,7 +9,7 @@ import { textOfVector, vectorOf, vectorPattern } from './vector.ts';
 
 const session: JsonSchema = { type: 'string', maxLength: 2200, pattern: vectorPattern };
 
-/** Bodies have passed their schema; this is where they get their types. */
+/** Bodies have already been validated against their schema, so the cast is safe. */
 function put(body: Json): Request {
   const { key, value, session = '' } = body as unknown as Body;
   return { type: 'put', key, value, session: vectorOf(session) };
@@ -71,7 +71,7 @@ export function toAnswer(response: Response): WireAnswer {
   }
 }
 
-/** Clients give it back as it is. */
+/** The session token, which clients pass back unchanged. */
 function sessionField(session: Vector | null): { readonly session?: string } {
   return session === null ? {} : { session: textOfVector(session) };
 }

@@ -1,6 +1,4 @@
-/**
- * What must hold of all nodes at all times, as observers of released states. Each costs O(change).
- */
+/** The invariants of the causal store, as observers of released statuses. Each costs O(change). */
 import { hash32 } from '../kernel/hash.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import { nodeNumber } from '../kernel/ids.ts';
@@ -10,7 +8,7 @@ import type { CausalProtocol, Version, Write } from './messages.ts';
 import { isLater } from './rules.ts';
 import { textOfVector } from './vector.ts';
 
-/** Whether a step has applied more than these writes. */
+/** Whether a step applied more than `writes`, which indicates a state transfer. */
 function hasJumped(before: Vector, after: Vector, writes: readonly Write[]): boolean {
   return sumOf(after) - sumOf(before) > writes.length;
 }
@@ -56,7 +54,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         for (const write of writes) {
           dependencies.set(dotOf(write), write.dependencies);
           const isNext = write.sequence === counterOf(now, write.origin) + 1;
-          // What came with a whole state in the same step is in the vector after it.
+          // Check against the vector after the step, which includes any state transfer in the same step.
           if ((!isNext && !jumped) || !covers(applied, write.dependencies))
             return `${node} applied ${described(write)}, while its applied vector was only ${textOfVector(now)}`;
           now = withEntry(now, write.origin, write.sequence);

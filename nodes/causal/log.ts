@@ -1,11 +1,11 @@
 /**
- * The latest writes of every node, kept for those that lack some of them. Of each node they are consecutive, up to what
- * was applied; those before were dropped, or came with a whole state and were never seen one by one.
+ * The recent writes of each origin, kept for peers that missed them. Per origin, they are consecutive and end at the
+ * last applied write. Earlier writes were dropped, or arrived only as part of a state transfer.
  */
 import { counterOf, type Vector } from '../kernel/vector.ts';
 import type { Write } from './messages.ts';
 
-/** How many writes of a node go into one message. Who lacks more asks again. */
+/** The maximum number of writes per origin in one message. The peer gets the rest in later rounds. */
 const batchMax = 200;
 
 export class Log {
@@ -16,14 +16,14 @@ export class Log {
     this.keptMax = keptMax;
   }
 
-  /** Takes a write that was applied. O(1), but for one in `keptMax`. */
+  /** Appends an applied write. Amortised O(1): the log is trimmed once every `keptMax` writes. */
   add(write: Write): void {
     const writes = this.kept.get(write.origin) ?? [];
     writes.push(write);
     this.kept.set(write.origin, writes.length >= 2 * this.keptMax ? writes.slice(-this.keptMax) : writes);
   }
 
-  /** The vector has grown by a whole state: the writes that led there are not known one by one. */
+  /** Clears the log of each origin that a state transfer advanced, because the skipped writes are not available. */
   jumped(before: Vector, after: Vector): void {
     for (const origin of Object.keys(after)) {
       if (counterOf(after, origin) > counterOf(before, origin)) this.kept.delete(origin);
@@ -31,8 +31,8 @@ export class Log {
   }
 
   /**
-   * What one that has applied `theirs` lacks of `ours`, each node's writes in order; null when some of it is not kept.
-   * O(what it lacks).
+   * The writes that `ours` covers and `theirs` does not, in order per origin. Null if some are no longer kept.
+   * O(missing writes).
    */
   lacking(theirs: Vector, ours: Vector): readonly Write[] | null {
     const found: Write[] = [];

@@ -1,9 +1,9 @@
-/** What each message looks like (messages.ts says what it means). */
+/** JSON schemas for the messages in messages.ts. */
 import type { JsonSchema, MessageSchemas } from '../kernel/model.ts';
 import { anyJson, count, listOf, members, text, tuple, typed } from '../kernel/schemas.ts';
 import type { Message } from './messages.ts';
 
-/** The number of a node, as a text. */
+/** A node number, as a string. */
 const numberPattern = '^[1-9][0-9]*$';
 const origin: JsonSchema = { type: 'string', pattern: numberPattern };
 const vector: JsonSchema = {

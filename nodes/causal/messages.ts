@@ -1,29 +1,29 @@
-/** The six types of the protocol, and what they are made of. Everything is plain JSON. */
+/** The protocol types of the causal store, all plain JSON. */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Vector } from '../kernel/vector.ts';
 import type { Json } from '../kernel/wire.ts';
 
-/** What a key holds: the value null says that it was deleted. */
+/** The contents of a key. A null value is a tombstone. */
 export interface Version {
   readonly value: Json;
-  /** Lamport timestamp of the write, and the number of the node that took it: together a total order of all writes. */
+  /** The write's Lamport timestamp and the number of its origin node. Together they totally order all writes. */
   readonly lamport: number;
   readonly origin: string;
 }
 
-/** A client's write, as nodes tell each other. */
+/** A client write, as replicated between nodes. */
 export interface Write extends Version {
   readonly key: string;
-  /** The how many-eth write of its origin, from 1. */
+  /** The write's sequence number at its origin, starting at 1. */
   readonly sequence: number;
-  /** What its origin had applied when it took it. */
+  /** The origin's applied vector when it accepted the write. */
   readonly dependencies: Vector;
 }
 
 export type Entries = readonly (readonly [key: string, version: Version])[];
 
-/** All that a node holds, without the writes that made it so. */
+/** A node's whole state, without the individual writes. */
 export interface State {
   readonly applied: Vector;
   readonly lamport: number;
@@ -31,21 +31,21 @@ export interface State {
 }
 
 export type Message =
-  /** Pushed as soon as they are taken, or because the other one lacks them. */
+  /** Pushed as soon as they are accepted, or sent in response to `have`. */
   | { readonly type: 'writes'; readonly writes: readonly Write[] }
-  /** What the sender has applied: whoever has more sends it. */
+  /** The sender's applied vector. A receiver that has more responds with the difference. */
   | { readonly type: 'have'; readonly applied: Vector }
-  /** To one that lacks writes which the sender does not keep any more. */
+  /** A state transfer, for a peer that lacks writes which the sender no longer keeps. */
   | { readonly type: 'state'; readonly state: State };
 
 export type Request =
-  /** `session` is what the client has seen: it is answered by a node that has applied all of that. */
+  /** `session` covers everything that the client has seen. The node responds only after applying all of it. */
   | { readonly type: 'get'; readonly key: string; readonly session: Vector }
-  /** The value null deletes. */
+  /** A null value deletes the key. */
   | { readonly type: 'put'; readonly key: string; readonly value: Json; readonly session: Vector };
 
 export type Response =
-  /** `session` is null where sessions stay at one node. */
+  /** `session` is null with sticky sessions. */
   | {
       readonly type: 'read';
       readonly key: string;
@@ -61,31 +61,30 @@ export type Response =
   | { readonly type: 'refused'; readonly error: ErrorName; readonly why: string };
 
 export type Timer =
-  /** Between two rounds of anti-entropy. */
+  /** Starts an anti-entropy round. */
   | 'sync'
-  /** When the oldest request has waited long enough. */
+  /** The deadline of the oldest waiting request. */
   | 'wait';
 
-/** A line of the journal. */
 export type JournalRecord =
-  /** Applied, in this order. */
+  /** Applied writes, in order. */
   | { readonly type: 'writes'; readonly writes: readonly Write[] }
-  /** Joined with what the lines before it say; the first line of a compacted journal. */
+  /** A state to merge with the earlier records. Also the first record of a compacted journal. */
   | { readonly type: 'state'; readonly state: State };
 
-/** What a node shows of itself. */
+/** The state that a node exposes. */
 export interface Status {
   readonly applied: Vector;
   readonly lamport: number;
   readonly keys: number;
-  /** Writes that wait for others on which they depend, and requests that wait for what their session has seen. */
+  /** The numbers of writes waiting for dependencies, and of requests waiting for this node to catch up. */
   readonly buffered: number;
   readonly waiting: number;
-  /** Whether this is the first status of an incarnation; then `changed` is all that it has recovered. */
+  /** Whether this is the first status of an incarnation. If so, `changed` lists all recovered keys. */
   readonly isFirst: boolean;
-  /** What the last step has applied, in order; what came with a whole state is not among it. */
+  /** The writes applied in the last step, in order, excluding those covered by a state transfer. */
   readonly writes: readonly Write[];
-  /** What the last step has changed. */
+  /** The keys changed in the last step. */
   readonly changed: Entries;
 }
 

@@ -1,4 +1,4 @@
-/** The causal store as a model: what it claims with which options, what it survives, and how to make a node. */
+/** The causal model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
 import { gossipSettling } from '../kernel/gossip.ts';
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';

@@ -1,8 +1,7 @@
 /**
- * What a node holds: of each key the latest version of all writes that were applied, the vector that says which those
- * are, and its Lamport clock. Writes are applied one by one, in causal order; or a whole state of another node is joined
- * with this one. Both states are causally closed, so what comes out is, too: in it each key has the latest version of
- * all that either had applied.
+ * A node's data: the latest applied version of each key, the vector of applied writes, and the Lamport clock. Writes
+ * are applied one at a time in causal order, or by merging another node's whole state. Both states are causally
+ * closed, so their merge is too: each key gets the latest version that either had applied.
  */
 import { joined, withEntry, type Vector } from '../kernel/vector.ts';
 import type { Entries, State, Version, Write } from './messages.ts';
@@ -10,7 +9,7 @@ import type { Rules } from './rules.ts';
 
 export class Replica {
   applied: Vector = {};
-  /** At least the timestamp of everything that was applied. */
+  /** At least the timestamp of every applied write. */
   lamport = 0;
   private readonly versions = new Map<string, Version>();
   private readonly rules: Rules;
@@ -27,14 +26,14 @@ export class Replica {
     return this.versions.get(key);
   }
 
-  /** Whether it changed what its key holds. A write that lost to a later one is applied all the same. */
+  /** Returns whether the key changed. A write that loses to a later one still counts as applied. */
   apply({ key, value, lamport, origin, sequence }: Write): boolean {
     this.applied = withEntry(this.applied, origin, sequence);
     this.lamport = this.rules.lamportAfter(this.lamport, lamport);
     return this.keep(key, { value, lamport, origin }, 'wins');
   }
 
-  /** The keys that it changed. O(keys of the state). */
+  /** Merges another node's state, and returns the keys that changed. O(keys in that state). */
   join({ applied, lamport, entries }: State): string[] {
     this.applied = joined(this.applied, applied);
     this.lamport = this.rules.lamportAfter(this.lamport, lamport);

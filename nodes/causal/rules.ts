@@ -1,31 +1,30 @@
 /**
- * The decisions of the protocol, each a small named function. The core asks these rules and takes no such decision
- * anywhere else, so that a planted bug (bugs.ts) is one rule replaced.
+ * The protocol's decisions, each a small named function. The core makes these decisions only through the rules, so a
+ * planted bug (bugs.ts) just overrides a rule.
  */
 import { covers, counterOf, type Vector } from '../kernel/vector.ts';
 import type { Version, Write } from './messages.ts';
 
 export interface Rules {
-  /** Whether a write may be applied now: it is its origin's next one, and nothing that it depends on is missing. */
+  /** A write may be applied once it is the next from its origin and all its dependencies are applied. */
   isApplicable(write: Write, applied: Vector): boolean;
-  /**
-   * What a write that is taken now depends on: all that its node, whose name is `self`, has applied, because its client
-   * may have read it.
-   */
+  /** The dependencies of a new write at node `self`: everything applied there, since the client may have read it. */
   dependenciesOf(applied: Vector, self: string): Vector;
-  /** Whether a client that has seen `session` may be answered. */
+  /** Whether this node may serve a client that has seen `session`. */
   mayAnswer(session: Vector, applied: Vector): boolean;
-  /** This node's Lamport clock when it has applied a write with that timestamp. */
+  /** The Lamport clock after applying a write with timestamp `seen`. */
   lamportAfter(lamport: number, seen: number): number;
-  /** Whether a version that was applied replaces the one that is there. */
+  /** Whether a newly applied version replaces the current one. */
   wins(version: Version, present: Version): boolean;
-  /** The same for a version that came with a whole state. */
+  /** The same, for a version from a state transfer. */
   winsOfState(version: Version, present: Version): boolean;
-  /** The vector that is journaled beside the versions it stands for. */
+  /** The applied vector to journal along with a state. */
   vectorToJournal(applied: Vector): Vector;
 }
 
-/** The total order of all writes. It extends causality, as a write is later than all that its node has applied. */
+/**
+ * The total order of writes. It extends causality, because a write's timestamp exceeds all that its node had applied.
+ */
 export function isLater(one: Version, other: Version): boolean {
   if (one.lamport !== other.lamport) return one.lamport > other.lamport;
   return Number(one.origin) > Number(other.origin);

@@ -1,6 +1,6 @@
 /**
- * Requests of sessions that have seen more than this node has applied. They are answered when it has caught up; after a
- * while they are refused, which is definite: nothing was started. All wait equally long, so the oldest is due first.
+ * Requests from sessions that have seen more than this node has applied. They are served once the node catches up, or
+ * fail with a definite error after a timeout. All have the same timeout, so the oldest expires first.
  */
 import type { RequestId } from '../kernel/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
@@ -12,9 +12,9 @@ interface Waiter {
   readonly deadlineMs: number;
 }
 
-/** Hosts round times: a timer that fires a little early must not be set again for no time at all. */
+/** Hosts round times, so a timer may fire slightly early. It must not be set again with a zero delay. */
 const delayMsMin = 1;
-/** More than this are refused at once. */
+/** The maximum number of waiting requests. Further requests are rejected. */
 const waitingMax = 1000;
 
 export class Waiting {
@@ -41,14 +41,14 @@ export class Waiting {
     this.out.probe('session-waits');
   }
 
-  /** Takes out those whose request may be answered now. O(waiting). */
+  /** Removes and returns the requests that can now be served. O(waiting). */
   take(isReady: (request: Request) => boolean): readonly Waiter[] {
     const ready = this.waiters.filter(({ request }) => isReady(request));
     if (ready.length > 0) this.waiters = this.waiters.filter((waiter) => !ready.includes(waiter));
     return ready;
   }
 
-  /** Refuses those that are due. The timer may be that of one that was answered meanwhile. */
+  /** Rejects expired requests. There may be none, if the timer was set for a request that has since been served. */
   giveUp(nowMs: number): void {
     for (const { id, deadlineMs } of this.waiters) if (deadlineMs <= nowMs) this.refuse(id);
     this.waiters = this.waiters.filter(({ deadlineMs }) => deadlineMs > nowMs);

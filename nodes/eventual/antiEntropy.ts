@@ -1,14 +1,14 @@
 /**
- * Anti-entropy (Demers et al. 1987): at every interval each node pushes to every other one what that may lack.
+ * Anti-entropy (Demers et al. 1987). In every interval, each node pushes to each peer the versions that it may lack.
  *
- *   sync=full     A ── sync: everything ──────────────────────────▶ B
- *   sync=digest   A ── digest: a hash of each bucket of keys ─────▶ B
- *                 A ◀── summary: my keys in the buckets that differ ─ B
- *                 A ── sync: the keys that differ, and all that has changed since the digest ─▶ B
+ *   sync=full     A ── sync: the whole state ───────────────────────▶ B
+ *   sync=digest   A ── digest: a hash of each bucket of keys ───────▶ B
+ *                 A ◀── summary: B's keys in differing buckets ────── B
+ *                 A ── sync: keys that differ or changed since ─────▶ B
  *
- * What is sent is one message, merged in one step, and it leaves nothing out that B lacked when it answered. So the
- * state of a node is closed at all times: whoever shows a write shows all that its writer knew, of other keys too
- * (or what replaced it).
+ * A `sync` is one message, merged in one step, and contains everything that B lacked when it responded. So a node's
+ * state is always causally closed: if it has a write, it also has every write of any key that the writer had seen, or
+ * a version that replaced it.
  */
 import { hashOf, hexOf } from '../kernel/hash.ts';
 import type { NodeId } from '../kernel/ids.ts';
@@ -21,16 +21,16 @@ import type { Store } from './store.ts';
 type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
 
 interface Peer {
-  /** How many `sync` are under way. The host says of each how it ends. */
+  /** The number of `sync` messages in flight. The host reports the outcome of each. */
   openSyncs: number;
   hasFailed: boolean;
-  /** By the root of a digest that it was sent: how many changes came before. The latest ones, in order. */
+  /** For each recent digest sent, by root hash: the store's change count at that time. Oldest first. */
   readonly offers: Map<string, number>;
 }
 
-/** A peer that does not answer gets no more of them at a time: each may be all that there is. */
+/** Limits the syncs in flight to an unresponsive peer, because each may contain the whole state. */
 const openSyncsMax = 3;
-/** An answer may take longer than an interval; there is one for a state that does not change any more. */
+/** How many digests to remember, since a response may take several intervals. Identical digests share an entry. */
 const offersMax = 8;
 
 export interface AntiEntropyParts {
@@ -55,7 +55,7 @@ export class AntiEntropy {
     );
   }
 
-  /** An interval is over. */
+  /** Starts an anti-entropy round. */
   begin(): void {
     const { store, options, rules } = this.parts;
     if (store.size === 0) return;
@@ -68,7 +68,7 @@ export class AntiEntropy {
     }
   }
 
-  /** Tells which keys differ, if any do. */
+  /** Responds with the key hashes of the buckets that differ, if any. */
   onDigest(from: NodeId, { root, buckets }: MessageOf<'digest'>): void {
     const { store, out } = this.parts;
     const differing = store.bucketHashes().flatMap((hash, at) => (hash === buckets[at] ? [] : [at]));
@@ -76,7 +76,7 @@ export class AntiEntropy {
     out.send(from, { type: 'summary', root, buckets: differing, hashes: store.hashesIn(differing) });
   }
 
-  /** Keys that the digest did not tell apart are the same at the peer, unless they have changed here since. */
+  /** Sends the keys that differ, and those changed since the digest. The peer already has all other keys. */
   onSummary(from: NodeId, { root, buckets, hashes }: MessageOf<'summary'>): void {
     const { store, out } = this.parts;
     const peer = this.peers.get(from);

@@ -1,6 +1,6 @@
 /**
- * Deliberately planted mistakes, for `--bug NAME`: each replaces one rule of rules.ts. They are the classic ones of
- * vector-clock stores, some of them the course's; the tests show for each the runs in which it does harm.
+ * Classic bugs of vector-clock stores, some taken from the course, planted with `--bug NAME`. Each overrides one rule
+ * from rules.ts, and the tests include runs that expose it.
  */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
 import { counterOf, covers, joined, withEntry } from '../kernel/vector.ts';
@@ -8,12 +8,12 @@ import type { Clock } from './clock.ts';
 import { correctRules, type Rules } from './rules.ts';
 import { clockOf, merged, type Version, type Versions } from './versions.ts';
 
-/** Of several, the first one decides: these bugs are those of stores with one version a key. */
+/** The winning version. These bugs model stores that keep one version per key. */
 function single(versions: Versions): Version | undefined {
   return versions[0];
 }
 
-/** What the course's program does: concurrent versions are decided by the first entry of the other's clock. */
+/** As in the course's program: the first key of the remote clock breaks ties between concurrent versions. */
 function mergedByFirstKey(local: Versions, remote: Versions, self: string): Versions {
   const [mine, theirs] = [single(local), single(remote)];
   if (mine === undefined || theirs === undefined) return merged(local, remote);
@@ -24,7 +24,7 @@ function mergedByFirstKey(local: Versions, remote: Versions, self: string): Vers
   return [{ value, clock: joined(mine.clock, theirs.clock) }];
 }
 
-/** What another node has written is taken, and keeps the clock of what was there. */
+/** Takes the remote value, but keeps the local clock. */
 function mergedUnderLocalClock(local: Versions, remote: Versions): Versions {
   const versions = merged(local, remote);
   const [before, now] = [single(local), single(versions)];
@@ -32,7 +32,7 @@ function mergedUnderLocalClock(local: Versions, remote: Versions): Versions {
   return [{ ...before, value: now.value }];
 }
 
-/** Taking over a version counts as a write of one's own. */
+/** Treats receiving a version as a local write. */
 function mergedWithTick(local: Versions, remote: Versions, self: string): Versions {
   const versions = merged(local, remote);
   const winner = single(versions);
@@ -42,7 +42,7 @@ function mergedWithTick(local: Versions, remote: Versions, self: string): Versio
   return [{ value: winner.value, clock: withEntry(clock, self, counter), by: self, since: counter - 1 }];
 }
 
-/** Compares what both clocks have entries for, and nothing else. */
+/** Compares only the entries that both clocks have. */
 function mergedBySharedEntries(local: Versions, remote: Versions): Versions {
   const [mine, theirs] = [single(local), single(remote)];
   if (mine === undefined || theirs === undefined) return merged(local, remote);

@@ -1,7 +1,6 @@
 /**
- * A replica that takes reads and writes on its own, and converges with the others: an event goes in, effects come out.
- * Every request is answered in its own step; what it changes is journaled in the same one, so that the host sends the
- * answer when it is durable (law 2).
+ * An eventually consistent replica, which serves reads and writes locally and converges by anti-entropy. A request's
+ * response and journal record are produced in the same step, so the host responds once the change is durable (law 2).
  */
 import { assertNever } from '../kernel/assert.ts';
 import { EntryJournal } from '../kernel/entryJournal.ts';
@@ -22,13 +21,13 @@ type Put = Extract<Request, { type: 'put' }>;
 
 export class EventualCore extends GossipCore<EventualProtocol> {
   private readonly store = new Store();
-  /** The name of this node in clocks. */
+  /** This node's key in clocks. */
   private readonly self: string;
   protected readonly options: EventualOptions;
   private readonly rules: Rules;
   private readonly antiEntropy: AntiEntropy;
   private readonly journal: EntryJournal<EventualProtocol>;
-  /** What the present step has changed. */
+  /** The keys changed in the current step. */
   private changed: Map<string, Versions> = new Map();
   private write: Write | null = null;
 
@@ -105,7 +104,7 @@ export class EventualCore extends GossipCore<EventualProtocol> {
     this.out.reply(id, { type: 'read', key, values: this.shown(versions), clock });
   }
 
-  /** With `lww` the winner alone, which may be a tombstone; else all that nobody has decided between. */
+  /** The values that a read returns: with `lww`, the winner unless it is a tombstone; otherwise all siblings. */
   private shown(versions: Versions): Version['value'][] {
     const isDecided = this.options.resolve === 'lww';
     return [...valuesOf(isDecided ? versions.slice(0, 1) : versions)];
@@ -115,7 +114,7 @@ export class EventualCore extends GossipCore<EventualProtocol> {
     const { self, out } = this;
     const local = this.store.versionsOf(key);
     const context = this.rules.contextOfWrite(client, local, this.options.resolve);
-    // Above all that this node ever gave: what it wrote is still here, or known to the writer of what is.
+    // Exceeds every counter that this node has issued for the key, since the local clocks cover its earlier writes.
     const counter = Math.max(counterOf(context, self), counterOf(clockOf(local), self)) + 1;
     const clock = withEntry(context, self, counter);
     if (counter > counterMax || sizeOf(clock) > entriesMax.written) {
@@ -140,7 +139,7 @@ export class EventualCore extends GossipCore<EventualProtocol> {
     });
   }
 
-  /** All in one step, so in one record: what a node shows was all there at once somewhere. */
+  /** Merges in one step, and so in one journal record, so that a partial sync is never visible. */
   private mergeAll(entries: Entries): void {
     for (const [key, remote] of entries) {
       const local = this.store.versionsOf(key);

@@ -1,4 +1,4 @@
-/** The client API, and `/sync` between replicas, as the course has them. Pure mapping. */
+/** The HTTP mapping of the client API and of `/sync` between replicas, as defined by the course. */
 import { assertNever } from '../kernel/assert.ts';
 import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
@@ -18,7 +18,7 @@ const anyClock: JsonSchema = {
 const clock: JsonSchema = { ...anyClock, maxProperties: entriesMax.written };
 
 const versionFields = { value: anyJson, vector_clock: anyClock, by: { type: 'string' }, since: counter };
-/** Members that this node does not know are left alone: other programs may have more to say. */
+/** Unknown fields are allowed, because other implementations may send more. */
 const version: JsonSchema = {
   type: 'object',
   properties: versionFields,
@@ -29,7 +29,7 @@ const entry: JsonSchema = {
   properties: { ...versionFields, versions: { type: 'array', minItems: 1, items: version } },
 };
 
-/** A version on the wire; of several, an entry has the winner under the clock of all, and `versions` tell the truth. */
+/** A version on the wire. An entry with siblings has the winner's value, the merged clock, and all in `versions`. */
 type WireVersion = {
   readonly value: Json;
   readonly vector_clock: Clock;
@@ -38,7 +38,7 @@ type WireVersion = {
 };
 type WireEntry = WireVersion & { readonly versions?: readonly WireVersion[] };
 
-/** Bodies have passed their schema; this is where they get their types. */
+/** Bodies have already been validated against their schema, so the cast is safe. */
 interface Fields {
   readonly key: string;
   readonly value: Json;
@@ -61,12 +61,12 @@ function syncRequest(body: Json): Request {
   );
   const all = entries.flatMap(([, versions]) => versions);
   if (all.some(({ value }) => isTooDeep(value))) return tooDeep;
-  // The clock of an entry with several versions is that of all of them, and may well have more.
+  // The limit is per version. An entry's merged clock may be larger.
   if (all.some((version) => sizeOf(version.clock) > entriesMax.synced)) return tooManyEntries;
   return { type: 'sync', entries };
 }
 
-/** A dot that makes no sense is left out: the version then stands for all that its clock covers. */
+/** Drops an invalid dot. The version then represents everything that its clock covers. */
 function fromWire({ value, vector_clock: clock, by, since }: WireVersion): Version {
   const hasDot = by !== undefined && since !== undefined && counterOf(clock, by) > since;
   return hasDot ? { value, clock, by, since } : { value, clock };
@@ -88,7 +88,7 @@ function toWireEntry(versions: Versions): WireEntry {
   return { value: winner.value, vector_clock: clockOf(versions), versions: versions.map(toWire) };
 }
 
-/** The request that carries a `sync`; other messages travel with the batches of the host. */
+/** Sends `sync` as a standalone request. Other messages go in the host's batches. */
 export function carried(message: Message): WireRequest | null {
   return message.type === 'sync' ? { method: 'POST', path: '/sync', body: syncBody(message.entries) } : null;
 }
@@ -97,7 +97,7 @@ export function syncBody(entries: Entries): Json {
   return Object.fromEntries(entries.map(([key, versions]) => [key, toWireEntry(versions)]));
 }
 
-/** Whoever does not say that he has received it may have, and will get it again. */
+/** A sync without an explicit acknowledgement may or may not have arrived, and will be sent again. */
 export function answered(message: Message, answer: WireAnswer | null): Message | null {
   if (message.type !== 'sync') return null;
   const body = answer?.status === 200 ? (answer.body as { readonly status?: Json } | null) : null;
@@ -157,7 +157,7 @@ export function toAnswer(response: Response): WireAnswer {
   }
 }
 
-/** A deleted key has a clock, too: whoever writes next may say that it has seen the deletion. */
+/** A deleted key also returns its clock, so that the next write can supersede the delete. */
 function answerOfRead({ key, values, clock }: Extract<Response, { type: 'read' }>): WireAnswer {
   const seen = clock === null ? {} : { vector_clock: clock };
   const [value] = values;

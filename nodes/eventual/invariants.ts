@@ -1,6 +1,4 @@
-/**
- * What must hold of all replicas at all times, as observers of released states. Each costs O(change).
- */
+/** The invariants of the eventual store, as observers of released statuses. Each costs O(change). */
 import type { NodeId } from '../kernel/ids.ts';
 import { nodeNumber } from '../kernel/ids.ts';
 import type { Invariant } from '../kernel/model.ts';
@@ -9,7 +7,7 @@ import { textOfClock } from './clock.ts';
 import type { EventualProtocol } from './messages.ts';
 import { obsoletes, textOfJson, type Version, type Versions } from './versions.ts';
 
-/** Compares what a node holds of a key with what it held before, also before a restart. */
+/** Builds an observer that compares a key's versions on a node with the previous ones, including across restarts. */
 function ofEachChange(
   check: (node: NodeId, key: string, now: Versions, before: Versions) => string | null,
 ): Invariant<EventualProtocol>['observer'] {
@@ -31,7 +29,7 @@ function ofEachChange(
   };
 }
 
-/** The same write, whatever a restart or another node has made of the object. */
+/** Whether two versions are the same write. Compares by value, since restarts and replication copy objects. */
 function isCopy(one: Version, other: Version): boolean {
   return (
     one.by === other.by &&
@@ -75,7 +73,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
             return `${node} wrote ${key} with counter ${wrote}, but had already used ${last}`;
           const own = versions.find(({ by }) => by === self);
           const held = own === undefined ? 0 : counterOf(own.clock, self);
-          // What was journaled and not yet released when the node crashed may be there or not.
+          // After a crash, a write that was journaled but not yet released may or may not be present.
           if (held > (wrote ?? last) && !isFirst)
             return `${node} holds ${described(key, versions)} with a counter of its own that it never issued`;
           given.set(name, Math.max(last, held, wrote ?? 0));

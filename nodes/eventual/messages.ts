@@ -1,21 +1,21 @@
-/** The six types of the protocol. Everything is plain JSON. */
+/** The protocol types of the eventual store, all plain JSON. */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Json } from '../kernel/wire.ts';
 import type { Clock } from './clock.ts';
 import type { Versions } from './versions.ts';
 
-/** Keys and what is kept of each: a part of a replica's state. */
+/** Part of a replica's state: keys and their versions. */
 export type Entries = readonly (readonly [key: string, versions: Versions])[];
 
 export type Message =
-  /** Carried as `POST /sync`: everything (`sync=full`), or what the digests told (`sync=digest`). */
+  /** Sent as `POST /sync`: the whole state (`sync=full`), or only the differences (`sync=digest`). */
   | { readonly type: 'sync'; readonly entries: Entries }
-  /** How a `sync` ended: taken, or nobody knows. */
+  /** The outcome of a `sync`: acknowledged, or unknown. */
   | { readonly type: 'synced'; readonly taken: boolean }
-  /** What I have, in a few numbers: a hash of each bucket of keys, and `root` over all of them. */
+  /** A hash of each bucket of keys, and a `root` hash over all buckets. */
   | { readonly type: 'digest'; readonly root: string; readonly buckets: readonly string[] }
-  /** Where I differ from the digest with that root: my keys in those buckets, and the hash of each. */
+  /** The response to the digest with this root: the buckets that differ, and the hash of each key in them. */
   | {
       readonly type: 'summary';
       readonly root: string;
@@ -25,21 +25,23 @@ export type Message =
 
 export type Request =
   | { readonly type: 'get'; readonly key: string }
-  /** The value null deletes. Without a context the client says nothing of what it has seen. */
+  /** A null value deletes the key. `context` is the clock that the client has seen, or null if it sent none. */
   | { readonly type: 'put'; readonly key: string; readonly value: Json; readonly context: Clock | null }
   | { readonly type: 'sync'; readonly entries: Entries }
-  /** Passed the schema, and still makes no sense. */
+  /** Matches the schema but is otherwise invalid. */
   | { readonly type: 'malformed'; readonly why: string };
 
 export type Response =
-  /** What the key holds: one value, several that nobody decided between, or none; and the clock of all that. */
+  /** The key's values (none, one, or several siblings), and their merged clock. */
   | {
       readonly type: 'read';
       readonly key: string;
       readonly values: readonly Json[];
       readonly clock: Clock | null;
     }
-  /** `values` are those that stand beside the written one, if any: the clock covers them, so the client is told. */
+  /**
+   * `siblings` lists the key's values if concurrent ones remain. The clock covers them, so the client must see them.
+   */
   | {
       readonly type: 'written';
       readonly key: string;
@@ -52,27 +54,27 @@ export type Response =
 
 export type Timer = 'sync';
 
-/** A line of the journal: what these keys hold from now on. */
+/** The new versions of these keys. */
 export interface JournalRecord {
   readonly entries: Entries;
 }
 
-/** What a node shows of itself. */
+/** The state that a node exposes. */
 export interface Status {
   readonly keys: number;
-  /** Keys that were deleted. */
+  /** The number of deleted keys. */
   readonly deleted: number;
-  /** Keys with values that nobody has decided between. */
+  /** The number of keys with conflicting values. */
   readonly conflicts: number;
-  /** Whether this is the first status of an incarnation; then `changed` is all that it has recovered. */
+  /** Whether this is the first status of an incarnation. If so, `changed` lists all recovered keys. */
   readonly isFirst: boolean;
-  /** What the last step changed. */
+  /** The keys changed in the last step. */
   readonly changed: Entries;
-  /** The write that the last step took, if it took one. */
+  /** The write accepted in the last step, if any. */
   readonly write: Write | null;
 }
 
-/** A client's write at this node: what it was told, and what became of it. */
+/** A client write at this node: the context that the client sent, and the clock that the write was given. */
 export interface Write {
   readonly key: string;
   readonly context: Clock;

@@ -1,4 +1,6 @@
-/** The eventual store as a model: what it claims with which options, what it survives, and how to make a node. */
+/**
+ * The eventual model definition: its claims for each set of options, the faults it tolerates, and its constructor.
+ */
 import { gossipSettling } from '../kernel/gossip.ts';
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';

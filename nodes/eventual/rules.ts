@@ -1,24 +1,24 @@
 /**
- * The decisions of the protocol, each a small named function. The core asks these rules and takes no such decision
- * anywhere else, so that a planted bug (bugs.ts) is one rule replaced.
+ * The protocol's decisions, each a small named function. The core makes these decisions only through the rules, so a
+ * planted bug (bugs.ts) just overrides a rule.
  */
 import { joined } from '../kernel/vector.ts';
 import type { Clock } from './clock.ts';
 import { clockOf, closedContext, merged, type Versions } from './versions.ts';
 
 export interface Rules {
-  /** What is left when a peer's versions of a key meet those of this node, whose name in clocks is `self`. */
+  /** Merges a peer's versions of a key with the local ones. `self` is this node's key in clocks. */
   merge(local: Versions, remote: Versions, self: string): Versions;
   /**
-   * What the writer of a new version has seen: what its client says, and with `lww` also what the node has, since
-   * whoever does not look at siblings takes the node's state for granted.
+   * The causal context of a new write: the client's context and, with `lww`, the local clock too, because a client
+   * that never sees siblings implicitly overwrites everything on the node.
    */
   contextOfWrite(client: Clock | null, local: Versions, resolve: 'lww' | 'siblings'): Clock;
-  /** What is kept of a key after a change: tombstones too, or what was deleted comes back from whoever has it still. */
+  /** The versions to keep after a change. Tombstones must stay, or a peer could resurrect the deleted value. */
   keep(versions: Versions): Versions;
-  /** What is journaled of a key; own entries are part of it, as a counter that is used again makes new writes look old. */
+  /** The versions to journal. They must keep this node's entries, or a reused counter makes new writes look old. */
   journal(versions: Versions, self: string): Versions;
-  /** A peer that did not answer is tried again at the next interval. */
+  /** A peer that did not respond is retried in the next round. */
   retriesPeers: boolean;
 }
 

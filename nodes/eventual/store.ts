@@ -1,7 +1,6 @@
 /**
- * What a replica holds: the versions of every key, a hash of each, and hashes of buckets of keys that tell in a few
- * numbers whether two replicas hold the same (in the manner of Merkle trees, with one level). All hashes are kept up to
- * date at every change, in O(versions of the key).
+ * A replica's data: the versions of each key, a hash per key, and a hash per bucket of keys for comparing replicas
+ * cheaply (a one-level Merkle tree). Each change updates the hashes in O(versions of the key).
  */
 import { hashOf, hexOf, noHash, toggled, type Hash } from '../kernel/hash.ts';
 import type { Entries } from './messages.ts';
@@ -13,12 +12,12 @@ interface Item {
   readonly versions: Versions;
   readonly hash: Hash;
   readonly bucket: number;
-  /** The number of the change that made it so. */
+  /** The value of `changes` when this key last changed. */
   readonly changedAt: number;
 }
 
 export class Store {
-  /** Counted up by every change of a key; means nothing outside of this incarnation. */
+  /** Counts key changes. Meaningful only within this incarnation. */
   changes = 0;
   deleted = 0;
   conflicts = 0;
@@ -33,7 +32,7 @@ export class Store {
     return this.items.get(key)?.versions ?? [];
   }
 
-  /** No versions at all forget the key. */
+  /** Sets a key's versions. An empty list removes the key. */
   set(key: string, versions: Versions): void {
     const before = this.items.get(key);
     const bucket = before?.bucket ?? bucketOf(key);
@@ -47,14 +46,14 @@ export class Store {
     }
   }
 
-  /** Everything, or what `isWanted`. O(keys). */
+  /** All entries, or those whose key passes `isWanted`. O(keys). */
   entries(isWanted: (key: string) => boolean = () => true): Entries {
     return [...this.items].flatMap(([key, { versions }]) =>
       isWanted(key) ? [[key, versions] as const] : [],
     );
   }
 
-  /** Whether the key has changed since that change. */
+  /** Whether the key has changed since `changes` had the value `change`. */
   hasChangedSince(key: string, change: number): boolean {
     return (this.items.get(key)?.changedAt ?? 0) > change;
   }
@@ -64,7 +63,7 @@ export class Store {
     return item && hexOf(item.hash);
   }
 
-  /** The bucket of a key that is there. */
+  /** The key's bucket, cached for existing keys. */
   bucketOf(key: string): number {
     return this.items.get(key)?.bucket ?? bucketOf(key);
   }
@@ -81,7 +80,7 @@ export class Store {
     );
   }
 
-  /** Adds an item to what is known of all, or takes it away. */
+  /** Adds an item to the counters and its bucket's hash, or removes it. */
   private count({ versions, hash, bucket }: Item, sign: 1 | -1): void {
     const values = valuesOf(versions).length;
     if (values === 0) this.deleted += sign;
@@ -94,7 +93,7 @@ function bucketOf(key: string): number {
   return hashOf(key)[0] % bucketCount;
 }
 
-/** One text for the same versions of the same key. */
+/** A canonical string for a key and its versions. */
 function textOf(key: string, versions: Versions): string {
   return JSON.stringify([key, ...versions.map(textOfVersion)]);
 }

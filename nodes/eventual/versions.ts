@@ -1,56 +1,56 @@
 /**
- * Versions of a key, and what is left of them when replicas meet.
+ * The versions of a key, and how replicas merge them.
  *
- * A version has the clock of its writer: all writes of the key that it knew of, its own included. `by` and `since` tell
- * which of them is its own (its dot, Preguiça et al. 2012): entry `by` was `since` before, and is what the clock says
- * now. So two writes at one node that did not know of each other are told apart. Programs that speak only the course's
- * routes send value and clock alone; such a version stands for everything its clock covers.
+ * A version's clock covers all writes of the key that its writer had seen, plus the write itself. `by` and `since`
+ * identify that write (its dot, Preguiça et al. 2012): it raised entry `by` from `since` to its value in the clock.
+ * This distinguishes concurrent writes at the same node. Programs that implement only the course's routes send just a
+ * value and a clock, and such a version represents everything that its clock covers.
  *
- * One version obsoletes another if its writer knew of it. That is a partial order, and replicas keep the maximal
- * versions (siblings): the join of a semilattice, so replicas that have seen the same versions, in any order, split
- * and repeated in any way, have the same ones left.
+ * One version obsoletes another if its writer had seen the other. This is a partial order, and replicas keep the
+ * maximal versions (siblings). Merging is therefore a semilattice join: replicas that have received the same versions
+ * keep the same siblings, regardless of order, batching or duplication.
  */
 import { counterOf, covers, joined, sumOf } from '../kernel/vector.ts';
 import type { Json } from '../kernel/wire.ts';
 import { textOfClock, type Clock } from './clock.ts';
 
 export interface Version {
-  /** Null: deleted. Such a tombstone wins and loses like any other write. */
+  /** Null is a tombstone, which wins or loses like any other write. */
   readonly value: Json;
   readonly clock: Clock;
-  /** The node that wrote it, if that is known. */
+  /** The node that wrote it, if known. */
   readonly by?: string;
-  /** What its writer knew of that node's earlier writes. */
+  /** The highest counter of node `by` that the writer had seen. */
   readonly since?: number;
 }
 
-/** What is kept of a key: no version obsoletes another one; the winner comes first. */
+/** The stored versions of a key, winner first. None obsoletes another. */
 export type Versions = readonly Version[];
 
-/** The counter up to which the writer knew of a node's writes, before its own; who does not say which is his knew all. */
+/** The highest counter of `node` that the writer had seen before its own write. Without a dot, the clock's entry. */
 function knownOf({ clock, by, since }: Version, node: string): number {
   return node === by && since !== undefined ? since : counterOf(clock, node);
 }
 
-/** Whether the writer of `newer` knew of `older`. */
+/** Whether the writer of `newer` had seen `older`. */
 function knows(newer: Version, older: Version): boolean {
   if (older.by !== undefined) return counterOf(older.clock, older.by) <= knownOf(newer, older.by);
   return Object.entries(older.clock).every(([node, counter]) => counter <= knownOf(newer, node));
 }
 
 /**
- * A partial order. Who knew of a version comes after it in the total order, too, with one exception: programs without
- * dots may decide differently between the same siblings, so that one clock has two values, each knowing of the other.
+ * A partial order. `knows` implies the total order, with one exception: programs without dots may resolve the same
+ * siblings differently, which gives two values with the same clock, each covering the other.
  */
 export function obsoletes(newer: Version, older: Version): boolean {
   return knows(newer, older) && compareVersions(newer, older) > 0;
 }
 
 /**
- * A total order that extends "obsoletes": who knew of a write has the larger sum of entries, which is thus a Lamport
- * counter above all that the writer had seen. It is computed from the clock, since that is all that some programs send;
- * among equal sums clocks are compared as texts, then values. No wall time, no order of arrival. The same version
- * without its dot, as other programs send it back, comes after the one with it.
+ * A total order that extends `obsoletes`. The sum of a clock's entries exceeds that of every version its writer had
+ * seen, so it acts as a Lamport timestamp. It is derived from the clock because some programs send nothing else. Ties
+ * are broken by the clock's text, then by value, never by wall time or arrival order. A copy without its dot, as
+ * other programs send it back, is ordered after the original.
  */
 export function compareVersions(one: Version, other: Version): number {
   return (
@@ -66,14 +66,15 @@ function compareTexts(one: string, other: string): number {
   return one === other ? 0 : one < other ? -1 : 1;
 }
 
-/** One text for copies of one write: a second copy of it tells nothing. */
+/** A canonical string for a version, used to detect duplicates. */
 export function textOfVersion({ value, clock, by, since }: Version): string {
   return `${textOfClock(clock)} ${by} ${since} ${textOfJson(value)}`;
 }
 
 /**
- * The maximal ones of both, the winner first; `local` itself when `remote` adds nothing to it. Associative, commutative,
- * idempotent. None of `local` obsoletes another one, so only what is new is compared with all: O(n·m) for m new ones.
+ * The maximal versions of both sets, winner first; `local` itself if `remote` adds nothing. Associative, commutative
+ * and idempotent. Local versions never obsolete each other, so only pairs with a new version are compared: O(n·m) for
+ * m new versions.
  */
 export function merged(local: Versions, remote: Versions): Versions {
   const news = new Map(remote.map((version) => [textOfVersion(version), version]));
@@ -89,14 +90,14 @@ export function merged(local: Versions, remote: Versions): Versions {
   return [...kept, ...coming].sort((one, other) => compareVersions(other, one));
 }
 
-/** All writes that somebody who sees these versions knows of. */
+/** The join of the versions' clocks, which covers every write known to a reader of these versions. */
 export function clockOf(versions: Versions): Clock {
   return versions.reduce<Clock>((clock, version) => joined(clock, version.clock), {});
 }
 
 /**
- * The context of a write, closed: who knows of a version knows of all that its writer knew, whatever a client says. So
- * what was overwritten can never come back because it was overwritten twice.
+ * The transitive closure of a write's context: if it covers a version, it also covers everything that version's
+ * writer had seen, whatever the client sent. Otherwise a value could reappear once its successor was overwritten.
  */
 export function closedContext(context: Clock, versions: Versions): Clock {
   for (const version of versions) {
@@ -107,14 +108,14 @@ export function closedContext(context: Clock, versions: Versions): Clock {
   return context;
 }
 
-/** The values between which nobody has decided, tombstones left out; equal ones once, in an order of their own. */
+/** The distinct values of the siblings, without tombstones, sorted by their canonical JSON. */
 export function valuesOf(versions: Versions): readonly Json[] {
   const values = new Map<string, Json>();
   for (const { value } of versions) if (value !== null) values.set(textOfJson(value), value);
   return [...values].sort(([one], [other]) => compareTexts(one, other)).map(([, value]) => value);
 }
 
-/** One text for equal values, in whatever order the members of objects came. */
+/** Canonical JSON, with object fields sorted by name. */
 export function textOfJson(value: Json): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${(value as readonly Json[]).map(textOfJson).join()}]`;
