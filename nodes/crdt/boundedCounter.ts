@@ -1,7 +1,7 @@
 /**
- * Bounded counter (Balegas et al. 2015, §3): a counter that never goes below 0. What is added at a replica gives it as
- * many rights to take; rights go from replica to replica; whoever takes uses up rights of its own, which nobody else
- * can do. All three only grow, each entry at the hands of one replica.
+ * Bounded counter (Balegas et al. 2015, §3): a counter that never goes below 0. An increment gives its replica that
+ * many rights to decrement, rights can be transferred between replicas, and a decrement consumes the replica's own
+ * rights. Increments, decrements and transfers only grow, and each entry is written by a single replica.
  */
 import {
   countMax,
@@ -19,17 +19,17 @@ import {
 import { netComponents, netOf } from './pnCounter.ts';
 import { countOf, greatestOf, joined, only, padded, type Vector } from './vector.ts';
 
-/** All rights that one replica ever gave to another one. */
+/** The total rights that one replica has transferred to another. */
 export type Transfer = readonly [from: number, to: number, amount: number];
 
 export interface BoundedCounterState {
   readonly values: Vector;
   readonly decrements: Vector;
-  /** In the order of giver and taker. */
+  /** Sorted by `from`, then `to`. */
   readonly transfers: readonly Transfer[];
 }
 
-/** How many rights a replica has, as far as this state tells; exact at that replica, but for gifts on their way. */
+/** A replica's rights according to this state. Exact at that replica, except for transfers still in flight. */
 export function rightsOf({ values, decrements, transfers }: BoundedCounterState, replica: number): number {
   const moved = transfers.reduce(
     (sum, [from, to, amount]) => sum + (to === replica ? amount : 0) - (from === replica ? amount : 0),
@@ -38,7 +38,7 @@ export function rightsOf({ values, decrements, transfers }: BoundedCounterState,
   return countOf(values, replica) + moved - countOf(decrements, replica);
 }
 
-/** What a gift of rights adds; null when there is nothing to give. */
+/** The delta that transfers up to `wanted` rights, or null if none can be transferred. */
 export function granting(
   state: BoundedCounterState,
   from: number,
@@ -51,7 +51,7 @@ export function granting(
   return { ...boundedCounter.bottom, transfers: [[from, to, given]] };
 }
 
-/** Rights may be elsewhere; whoever can ask for them waits (escrow.ts). */
+/** Other replicas may hold the rights, so the core waits while it requests them (escrow.ts). */
 export const lacksRights: Refusal = {
   error: 'temporarily-unavailable',
   why: 'the replicas that hold the necessary rights did not respond',
@@ -75,7 +75,7 @@ function givenBy(transfers: readonly Transfer[], from: number, to: number): numb
   return transfers.find((one) => one[0] === from && one[1] === to)?.[2] ?? 0;
 }
 
-/** The greater amount of each pair; `a` itself when `b` adds nothing. */
+/** The maximum for each pair of replicas; `a` itself if `b` adds nothing. */
 function joinedTransfers(a: readonly Transfer[], b: readonly Transfer[]): readonly Transfer[] {
   const coming = b.filter(([from, to, amount]) => amount > givenBy(a, from, to));
   if (coming.length === 0) return a;

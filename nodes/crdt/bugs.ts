@@ -1,7 +1,4 @@
-/**
- * Deliberately planted mistakes, for `--bug NAME`: each replaces one rule of rules.ts. They are the classic ones of
- * programs that replicate data types by hand.
- */
+/** Classic bugs of hand-written CRDTs, planted with `--bug NAME`. Each overrides one rule from rules.ts. */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
 import type { Operation } from './dataType.ts';
 import type { AnyType, State } from './dataTypes.ts';
@@ -22,7 +19,7 @@ function added(a: Vector, b: Vector): Vector {
   return Array.from({ length: Math.max(a.length, b.length) }, (_, at) => countOf(a, at) + countOf(b, at));
 }
 
-/** What was there, and whatever else the other one has. */
+/** Sums the entries instead of taking their maximum. */
 function mergedByAdding(type: AnyType, local: State, remote: State): State {
   if (type.family !== 'counter') return correctRules.merge(type, local, remote);
   const [mine, theirs] = [local as PnCounterState, remote as PnCounterState];
@@ -32,14 +29,14 @@ function mergedByAdding(type: AnyType, local: State, remote: State): State {
     : { ...mine, values, decrements: added(mine.decrements, theirs.decrements) };
 }
 
-/** How much an operation takes away from a PN-counter. */
+/** The amount that an operation subtracts from a PN-counter. */
 function takenBy(type: AnyType, operation: Operation): number {
   if (type.name !== 'pn-counter') return 0;
   if (operation.kind === 'take') return operation.amount;
   return operation.kind === 'increment' ? -operation.amount : 0;
 }
 
-/** The entry of the replica goes down, and `decrements` stay empty. */
+/** Lowers the replica's entry in `values`, and leaves `decrements` empty. */
 function appliedInOneMap(type: AnyType, state: State, self: number, operation: Operation): Applied | null {
   const taken = takenBy(type, operation);
   if (taken <= 0) return null;
@@ -51,7 +48,7 @@ function appliedInOneMap(type: AnyType, state: State, self: number, operation: O
   return { state: after, delta: after };
 }
 
-/** The context without these dots. O(all dots ever seen): good enough for a mistake. */
+/** Removes these dots from the context. O(all dots ever seen), which is acceptable for a planted bug. */
 function forgetting({ vector, cloud }: Context, forgotten: readonly Dot[]): Context {
   const all = vector.flatMap((count, replica) =>
     Array.from({ length: count }, (_, at): Dot => [replica, at + 1]),
@@ -61,7 +58,7 @@ function forgetting({ vector, cloud }: Context, forgotten: readonly Dot[]): Cont
   return contextOf([...all, ...cloud].filter(isKept));
 }
 
-/** The element goes, and nothing remembers which dots it had. */
+/** Removes the element without keeping its dots in the context. */
 function removedWithoutDots(type: AnyType, state: State, operation: Operation): Applied | null {
   if (type.name !== 'or-set' || operation.kind !== 'remove') return null;
   const { dots, context } = state as Dotted;
@@ -74,7 +71,7 @@ function removedWithoutDots(type: AnyType, state: State, operation: Operation): 
   return { state: after, delta: after };
 }
 
-/** Own dots begin again above those that are still there. */
+/** Resets this replica's counter to its highest surviving dot. */
 function withOwnDotsForgotten(state: State, self: number): State {
   if (!('dots' in state)) return state;
   const { dots, context } = state;
@@ -83,7 +80,7 @@ function withOwnDotsForgotten(state: State, self: number): State {
   return { dots, context: { ...context, vector } };
 }
 
-/** Siblings come in, whatever has replaced them here. */
+/** Keeps the siblings of both sides, even those that have been overwritten. */
 function mergedKeepingAll(type: AnyType, local: State, remote: State): State {
   if (type.name !== 'mv-register') return correctRules.merge(type, local, remote);
   const [mine, theirs] = [local as Dotted, remote as Dotted];

@@ -1,7 +1,6 @@
 /**
- * A replica of objects of one data type: an event goes in, effects come out. It operates on its own state alone, and
- * what an operation adds is journaled in the same step, so that the host sends the answer when it is durable (law 2).
- * Generic over the type.
+ * A replica of CRDT objects, generic over their data type. Operations act on local state only. Each delta is
+ * journaled in the same step as its response, so the host responds once the delta is durable (law 2).
  */
 import { assertNever } from '../kernel/assert.ts';
 import { GossipCore } from '../kernel/gossip.ts';
@@ -24,7 +23,7 @@ type RequestOf<Type extends Request['type']> = Extract<Request, { type: Type }>;
 export class CrdtCore extends GossipCore<CrdtProtocol> {
   /** The index of this replica, from 0. */
   private readonly self: number;
-  /** How many nodes the cluster has. */
+  /** The number of nodes in the cluster. */
   private readonly size: number;
   protected readonly options: CrdtOptions;
   private readonly rules: Rules;
@@ -105,7 +104,7 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
     }
   }
 
-  /** Rights are a matter of bounded counters, and of nodes of this cluster. */
+  /** Rights messages are valid only for bounded counters, and only among the nodes of this cluster. */
   private mayConcern(from: NodeId, state: State): boolean {
     const { type, size } = this;
     return type.name === boundedCounter.name && nodeNumber(from) <= size && type.width(state) <= size;
@@ -147,7 +146,7 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
     else this.refuse(id, refusal);
   }
 
-  /** Carries the operation out and answers, unless there is a reason not to. */
+  /** Applies the operation and responds, or returns the reason for rejecting it. */
   private operate(id: RequestId, key: string, operation: Operation): Refusal | null {
     const applied = this.rules.apply(this.type, this.objects.stateOf(key), this.self, operation);
     if ('error' in applied) return applied;
@@ -185,7 +184,7 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
   }
 }
 
-/** How much an operation takes away. */
+/** The amount that an operation subtracts. */
 function amountTaken(operation: Operation): number {
   if (operation.kind === 'take') return operation.amount;
   return operation.kind === 'increment' ? -operation.amount : 0;

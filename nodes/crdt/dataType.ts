@@ -1,7 +1,7 @@
 /**
- * What a replicated data type is (Shapiro et al. 2011, §2.2–2.3; Almeida et al. 2018, §4): a join semilattice with a
- * bottom, operations that only ever go up in it, and a value that is read off a state. An operation says what it adds
- * as a small state, its delta; its effect is the join of that with what was there. One file a type. Pure.
+ * The interface of a delta-state CRDT (Shapiro et al. 2011, §2.2–2.3; Almeida et al. 2018, §4): a join semilattice
+ * with a bottom element, inflationary operations, and a query for the value. An operation returns a small state, its
+ * delta, which is joined with the current state. Each type is pure and has its own file.
  */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { JsonSchema } from '../kernel/model.ts';
@@ -11,14 +11,14 @@ import type { Vector } from './vector.ts';
 export type Family = 'counter' | 'set' | 'register';
 export type Element = string | number;
 
-/** What a client asks of an object. */
+/** A client's update to an object. */
 export type Operation =
-  /** A negative amount is taken away, whatever is there. */
+  /** A negative amount subtracts unconditionally. */
   | { readonly kind: 'increment'; readonly amount: number }
-  /** Takes a positive amount away, if the replica counts that many. */
+  /** Subtracts a positive amount, if the replica has at least that much. */
   | { readonly kind: 'take'; readonly amount: number }
   | { readonly kind: 'add' | 'remove'; readonly element: Element }
-  /** `context`: what an earlier answer said that the client has seen. */
+  /** `context` comes from an earlier response, and covers the writes that the client has seen. */
   | { readonly kind: 'write'; readonly value: Json; readonly context: Vector };
 
 export interface Refusal {
@@ -32,24 +32,24 @@ export type Body = { readonly [name: string]: Json };
 export interface DataType<S> {
   readonly name: string;
   readonly family: Family;
-  /** Of a state on the wire. */
+  /** The schema of a state on the wire. */
   readonly schema: JsonSchema;
   readonly bottom: S;
-  /** The least state above both; `a` itself when `b` is not above it. */
+  /** The least upper bound; `a` itself if `b` adds nothing. */
   readonly merge: (a: S, b: S) => S;
-  /** What the operation adds at the replica `self`. Nothing was changed when it is refused. */
+  /** The operation's delta at replica `self`, or a rejection, which has no effect. */
   readonly mutate: (state: S, self: number, operation: Operation) => Mutation<S>;
-  /** How many replicas a state speaks of: one more than the greatest index in it. */
+  /** The number of replicas that a state refers to: its highest replica index plus one. */
   readonly width: (state: S) => number;
-  /** The answer to a read, in a cluster of so many nodes. Equal states give equal answers. */
+  /** The response to a read in a cluster of `size` nodes. Equal states give equal responses. */
   readonly view: (state: S, size: number) => Body;
-  /** What the answer to an operation says besides its success. */
+  /** Additional fields for the response to a successful operation. */
   readonly receipt: (state: S) => Body;
 }
 
-/** Counts on the wire and off it: a sum over a thousand replicas stays exact. */
+/** The maximum count, on the wire and in memory. It keeps a sum over a thousand replicas exact. */
 export const countMax = 2 ** 40;
-/** More than any cluster has nodes. */
+/** Larger than any cluster. */
 export const replicasMax = 1000;
 
 export const countSchema: JsonSchema = { type: 'integer', minimum: 0, maximum: countMax };

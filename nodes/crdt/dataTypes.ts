@@ -1,4 +1,4 @@
-/** The registry of data types: one line each. */
+/** The registry of data types. */
 import { boundedCounter, type BoundedCounterState } from './boundedCounter.ts';
 import type { DataType } from './dataType.ts';
 import { gCounter, type GCounterState } from './gCounter.ts';
@@ -11,7 +11,7 @@ import type { Dotted } from './dotted.ts';
 
 export type AnyType = DataType<State>;
 
-/** Forgets what its states are. Sound as a node keeps objects of one type alone, and takes states that fit its schema. */
+/** Erases the state type. Sound because a node stores a single data type, and validates states against its schema. */
 function anyType<S extends State>(type: DataType<S>): AnyType {
   return type as unknown as AnyType;
 }

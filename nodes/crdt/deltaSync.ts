@@ -1,30 +1,30 @@
 /**
- * Delta-state replication (Almeida et al. 2018, §6, algorithm 2): at every interval each node sends each other one a
- * delta-interval, the join of all that it has added since what that one has acknowledged.
+ * Delta-state replication (Almeida et al. 2018, §6, algorithm 2). In every round, each node sends each peer a
+ * delta-interval: the join of all deltas since the last one that the peer acknowledged.
  *
- *   A ── sync: the changes 4 to 7, joined ──▶ B
- *   A ◀── received, and kept ──────────────── B      from now on A sends it what comes after 7
+ *   A ── sync: deltas 4 to 7, joined ──▶ B
+ *   A ◀── received and kept ──────────── B      A now sends only deltas after 7
  *
- * What was lost comes again with the next interval, as nothing is forgotten before it is acknowledged. Everything goes to
- * a peer that has acknowledged nothing: after a restart, when the interval is gone, and always to a program of others,
- * which does not say that it will have tomorrow what it took today.
+ * Deltas are retained until they are acknowledged, so a lost message is repeated in the next round. The whole state
+ * is sent after a restart, when the interval has been discarded, and always to external programs, which never confirm
+ * that they have stored a delta durably.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Entries } from './messages.ts';
 import type { Rules, Synced } from './rules.ts';
 import { openSyncsMax, type SyncParts } from './stateSync.ts';
 
-/** Entries that are held for peers that do not acknowledge; one that lacks more gets everything. */
+/** The maximum number of entries buffered for lagging peers. A peer that lacks more gets the whole state. */
 const heldMax = 1000;
 
 interface Peer {
-  /** How many are under way. The host says of each how it ends. */
+  /** The number of `sync` messages in flight. The host reports the outcome of each. */
   openSyncs: number;
-  /** The changes up to here it has, and all that was there before them; null when it has acknowledged nothing. */
+  /** The peer has all changes up to this one, and the state before them. Null if it has acknowledged nothing. */
   kept: number | null;
 }
 
-/** A change: what a step has added. */
+/** The deltas added by one step. */
 interface Change {
   readonly at: number;
   readonly entries: Entries;
@@ -34,11 +34,11 @@ export class DeltaSync {
   private readonly parts: SyncParts;
   private readonly rules: Rules;
   private readonly peers: ReadonlyMap<NodeId, Peer>;
-  /** In order, without gaps: those after `forgotten`. */
+  /** The changes after `forgotten`, in order and without gaps. */
   private held: Change[] = [];
   private heldEntries = 0;
   private forgotten = 0;
-  /** How many there were in this incarnation; the host tells answers to nobody but the incarnation that asked. */
+  /** The number of changes in this incarnation. Responses never reach a later incarnation, so it is not persisted. */
   private changes = 0;
 
   constructor(parts: SyncParts, rules: Rules) {
@@ -54,7 +54,7 @@ export class DeltaSync {
     return { changes: this.changes, kept };
   }
 
-  /** A step is over, and has added this. */
+  /** Buffers the deltas of a completed step. */
   onAdded(entries: Entries): void {
     if (entries.length === 0) return;
     this.held.push({ at: ++this.changes, entries });
@@ -62,7 +62,7 @@ export class DeltaSync {
     this.forget();
   }
 
-  /** An interval is over. */
+  /** Starts a sync round. */
   begin(): void {
     const { objects, out, dataType, size } = this.parts;
     if (objects.size === 0) return;
@@ -88,14 +88,14 @@ export class DeltaSync {
     this.forget();
   }
 
-  /** All that there is, or all that was added since. */
+  /** The join of the deltas after `kept`, or the whole state if `kept` is null. */
   private since(kept: number | null): Entries {
     const { objects } = this.parts;
     if (kept === null) return objects.entries();
     return objects.join(this.held.filter(({ at }) => at > kept).map(({ entries }) => entries));
   }
 
-  /** What every peer has is not needed any more. Nor is what would be too much: whoever lacks it gets everything. */
+  /** Discards the changes that all peers have acknowledged, and the oldest ones beyond `heldMax`. */
   private forget(): void {
     const kept = [...this.peers.values()].map((peer) => peer.kept ?? 0);
     const needless = Math.min(this.changes, ...kept);

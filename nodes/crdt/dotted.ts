@@ -1,7 +1,7 @@
 /**
- * Values under dots, with the causal context that says which dots a replica has seen (Bieniusa et al. 2012, §4; Almeida
- * et al. 2018, §7). A dot that was seen and is not there was removed: that is what makes tombstones unnecessary. A
- * replica gives each dot once; its next one is above all of its own in the context, so the context is its counter.
+ * A dot store with a causal context, the set of dots that a replica has seen (Bieniusa et al. 2012, §4; Almeida et
+ * al. 2018, §7). A dot that is in the context but not in the store has been removed, so no tombstones are needed. A
+ * replica derives its next dot from its highest one in the context, so dots are unique without a separate counter.
  */
 import type { JsonSchema } from '../kernel/model.ts';
 import type { Json } from '../kernel/wire.ts';
@@ -11,14 +11,14 @@ import { countOf, greatestOf, joined, only, type Vector } from './vector.ts';
 export type Dot = readonly [replica: number, counter: number];
 export type DottedValue = readonly [replica: number, counter: number, value: Json];
 
-/** All dots up to `vector`, and those of the `cloud`: deltas have seen dots without having seen those before. */
+/** All dots up to `vector`, plus the `cloud` of non-contiguous dots, which deltas need. */
 export interface Context {
   readonly vector: Vector;
   readonly cloud: readonly Dot[];
 }
 
 export interface Dotted {
-  /** What is there, in the order of dots. */
+  /** The current values, sorted by dot. */
   readonly dots: readonly DottedValue[];
   readonly context: Context;
 }
@@ -30,7 +30,7 @@ const dotItems: readonly JsonSchema[] = [
   { type: 'integer', minimum: 0, maximum: replicasMax - 1 },
   { type: 'integer', minimum: 1, maximum: countMax },
 ];
-/** Of states with such values. */
+/** The schema of a state whose values match `value`. */
 export function dottedSchema(value: JsonSchema): JsonSchema {
   const tuple = (items: readonly JsonSchema[]): JsonSchema => ({
     type: 'array',
@@ -44,7 +44,7 @@ export function dottedSchema(value: JsonSchema): JsonSchema {
   });
 }
 
-/** Tells whether a dot was seen. O(cloud) once. */
+/** Returns a membership test for the context. Building it is O(cloud). */
 function seenIn({ vector, cloud }: Context): (dot: Dot) => boolean {
   const names = new Set(cloud.map(nameOf));
   return (dot) => dot[1] <= countOf(vector, dot[0]) || names.has(nameOf(dot));
@@ -54,7 +54,9 @@ export const dotOf = ([replica, counter]: DottedValue): Dot => [replica, counter
 const nameOf = ([replica, counter]: Dot): string => `${replica}.${counter}`;
 const compareDots = (a: Dot, b: Dot): number => a[0] - b[0] || a[1] - b[1];
 
-/** Both contexts; dots of the cloud that follow the vector without a gap go into it. `a` itself when `b` adds nothing. */
+/**
+ * The union of two contexts, with contiguous dots moved from the cloud to the vector; `a` itself if `b` adds nothing.
+ */
 export function joinedContexts(a: Context, b: Context): Context {
   const seen = seenIn(a);
   const hasAll = b.vector.every((count, replica) => count <= countOf(a.vector, replica));
@@ -70,20 +72,20 @@ export function joinedContexts(a: Context, b: Context): Context {
   return { vector, cloud };
 }
 
-/** The context that has seen just these dots. */
+/** The context that contains exactly these dots. */
 export function contextOf(dots: readonly Dot[]): Context {
   return joinedContexts(nothingSeen, { vector: [], cloud: dots });
 }
 
-/** The dot that this replica gives next. */
+/** The next unused dot of this replica. */
 export function nextDot({ context: { vector, cloud } }: Dotted, self: number): Dot {
   const own = cloud.filter(([replica]) => replica === self).map(([, counter]) => counter);
   return [self, Math.max(countOf(vector, self), ...own) + 1];
 }
 
 /**
- * What both have stays; what one has and the other has not seen comes in; what the other has seen and does not have goes
- * out. O(n log n). A dot without a context, as a stranger may send it, counts as seen.
+ * The causal join. It keeps a dot if both sides have it, or if one has it and the other has not seen it. O(n log n).
+ * External programs may send a dot that is missing from its context; it counts as seen.
  */
 export function mergedDots(a: Dotted, b: Dotted): Dotted {
   const theirs = joinedContexts(b.context, contextOf(b.dots.map(dotOf)));
@@ -110,17 +112,17 @@ export function mergedDots(a: Dotted, b: Dotted): Dotted {
   };
 }
 
-/** A dot has one value. Should a program of others give it another one, all still come to the same. */
+/** A dot has one value. If an external program gives it another, this tie-break still ensures convergence. */
 function greater(a: DottedValue, b: DottedValue): DottedValue {
   return JSON.stringify(b[2]) > JSON.stringify(a[2]) ? b : a;
 }
 
-/** How many replicas a state speaks of. */
+/** The number of replicas that a state refers to. */
 export function widthOfDotted({ dots, context: { vector, cloud } }: Dotted): number {
   return greatestOf([vector.length, ...[...dots, ...cloud].map(([replica]) => replica + 1)]);
 }
 
-/** Puts a value under a new dot, in place of these dots; as a delta. */
+/** The delta that stores `value` under a new dot, and removes the `replaced` dots. */
 export function replacing(
   state: Dotted,
   self: number,

@@ -1,7 +1,8 @@
 /**
- * Rights that are elsewhere (Balegas et al. 2015, §4.2): a client that wants to take more than this replica has rights
- * for waits while the others are asked. Who is asked gives what is lacking, as far as it can, and tells all that it knows
- * of the counter. A lost message loses no rights: a gift is part of the giver's state, and travels with that, too.
+ * On-demand transfer of rights (Balegas et al. 2015, §4.2). A decrement that exceeds the local rights waits while the
+ * replica requests more from its peers. Each peer transfers as much of the shortfall as it can, and returns its state
+ * of the counter. A lost message loses no rights, because the transfer is part of the sender's state, which
+ * anti-entropy also delivers.
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import { nodeNumber } from '../kernel/ids.ts';
@@ -19,16 +20,16 @@ import { netOf } from './pnCounter.ts';
 import type { Refusal } from './dataType.ts';
 import type { Rules } from './rules.ts';
 
-/** How long a client waits for rights; less than clients wait for answers. */
+/** How long a decrement waits for rights. Shorter than the clients' request timeout. */
 const patienceMs = 250;
-/** More clients than these are refused at once. */
+/** The maximum number of waiting decrements. Further requests are rejected. */
 const waitingMax = 1000;
 
 interface Waiting {
   readonly key: string;
   readonly amount: number;
   readonly deadlineMs: number;
-  /** The peers that have not answered yet. */
+  /** The peers that have not responded yet. */
   readonly asked: Set<NodeId>;
 }
 
@@ -38,7 +39,7 @@ export interface EscrowParts {
   readonly objects: Objects;
   readonly rules: Rules;
   readonly out: Outbox<CrdtProtocol>;
-  /** Takes the amount if the rights are there by now, and answers; else false. */
+  /** Retries the decrement. Responds and returns true if the rights now suffice. */
   retry(id: RequestId, key: string, amount: number): boolean;
 }
 
@@ -55,7 +56,7 @@ export class Escrow {
     return this.waiting.size;
   }
 
-  /** The client waits; nothing was taken, and nothing will be unless the rights come. */
+  /** Queues a decrement and requests rights from all peers. It takes effect only if enough rights arrive. */
   park(id: RequestId, key: string, amount: number, nowMs: number): void {
     const { peers, out } = this.parts;
     if (this.waiting.size >= waitingMax || peers.length === 0) {
@@ -69,7 +70,7 @@ export class Escrow {
     out.probe('rights-asked');
   }
 
-  /** Gives what the other lacks, if there is as much, and tells what it knows in any case. */
+  /** Transfers up to the requester's shortfall, and always responds with the counter's state. */
   onWanted(from: NodeId, { key, amount, state }: Extract<Message, { type: 'rights-wanted' }>): void {
     const { self, objects, rules, out } = this.parts;
     objects.absorb([[key, state]]);
@@ -96,7 +97,7 @@ export class Escrow {
     }
   }
 
-  /** Nobody waits for ever. */
+  /** Retries each decrement that has reached its deadline, and rejects it if rights are still lacking. */
   onPatience(nowMs: number): void {
     for (const [id, waiting] of this.waiting) {
       if (waiting.deadlineMs > nowMs) {
@@ -119,7 +120,7 @@ export class Escrow {
     return { error: 'precondition-failed', why: `this replica sees only ${left} left` };
   }
 
-  /** Nobody asks for rights unless the objects are bounded counters. */
+  /** The cast is safe, because escrow is used only for bounded counters. */
   private stateOf(key: string): BoundedCounterState {
     return this.parts.objects.stateOf(key) as BoundedCounterState;
   }

@@ -1,4 +1,4 @@
-/** G-counter (Shapiro et al. 2011, §3.1.1): a count for each replica, of which only its own ever grows by increments. */
+/** G-counter (Shapiro et al. 2011, §3.1.1): one count per replica. Each replica increments only its own. */
 import {
   countMax,
   exhausted,

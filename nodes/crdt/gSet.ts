@@ -1,19 +1,19 @@
 /** G-set (Shapiro et al. 2011, §3.3.1): elements are added, and never removed. */
 import { elementSchema, objectSchema, unsupported, type DataType, type Element } from './dataType.ts';
 
-/** In one order, so that equal sets look alike. */
+/** Sorted, so that equal sets have the same representation. */
 export interface GSetState {
   readonly elements: readonly Element[];
 }
 
-/** Numbers before strings, each in their order; 0 when equal. */
+/** Orders numbers before strings, and each kind ascending. Returns 0 if they are equal. */
 export function compareElements(a: Element, b: Element): number {
   if (a === b) return 0;
   if (typeof a !== typeof b) return typeof a === 'number' ? -1 : 1;
   return a < b ? -1 : 1;
 }
 
-/** Each once, in their order. */
+/** Sorts and deduplicates. */
 export function sorted(elements: readonly Element[]): readonly Element[] {
   return [...new Set(elements)].sort(compareElements);
 }

@@ -1,6 +1,6 @@
 /**
- * The client API, and `/sync` between replicas. The counter without a name speaks as the course has it, so that programs
- * written for that can take part. Pure mapping.
+ * The HTTP mapping of the client API and of `/sync` between replicas. The unnamed counter uses the course's protocol,
+ * so that programs written for the course can join a cluster.
  */
 import { assertNever } from '../kernel/assert.ts';
 import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
@@ -27,12 +27,12 @@ import {
 } from './messages.ts';
 import { greatestOf, padded, type Vector } from './vector.ts';
 
-/** Amounts that one operation can move. */
+/** The maximum amount of one operation. */
 const amountMax = 1_000_000_000;
 const anyAmount: JsonSchema = { type: 'integer', minimum: -amountMax, maximum: amountMax };
 const someAmount: JsonSchema = { type: 'integer', minimum: 1, maximum: amountMax };
 
-/** Bodies have passed their schema; this is where they get their types. */
+/** Bodies have already been validated against their schema, so the cast is safe. */
 interface Fields {
   readonly amount?: number;
   readonly element: Element;
@@ -41,7 +41,7 @@ interface Fields {
 }
 const fields = (value: Json): Fields => value as unknown as Fields;
 
-/** What `/sync` takes: the counter without a name by its own members, objects with names by the name of their type. */
+/** The body of `/sync`: the unnamed counter's fields at the top level, and named objects under their type's name. */
 const syncSchema: JsonSchema = {
   type: 'object',
   properties: {
@@ -79,7 +79,7 @@ function syncRequest(given: Json): Request {
   return { type: 'sync', states: Object.fromEntries(states), width };
 }
 
-/** The request that carries a `sync`; other messages travel with the batches of the host. */
+/** Sends `sync` as a standalone request. Other messages go in the host's batches. */
 export function carried(message: Message): WireRequest | null {
   return message.type === 'sync' ? { method: 'POST', path: '/sync', body: syncBody(message) } : null;
 }
@@ -90,12 +90,12 @@ function syncBody({ dataType, entries, size }: Extract<Message, { type: 'sync' }
   const objects = named.length > 0 || family !== 'counter' ? { [dataType]: Object.fromEntries(named) } : {};
   if (family !== 'counter') return objects as unknown as Json;
   const single = new Map(entries).get(unnamed) ?? bottom;
-  // A program of the course looks at as many entries as there are nodes.
+  // Course programs expect one entry per node.
   const values = padded((single as { readonly values: Vector }).values, size);
   return { ...single, values, ...objects } as unknown as Json;
 }
 
-/** Whoever does not say that he has received it may have, and will get it again. */
+/** A sync without an explicit acknowledgement may or may not have arrived, and will be sent again. */
 export function answered(message: Message, answer: WireAnswer | null): Message | null {
   if (message.type !== 'sync') return null;
   const said =
@@ -182,7 +182,7 @@ export const routes: readonly Route<CrdtProtocol>[] = [
   },
 ];
 
-/** What makes sense of objects of this type: what grows only is not asked to shrink. */
+/** The routes that apply to this data type. Grow-only types have no decrement or remove. */
 export function routesOf(type: string): readonly Route<CrdtProtocol>[] {
   const { family } = dataTypeNamed(type);
   const paths = pathsOf[family];

@@ -1,4 +1,4 @@
-/** What must hold of all replicas at all times, as observers of released states. Each costs O(what a step changed). */
+/** The invariants of the CRDT model, as observers of released statuses. Each costs O(change). */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Invariant } from '../kernel/model.ts';
 import type { BoundedCounterState } from './boundedCounter.ts';
@@ -23,14 +23,14 @@ function stampsOf({ name }: AnyType, state: State): readonly (readonly [stamp: s
   return [[`${by}.${counter}`, JSON.stringify(value)]];
 }
 
-/** What a node has come to know in this incarnation, one change after the other; the first ones it has recovered. */
+/** A node's changes in this incarnation, in order, starting with its recovered state. */
 interface Told {
   readonly changes: { readonly at: number; readonly states: Entries }[];
-  /** How many of those each peer was seen to have. */
+  /** For each peer, how many of these changes it is verified to have. */
   readonly seen: Map<NodeId, number>;
 }
 
-/** What was told up to this change and is not above what the peer has; null when there is nothing. */
+/** The first state up to change `through` that the peer's state does not include, or null. */
 function missingAt(
   type: AnyType,
   held: ReadonlyMap<string, State> = new Map<string, State>(),
@@ -89,7 +89,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
         for (const [key, state] of changed) {
           const all = known.get(key) ?? type.bottom;
           const joined = type.merge(all, state);
-          // What was journaled and not yet released when the node crashed may be there after all.
+          // After a crash, an update that was journaled but not yet released may be present.
           if (joined !== all && !isFirst && !isOwn)
             return `${node} has ${described(key, state)} after a merge, but merging all earlier states gives only ${described(key, all)}`;
           known.set(key, joined);

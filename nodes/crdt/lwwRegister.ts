@@ -1,6 +1,7 @@
 /**
- * LWW-register (Shapiro et al. 2011, §3.2.1): the write with the greatest timestamp wins. A timestamp is a Lamport
- * counter above all that the replica and its client have seen, and the replica; never the time of day.
+ * LWW-register (Shapiro et al. 2011, §3.2.1): the write with the greatest timestamp wins. A timestamp pairs the
+ * replica's index with a Lamport counter that exceeds all that the replica and its client have seen. It never uses
+ * wall time.
  */
 import type { Json } from '../kernel/wire.ts';
 import {
@@ -20,7 +21,7 @@ export interface LwwState {
   readonly by: number;
 }
 
-/** Positive when `a` wins. Only a timestamp that was given twice leaves it to the values. */
+/** Positive if `a` wins. Values break the tie only if a timestamp was issued twice. */
 function compareWrites(a: LwwState, b: LwwState): number {
   if (a.counter !== b.counter) return a.counter - b.counter;
   if (a.by !== b.by) return a.by - b.by;

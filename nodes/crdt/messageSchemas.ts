@@ -1,4 +1,4 @@
-/** What each message looks like (messages.ts says what it means). */
+/** JSON schemas for the messages in messages.ts. */
 import type { MessageSchemas } from '../kernel/model.ts';
 import { count, text, typed } from '../kernel/schemas.ts';
 import { boundedCounter } from './boundedCounter.ts';

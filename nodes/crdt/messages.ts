@@ -1,33 +1,33 @@
-/** The six types of the protocol. Everything is plain JSON. */
+/** The protocol types of the CRDT model, all plain JSON. */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Body, Family, Operation, Refusal } from './dataType.ts';
 import type { State } from './dataTypes.ts';
 
-/** The counter of the course has no name; a name in a route is never empty. */
+/** The key of the course's unnamed counter. It cannot clash, because keys in routes are never empty. */
 export const unnamed = '';
 
-/** Objects by name, and what is known of each: a part of a replica's state, or what is added to it. */
+/** Object states by key: part of a replica's state, or a set of deltas. */
 export type Entries = readonly (readonly [key: string, state: State])[];
 
-/** A node that keeps nothing takes what it is sent, too, and a program of others does not say whether it will have it. */
+/** `kept`: stored durably. `taken`: received by a non-durable node or an external program. `none`: unknown. */
 export type Receipt = 'kept' | 'taken' | 'none';
 
 export type Message =
-  /** Carried as `POST /sync`: everything that the sender has, or what it has added since the other one kept the rest. */
+  /** Sent as `POST /sync`: the sender's whole state, or its deltas since the peer's last acknowledgement. */
   | {
       readonly type: 'sync';
       readonly dataType: string;
       readonly entries: Entries;
       readonly size: number;
-      /** How many of its changes the sender has told with it and before, as it counts them; 0 when it does not. */
+      /** The number of the sender's last change that this message covers; 0 with `sync=state`. */
       readonly through: number;
     }
-  /** How that `sync` ended. */
+  /** The outcome of a `sync`. */
   | { readonly type: 'synced'; readonly through: number; readonly receipt: Receipt }
-  /** I lack rights to take that many in all: here is what I know of the counter. */
+  /** Requests rights for a decrement of `amount` in total. Carries the sender's state of the counter. */
   | { readonly type: 'rights-wanted'; readonly key: string; readonly amount: number; readonly state: State }
-  /** What I know of that counter, and what I gave you is in it. */
+  /** The sender's state of the counter, including any rights that it has just transferred. */
   | { readonly type: 'rights'; readonly key: string; readonly state: State };
 
 export type Request =
@@ -38,42 +38,42 @@ export type Request =
       readonly key: string;
       readonly operation: Operation;
     }
-  /** States by the name of their type; those of other types than the node's make no sense to it. */
+  /** States by type name. A node uses only those of its own type. */
   | {
       readonly type: 'sync';
       readonly states: Readonly<Record<string, Entries>>;
-      /** How many replicas they speak of. */
+      /** The number of replicas that the states refer to. */
       readonly width: number;
     }
-  /** Passed the schema, and still makes no sense. */
+  /** Matches the schema but is otherwise invalid. */
   | { readonly type: 'malformed'; readonly why: string };
 
 export type Response =
   | { readonly type: 'view'; readonly body: Body }
   | { readonly type: 'done'; readonly body: Body }
-  /** `kept`: it is there for good, whatever happens to this node. */
+  /** `kept`: the received state is durable. */
   | { readonly type: 'sync-received'; readonly kept: boolean }
   | ({ readonly type: 'refused' } & Refusal);
 
 export type Timer = 'sync' | 'patience';
 
-/** A line of the journal: joined with what is known of these objects. */
+/** States or deltas, which recovery joins into the objects. */
 export interface JournalRecord {
   readonly entries: Entries;
 }
 
-/** What a node shows of itself. */
+/** The state that a node exposes. */
 export interface Status {
   readonly dataType: string;
   readonly objects: number;
-  /** Clients that wait for rights. */
+  /** The number of decrements waiting for rights. */
   readonly waiting: number;
-  /** Whether this is the first status of an incarnation; then `changed` is all that it has recovered. */
+  /** Whether this is the first status of an incarnation. If so, `changed` lists all recovered objects. */
   readonly isFirst: boolean;
-  /** What the last step changed, and whether it changed by an operation of its own. */
+  /** The objects changed in the last step, and whether a local operation changed them. */
   readonly changed: Entries;
   readonly isOwn: boolean;
-  /** How many changes this incarnation has counted, and how many of them each peer keeps; with sync=delta. */
+  /** With `sync=delta`: the number of changes in this incarnation, and how many each peer has acknowledged. */
   readonly changes: number;
   readonly kept: readonly (readonly [peer: NodeId, changes: number])[];
 }

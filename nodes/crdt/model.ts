@@ -1,4 +1,4 @@
-/** Replicated data types as a model: what it claims with which options, what it survives, and how to make a node. */
+/** The CRDT model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
 import { gossipSettling } from '../kernel/gossip.ts';
 import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
@@ -10,7 +10,7 @@ import type { CrdtProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
 import { optionSpecs, parseOptions } from './options.ts';
 
-/** What a workload needs, where the default does not serve it. */
+/** The default data type for each workload. */
 const typeFor: Readonly<Record<string, string>> = {
   counter: 'g-counter',
   set: 'or-set',

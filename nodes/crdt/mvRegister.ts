@@ -1,7 +1,7 @@
 /**
  * MV-register (Shapiro et al. 2011, §3.2.2) with dotted version vectors (Preguiça et al. 2012; Almeida et al. 2018,
- * §7.4): a write replaces the values that its client has seen, and stands beside all others. A context from a client
- * covers whole prefixes of dots; a dot alone tells its write apart from others that knew the same.
+ * §7.4). A write replaces the values that its client has seen, and becomes a sibling of all others. A client's
+ * context covers whole prefixes of dots. Only the dot distinguishes writes that have the same context.
  */
 import type { Json } from '../kernel/wire.ts';
 import { countMax, exhausted, unsupported, type Body, type DataType } from './dataType.ts';
@@ -16,7 +16,7 @@ import {
 } from './dotted.ts';
 import { countOf } from './vector.ts';
 
-/** One value, or several that nobody has decided between, in one order; and what whoever reads them has seen. */
+/** The value, or all siblings in a canonical order, and the context that covers them. */
 function view({ dots, context }: Dotted): Body {
   const values = [...new Map(dots.map(([, , value]) => [JSON.stringify(value), value])).entries()]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -40,6 +40,6 @@ export const mvRegister: DataType<Dotted> = {
   },
   width: widthOfDotted,
   view,
-  // The context covers what stands beside the written value, so the client is shown that, too.
+  // The context covers the written value's siblings, so the client must see them too.
   receipt: view,
 };

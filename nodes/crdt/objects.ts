@@ -1,4 +1,4 @@
-/** What a replica knows of each object, what the present step has changed of that, and its journal. */
+/** A replica's objects, the changes made to them in the current step, and their journal. */
 import { EntryJournal } from '../kernel/entryJournal.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import type { AnyType, State } from './dataTypes.ts';
@@ -12,7 +12,7 @@ export class Objects {
   private readonly log: EntryJournal<CrdtProtocol> | null;
   private readonly states = new Map<string, State>();
   private changed = new Map<string, State>();
-  /** What the present step has added so far, as small as it was told. */
+  /** The deltas of the current step, as produced or received. */
   private added: (readonly [key: string, delta: State])[] = [];
   private records: (readonly [key: string, state: State])[] = [];
 
@@ -42,12 +42,12 @@ export class Objects {
     return [...this.states];
   }
 
-  /** What the present step has changed so far. */
+  /** The new states of the objects changed so far in this step. */
   changes(): Entries {
     return [...this.changed];
   }
 
-  /** The deltas of those changes: what an operation added, what another replica said. */
+  /** The deltas behind those changes, from local operations and from peers. */
   additions(): Entries {
     return this.added;
   }
@@ -66,14 +66,14 @@ export class Objects {
     this.added = [];
   }
 
-  /** Takes the effect of an operation of this replica; journals what it adds. */
+  /** Applies a local operation, and queues its delta for the journal. */
   take(key: string, state: State, delta: State): void {
     if (state === this.stateOf(key)) return;
     this.set(key, state, delta);
     this.records.push(...this.rules.journalOfOwn([[key, delta]]));
   }
 
-  /** Takes in what another replica knows. */
+  /** Merges states from another replica. */
   absorb(entries: Entries): void {
     for (const [key, remote] of entries) {
       const local = this.stateOf(key);
@@ -84,7 +84,7 @@ export class Objects {
     }
   }
 
-  /** Journals what the present step has changed; now and then the whole state, in place of all before. */
+  /** Journals the changes of this step. Occasionally compacts the journal to the whole state instead. */
   journal(out: Outbox<CrdtProtocol>): void {
     const { records } = this;
     if (records.length === 0) return;

@@ -1,6 +1,6 @@
 /**
- * OR-set without tombstones (Bieniusa et al. 2012): an element is there under the dots of its adds, and a remove takes
- * away the dots that its replica has observed. So an add wins over a remove that did not know of it.
+ * OR-set without tombstones (Bieniusa et al. 2012). Each add tags the element with a dot, and a remove deletes the
+ * dots that its replica has observed. So an add wins over a concurrent remove.
  */
 import { countMax, elementSchema, exhausted, unsupported, type DataType, type Element } from './dataType.ts';
 import {

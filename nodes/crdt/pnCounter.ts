@@ -1,6 +1,6 @@
 /**
- * PN-counter (Shapiro et al. 2011, §3.1.3): two G-counters, one of what was added, one of what was taken away. In one
- * map a decrement would go down in the lattice, and the next merge would undo it.
+ * PN-counter (Shapiro et al. 2011, §3.1.3): two G-counters, one for increments and one for decrements. With a single
+ * vector, a decrement would move down the lattice and the next merge would undo it.
  */
 import {
   countMax,
@@ -23,7 +23,7 @@ export function netOf({ values, decrements }: PnCounterState): number {
   return sumOf(values) - sumOf(decrements);
 }
 
-/** What each replica has added, less what it has taken. */
+/** Each replica's increments minus its decrements. */
 export function netComponents({ values, decrements }: PnCounterState, size: number): Vector {
   const length = Math.max(size, values.length, decrements.length);
   return padded(values, length).map((count, replica) => count - countOf(decrements, replica));

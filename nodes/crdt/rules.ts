@@ -1,28 +1,28 @@
 /**
- * The decisions of the protocol, each a small named function. The core asks these rules and takes no such decision
- * anywhere else, so that a planted bug (bugs.ts) is one rule replaced.
+ * The protocol's decisions, each a small named function. The core makes these decisions only through the rules, so a
+ * planted bug (bugs.ts) just overrides a rule.
  */
 import type { Operation, Refusal } from './dataType.ts';
 import type { AnyType, State } from './dataTypes.ts';
 import type { Entries, Message } from './messages.ts';
 
-/** What an operation leads to here, and what is journaled of it. */
+/** The state after a local operation, and the delta to journal. */
 export interface Applied {
   readonly state: State;
   readonly delta: State;
 }
 
 export interface Rules {
-  /** What is known of an object once another replica has told what it knows. */
+  /** Merges another replica's state of an object into the local one. */
   merge(type: AnyType, local: State, remote: State): State;
   apply(type: AnyType, state: State, self: number, operation: Operation): Applied | Refusal;
-  /** What is durable of a replica's own operations before they are acknowledged. */
+  /** The local deltas to persist before their operations are acknowledged. */
   journalOfOwn(deltas: Entries): Entries;
-  /** What a restarted replica makes of what its journal says. */
+  /** An object's state after a restart, given the state recovered from the journal. */
   recovered(state: State, self: number): State;
-  /** Who gives rights away has fewer from that moment on: the gift is part of its own state before it is told. */
+  /** A replica records a transfer of rights in its own state before it sends the transfer. */
   recordsGifts: boolean;
-  /** Up to which change a peer has everything, now that this exchange with it has ended. */
+  /** The last change that a peer is known to have, after a `sync` to it completes. */
   keptAfter(kept: number | null, synced: Synced): number | null;
 }
 
@@ -36,7 +36,7 @@ export const correctRules: Rules = {
   journalOfOwn: (deltas) => deltas,
   recovered: (state) => state,
   recordsGifts: true,
-  // Answers overtake each other: what was acknowledged once is kept.
+  // Responses may be reordered, so the acknowledged position never decreases.
   keptAfter: (kept, { receipt, through }) => (receipt === 'kept' ? Math.max(kept ?? 0, through) : kept),
 };
 

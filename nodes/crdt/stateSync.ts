@@ -1,6 +1,6 @@
 /**
- * State-based replication (Shapiro et al. 2011, §2.2): at every interval each node sends each other one all that it
- * knows, as the course does. What was lost comes again with the next one.
+ * State-based replication (Shapiro et al. 2011, §2.2), as in the course. In every round, each node sends its whole
+ * state to each peer, so the next round makes up for a lost message.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
@@ -8,7 +8,7 @@ import type { CrdtProtocol } from './messages.ts';
 import type { Objects } from './objects.ts';
 import type { Synced } from './rules.ts';
 
-/** A peer that does not answer gets no more at a time: each may hold all that there is. */
+/** Limits the syncs in flight to an unresponsive peer, because each may contain the whole state. */
 export const openSyncsMax = 3;
 
 export interface SyncParts {
@@ -16,13 +16,13 @@ export interface SyncParts {
   readonly dataType: string;
   readonly objects: Objects;
   readonly out: Outbox<CrdtProtocol>;
-  /** How many nodes the cluster has. */
+  /** The number of nodes in the cluster. */
   readonly size: number;
 }
 
 export class StateSync {
   private readonly parts: SyncParts;
-  /** How many are under way to each peer. The host says of each how it ends. */
+  /** The number of `sync` messages in flight to each peer. The host reports the outcome of each. */
   private readonly openSyncs: Map<NodeId, number>;
 
   constructor(parts: SyncParts) {
@@ -30,7 +30,7 @@ export class StateSync {
     this.openSyncs = new Map(parts.peers.map((peer) => [peer, 0]));
   }
 
-  /** An interval is over. */
+  /** Starts a sync round. */
   begin(): void {
     const { objects, dataType, size, out } = this.parts;
     if (objects.size === 0) return;
