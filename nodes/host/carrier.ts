@@ -1,8 +1,8 @@
 /**
- * Messages that travel as HTTP requests of their own (`carried` in nodes/kernel/model.ts), so that programs of others can
- * take and answer them. Unlike the client of `/peer` (peerConnection.ts) this one must understand any HTTP server, which
- * is what `node:http` is for. Each request is sent once and ends once: by its answer, or by null if it broke, came to
- * nobody, or had no answer in time (host law 4: nothing is sent again).
+ * Sends messages as standalone HTTP requests (`carried` in nodes/kernel/model.ts), so that external programs can
+ * receive them. Unlike the `/peer` client (peerConnection.ts), this must work with any HTTP server, so it uses
+ * `node:http`. Each request is sent once (host law 4) and completes once: with its response, or with null after a
+ * connection error or a timeout.
  */
 import { Agent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
 import type { WireAnswer, WireRequest } from '../kernel/wire.ts';
@@ -12,22 +12,22 @@ import { unkeepable } from './jsonBounds.ts';
 export interface CarrierCounters {
   requests: number;
   answered: number;
-  /** Without an answer; whether the peer took them nobody knows. */
+  /** Requests without a response. The peer may or may not have received them. */
   broken: number;
-  /** Given up before they left: no address, or too many open. */
+  /** Requests that were never sent: the peer had no address, or too many requests in flight. */
   dropped: number;
 }
 
 const limits = {
-  /** For each peer; whoever has more to say waits for the answers. */
+  /** Requests in flight per peer. Further requests are dropped. */
   openMax: 16,
-  /** Connections to one peer that are kept for the next request. */
+  /** Idle connections kept per peer. */
   idleMax: 2,
   timeoutMs: 1000,
-  /** On top of the timeout, for large bodies: a link this narrow must still get them through. */
+  /** The minimum throughput assumed. It extends the timeout for large bodies. */
   charactersPerMsMin: 16,
   answerBytesMax: 1024 * 1024,
-  /** A connection that nobody needs any more, as after a peer has moved. */
+  /** Closes connections that are no longer used, for example after a peer has moved. */
   idleMs: 30_000,
 } as const;
 
@@ -40,12 +40,12 @@ export class Carrier {
     maxFreeSockets: limits.idleMax,
     timeout: limits.idleMs,
   });
-  /** By address. */
+  /** Requests in flight, by origin. */
   private readonly openCounts = new Map<string, number>();
   private readonly open = new Set<ClientRequest>();
   private isStopped = false;
 
-  /** `onAnswer` is called once and never at once, unless the carrier is stopped first. */
+  /** Calls `onAnswer` exactly once, asynchronously, unless the carrier is stopped first. */
   ask(origin: string | undefined, request: WireRequest, onAnswer: OnAnswer): void {
     if (this.isStopped) return;
     const openCount = origin === undefined ? 0 : (this.openCounts.get(origin) ?? 0);
@@ -66,7 +66,7 @@ export class Carrier {
     });
   }
 
-  /** Breaks all connections; nobody is told anything any more. */
+  /** Closes all connections. No callbacks run afterwards. */
   stop(): void {
     this.isStopped = true;
     for (const asked of this.open) asked.destroy();
@@ -77,14 +77,14 @@ export class Carrier {
     if (!this.isStopped) onAnswer(answer);
   }
 
-  /** May call `end` several times; the first one counts. */
+  /** May call `end` several times. Only the first call counts. */
   private post(origin: string, { method, path, requestId, body }: WireRequest, end: OnAnswer): void {
     const text = body === undefined ? '' : JSON.stringify(body);
     const headers = {
       ...(requestId !== undefined && { 'Request-Id': requestId }),
       ...(text !== '' && { 'Content-Type': 'application/json', 'Content-Length': Buffer.byteLength(text) }),
     };
-    // As part of an address, a path of dots would be shortened: nobody would get to the key `..`.
+    // Pass the path separately, because URL parsing would normalise it and make the key `..` unreachable.
     const asked = httpRequest(origin, { path, method, agent: this.agent, headers });
     this.open.add(asked);
     const timer = setTimeout(

@@ -1,6 +1,6 @@
 /**
- * The client API of a model: a request as it was read becomes a request of the protocol, or a refusal that lists all
- * problems. Nothing that is refused here reaches the core.
+ * Validates HTTP requests and maps them to a model's protocol requests. An invalid request is rejected with a list of
+ * all its problems, and never reaches the core.
  */
 import { routeOf, type NodeModel, type Route } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
@@ -8,7 +8,7 @@ import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
 import { unkeepable } from './jsonBounds.ts';
 import { validatorsOf, type Validate } from './validation.ts';
 
-/** A request as it was read from its connection. */
+/** A raw HTTP request. */
 export interface Incoming {
   readonly method: string;
   /** Path and query. */
@@ -20,7 +20,7 @@ export interface Incoming {
 
 export interface Refusal {
   readonly answer: WireAnswer;
-  /** The methods that this path takes, for the `Allow` header of a 405. */
+  /** The methods that this path accepts, for the `Allow` header of a 405. */
   readonly allow?: readonly string[];
 }
 
@@ -52,7 +52,7 @@ export class ClientApi<P extends Protocol> {
     return { request: route.toRequest({ params, body, requestId: incoming.requestId }) };
   }
 
-  /** A route that says nothing of a query takes none: a parameter with a typo would be left out without a word. */
+  /** Routes without a query schema reject all query parameters, so that a typo is not silently ignored. */
   private problems(route: Route<P>, query: Readonly<Record<string, string>>, body: Json): readonly string[] {
     const validate = this.validators.get(route);
     if (route.method === 'GET' && validate !== undefined) return validate(query);
@@ -71,7 +71,7 @@ export class ClientApi<P extends Protocol> {
   }
 }
 
-/** The refusal of a request that makes no sense. */
+/** The rejection of a malformed request. */
 export function malformed(problems: readonly string[], status = 400): Refusal {
   const { body } = errorAnswer('malformed-request', problems.join('; '), { problems });
   return { answer: { status, body } };
@@ -81,14 +81,14 @@ export function wrongMethod(method: string, path: string, allow: readonly string
   return { answer: errorAnswer('not-supported', `${path} takes ${allow.join(', ')}, not ${method}`), allow };
 }
 
-/** A 404 that no client can take for "no such key": its code says that the route is not supported. */
+/** A 404 whose error code is `not-supported`, so that clients cannot mistake it for "no such key". */
 export function unknownPath(path: string, routes: readonly { method: string; path: string }[]): WireAnswer {
   const there = routes.map((route) => `${route.method} ${route.path}`).join(', ');
   const { body } = errorAnswer('not-supported', `unknown route ${path}; available routes: ${there}`);
   return { status: 404, body };
 }
 
-/** The JSON value of this text; undefined when it is none. */
+/** Parses JSON. Returns undefined if the text is invalid. */
 export function parse(text: string): Json | undefined {
   try {
     return JSON.parse(text) as Json;

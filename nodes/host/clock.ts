@@ -1,4 +1,4 @@
-/** The clocks of a node: monotonic time, and a time of day that a fault may make wrong while the node runs. */
+/** A node's clocks: monotonic time, and a wall clock that a fault can skew while the node runs. */
 import type { Now } from '../kernel/protocol.ts';
 
 export class Clock {
@@ -8,7 +8,7 @@ export class Clock {
     this.wrongByMs = offsetMs;
   }
 
-  /** By how much the time of day is wrong. */
+  /** The current skew of the wall clock. */
   get offsetMs(): number {
     return this.wrongByMs;
   }

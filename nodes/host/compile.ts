@@ -1,7 +1,7 @@
 /**
- * Turns schemas into functions, with ajv at run time. In a compiled program another module stands in this place, which
- * reads what was made of the same schemas beforehand (harness/build/processBundle.ts): loading and running ajv would cost a node more than all the rest
- * of its start.
+ * Compiles schemas to validators with ajv at run time. Bundles replace this module with one that loads precompiled
+ * validators (harness/build/processBundle.ts), because loading and running ajv would take longer than the rest of a
+ * node's start-up.
  */
 import { Ajv } from 'ajv';
 import type { JsonSchema } from '../kernel/model.ts';
@@ -11,14 +11,14 @@ export interface NamedSchema {
   readonly schema: JsonSchema;
 }
 
-/** What ajv says about one problem. */
+/** One ajv error. */
 export interface SchemaError {
   readonly instancePath: string;
   readonly schemaPath: string;
   readonly keyword: string;
   readonly params: Readonly<Record<string, unknown>>;
   readonly message?: string;
-  /** Of a rule for the names of members. */
+  /** Set for errors from a `propertyNames` rule. */
   readonly propertyName?: string;
 }
 
@@ -28,16 +28,13 @@ export interface CompiledSchema {
   errors?: readonly SchemaError[] | null;
 }
 
-/**
- * How schemas are compiled, here and for bundles: every problem is wanted, not the first; and of alternatives that a tag
- * tells apart, only one is tried.
- */
+/** The ajv settings, here and for bundles: report all errors, and try only the tagged alternative of a union. */
 export const schemaSettings = { allErrors: true, strict: false, discriminator: true } as const;
 
-/** It compiles each schema once, however many nodes a process runs. */
+/** Shared, so that each schema is compiled once however many nodes a process runs. */
 const ajv = new Ajv(schemaSettings);
 
-/** The function of each schema, by name. */
+/** The validator for each schema, by name. */
 export function compileSchemas(schemas: readonly NamedSchema[]): ReadonlyMap<string, CompiledSchema> {
   return new Map(schemas.map(({ name, schema }) => [name, ajv.compile(schema)]));
 }

@@ -1,6 +1,6 @@
 /**
- * The few verbs by which a journal touches its folder. They are a port, so that tests can put a disk beneath that
- * forgets what was not synced, fails, or stops in the middle.
+ * The file operations that a journal needs. They are an interface, so that tests can substitute a disk that loses
+ * unsynced data, fails, or stops in the middle of a write.
  */
 import {
   closeSync,
@@ -17,7 +17,7 @@ import {
 import { join } from 'node:path';
 
 export interface DiskFile {
-  /** Writes all of `bytes` at this offset. In the file at once, durable only after `sync`. */
+  /** Writes all of `bytes` at this offset. They are visible immediately, but durable only after `sync`. */
   write(bytes: Uint8Array, at: number): void;
   truncate(lengthBytes: number): void;
   /** Resolves when everything written before is durable (fdatasync: data and length). */
@@ -29,14 +29,14 @@ export interface DiskFile {
 export interface Disk {
   /** The whole file, or null when there is none. */
   read(name: string): Buffer | null;
-  /** Opens for writing: an empty file when `fresh`, otherwise what is there, made when missing. */
+  /** Opens a file for writing, and creates it if it is missing. `fresh` truncates it. */
   open(name: string, fresh: boolean): DiskFile;
-  /** Atomically replaces `to` by `from`; durable only after `syncFolder`. */
+  /** Atomically renames `from` to `to`. Durable only after `syncFolder`. */
   rename(from: string, to: string): void;
   syncFolder(): Promise<void>;
 }
 
-/** A folder of the real file system, made when missing. */
+/** A folder of the real file system, created if it is missing. */
 export function folderDisk(folder: string): Disk {
   mkdirSync(folder, { recursive: true });
   return {
@@ -57,7 +57,7 @@ function readOrNull(path: string): Buffer | null {
 }
 
 function openFile(path: string, fresh: boolean): DiskFile {
-  // None of the letter flags fits: `a` ignores the offset of a write on Linux, `r+` does not make a missing file.
+  // No string flag fits: `a` ignores write offsets on Linux, and `r+` does not create a missing file.
   const flags = constants.O_RDWR | constants.O_CREAT | (fresh ? constants.O_TRUNC : 0);
   const file = openSync(path, flags, 0o644);
   return {

@@ -1,11 +1,11 @@
 /**
- * What peers say in their requests, and the answers to them. A batch is delivered at once; its answer leaves when the
- * effects of those steps are released (law 2), and carries what is queued for the peer at that moment: mostly the
- * acknowledgement of what it has just said, which thus needs no request of its own. The answer promises nothing
- * (law 4): if it is lost, so are its messages.
+ * Handles incoming peer batches. A batch is delivered immediately. Its response is sent once the effects of those
+ * steps are released (law 2), and piggybacks the messages then queued for that peer. These are mostly
+ * acknowledgements of the batch, which thus need no request of their own. If the response is lost, so are its
+ * messages (law 4).
  *
- * The peer waits for the answer before it asks much more, so none is held for ever: a sweep answers, empty, what has
- * waited for `holdMs` to twice that.
+ * The peer paces its requests by the responses, so none is held indefinitely: a sweep sends an empty response after
+ * between `holdMs` and twice that.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { PeerBatch } from './hostApi.ts';
@@ -15,16 +15,16 @@ const holdMs = 50;
 export interface ExchangeParts {
   readonly deliver: (from: NodeId, message: unknown) => void;
   readonly whenReleased: (callback: () => void) => void;
-  /** Takes what is queued for this peer, as JSON. */
+  /** Dequeues the messages for this peer, as JSON. */
   readonly takeFor: (node: NodeId) => readonly string[];
 }
 
-/** Sends the answer, as JSON. */
+/** Sends the response, as JSON. */
 type Respond = (text: string) => void;
 
 export class Exchange {
   private readonly parts: ExchangeParts;
-  /** Not answered yet. What is still in `older` at the next sweep is answered then. */
+  /** Pending responses, in two generations. The next sweep sends those still in `older`. */
   private older = new Set<Respond>();
   private newer = new Set<Respond>();
   private sweeping: NodeJS.Timeout | undefined;
@@ -39,7 +39,7 @@ export class Exchange {
     this.parts.whenReleased(() => {
       if (this.forget(respond)) respond(answerOf(this.parts.takeFor(from)));
     });
-    // Nothing is taken from the queue for a peer that does not listen any more.
+    // Do not dequeue messages for a peer that has disconnected.
     onGone(() => this.forget(respond));
     if (this.newer.has(respond)) this.sweeping ??= setTimeout(() => this.sweep(), holdMs);
   }
@@ -50,7 +50,7 @@ export class Exchange {
     this.newer.clear();
   }
 
-  /** Whether it was still open. */
+  /** Removes a pending response. Returns whether it was still pending. */
   private forget(respond: Respond): boolean {
     return this.newer.delete(respond) || this.older.delete(respond);
   }

@@ -1,4 +1,4 @@
-/** The command line of a node process: read, checked, and turned into settings. Every problem is reported at once. */
+/** Parses and validates the command line of a node process. All problems are reported together. */
 import { parseArgs } from 'node:util';
 import { nodeId, type NodeId } from '../kernel/ids.ts';
 import type { NodeModel, OptionValues } from '../kernel/model.ts';
@@ -14,13 +14,13 @@ export interface NodeFlags {
   readonly options: OptionValues;
   readonly seed: string;
   readonly bug: string | null;
-  /** How wrong the wall clock is. */
+  /** The initial skew of the wall clock. */
   readonly clockOffsetMs: number;
-  /** End when stdin closes, so that no node outlives the process that started it. */
+  /** Exit when stdin closes, so that a node never outlives the process that started it. */
   readonly exitWithStdin: boolean;
 }
 
-/** Everything that is wrong with the command line, one sentence each. */
+/** All problems with the command line, one sentence each. */
 export class FlagsError extends Error {
   override name = 'FlagsError';
 }
@@ -90,7 +90,7 @@ function readFlags(args: readonly string[]): FlagTexts {
     const typed = /'--([^' ]+)/.exec(message)?.[1] ?? '';
     const meant = closest(typed, Object.keys(flagTypes));
     const hint = meant === null || meant === typed ? '' : `; did you mean --${meant}?`;
-    // Only the first sentence: the rest advises on parseArgs itself.
+    // Keep only the first sentence. The rest is advice about parseArgs itself.
     throw new FlagsError(`${message.replace(/\. .*/s, '')}${hint}`);
   }
 }
@@ -119,7 +119,7 @@ function integerFlag(
   return min;
 }
 
-/** May be negative, which `parseArgs` takes as `--clock-offset=-500` alone. */
+/** `parseArgs` accepts a negative value only in the form `--clock-offset=-500`. */
 function clockOffsetOf(text: string, problems: string[]): number {
   const offsetMs = /^-?\d+$/.test(text) ? Number(text) : NaN;
   if (isClockOffset(offsetMs)) return offsetMs;

@@ -1,8 +1,9 @@
 /**
- * The event loop around one protocol core: takes an event, steps the core, journals, and releases what is durable. It
- * keeps the five host laws (nodes/kernel/protocol.ts); sockets and files come in as ports.
+ * The event loop of one protocol core: it takes an event, steps the core, journals the records, and releases the
+ * output once they are durable. It implements the five host laws (nodes/kernel/protocol.ts). Sockets and files are
+ * injected.
  *
- *   event ──▶ step ──▶ timers at once
+ *   event ──▶ step ──▶ timers, immediately
  *                 ├──▶ journal.append ──(group commit)──▶ sync
  *                 └──▶ OutputCommit ◀───────────────────── endSync ──▶ release: status, sends, replies
  */
@@ -12,7 +13,7 @@ import { OutputCommit } from '../kernel/outputCommit.ts';
 import type { Effects, NodeEvent, Now, Protocol, ProtocolCore } from '../kernel/protocol.ts';
 import { Timers } from './timers.ts';
 
-/** What the host needs of a journal. */
+/** The journal operations that the host needs. */
 export interface HostJournal<Record> {
   append(records: readonly Record[]): void;
   replace(records: readonly Record[]): void;
@@ -22,14 +23,14 @@ export interface HostJournal<Record> {
 export interface HostParts<P extends Protocol> {
   readonly core: ProtocolCore<P>;
   readonly journal: HostJournal<P['record']>;
-  /** Law 4: sends and forgets. */
+  /** Fire and forget (law 4). */
   readonly send: (to: NodeId, message: P['message']) => void;
   readonly clock: () => Now;
-  /** The node cannot go on: the core broke an assumption, or the disk a promise. The host is dropped already. */
+  /** Called after a failed assertion in the core, or a disk error. The host has already been dropped. */
   readonly onFatal: (error: Error) => void;
 }
 
-/** What a host counts; shown in GET /status. */
+/** Shown in GET /status. */
 export interface HostCounters {
   steps: number;
   requests: number;
@@ -40,14 +41,14 @@ export interface HostCounters {
   readonly probes: Record<string, number>;
 }
 
-/** What one step puts out, until it is released. */
+/** The output of one step, held until it is released. */
 interface StepBatch<P extends Protocol> {
   readonly sends: Effects<P>['sends'];
   readonly replies: Effects<P>['replies'];
   readonly status: P['status'];
 }
 
-/** A step's batch, or what somebody waits to do after the batches before it. */
+/** A step's output, or a callback that runs once all earlier batches are released. */
 type Batch<P extends Protocol> = StepBatch<P> | (() => void);
 
 export class Host<P extends Protocol> {
@@ -81,17 +82,17 @@ export class Host<P extends Protocol> {
     );
   }
 
-  /** Begins the incarnation. */
+  /** Starts the incarnation. */
   start(): void {
     this.take({ kind: 'start' });
   }
 
-  /** A message of a peer came in. */
+  /** Delivers a message from a peer. */
   deliver(from: NodeId, message: P['message']): void {
     this.take({ kind: 'message', from, message });
   }
 
-  /** A client asks; `onResponse` is called at most once, when the answer is released. */
+  /** Submits a client request. `onResponse` is called at most once, when the response is released. */
   request(request: P['request'], onResponse: (response: P['response']) => void): RequestId {
     const id = requestId(++this.lastRequest);
     this.open.set(id, onResponse);
@@ -99,12 +100,12 @@ export class Host<P extends Protocol> {
     return id;
   }
 
-  /** The client of this request is gone. The core goes on with it; the answer leads nowhere. */
+  /** Called when the client disconnects. The core still processes the request, but the response is discarded. */
   abandon(id: RequestId): void {
     this.open.delete(id);
   }
 
-  /** Calls back when all steps taken so far are released (at once, if they are); never if the host is dropped first. */
+  /** Calls back once all steps so far are released, possibly immediately. Never, if the host is dropped first. */
   whenReleased(callback: () => void): void {
     if (!this.isDropped && this.commit.add(callback, false)) callback();
   }
@@ -114,7 +115,7 @@ export class Host<P extends Protocol> {
     return this.status;
   }
 
-  /** Ends the incarnation in good order: everything taken so far is synced and released; no more is taken. */
+  /** Stops gracefully: accepts no new events, and syncs and releases all completed steps. */
   async stop(): Promise<void> {
     this.isStopping = true;
     this.timers.stop();
@@ -122,7 +123,7 @@ export class Host<P extends Protocol> {
     this.drop();
   }
 
-  /** Ends the incarnation at once: nothing leaves any more. */
+  /** Stops immediately, without releasing any further output. */
   drop(): void {
     this.isDropped = true;
     this.timers.stop();
@@ -130,7 +131,7 @@ export class Host<P extends Protocol> {
     this.events.length = 0;
   }
 
-  /** Law 1: an event that comes in the middle of a step waits for its end. */
+  /** Law 1: an event that arrives during a step is queued until the step completes. */
   private take(event: NodeEvent<P>): void {
     if (this.isDropped || this.isStopping) return;
     this.events.push(event);
@@ -150,7 +151,7 @@ export class Host<P extends Protocol> {
     const now = this.parts.clock();
     const effects = core.step(event, now);
     this.count(event, effects.probes);
-    // Timers are no output: they bind nobody else, and an election must not wait for a disk.
+    // Timers are not output, so they take effect immediately. An election must not wait for the disk.
     for (const { timer, delayMs } of effects.timers) {
       if (delayMs === null) this.timers.cancel(timer);
       else this.timers.set(timer, now.monotonicMs + delayMs);
@@ -172,7 +173,7 @@ export class Host<P extends Protocol> {
     for (const probe of probes) counters.probes[probe] = (counters.probes[probe] ?? 0) + 1;
   }
 
-  /** After the events that are already there: what they append shares the sync. */
+  /** Deferred until pending events have run, so that their records share the sync. */
   private scheduleSync(): void {
     this.syncing ??= new Promise<void>((resolve) => setImmediate(resolve)).then(() => this.sync());
   }
@@ -187,7 +188,7 @@ export class Host<P extends Protocol> {
       for (const batch of this.commit.endSync()) this.release(batch);
       if (this.commit.wantsSync) this.scheduleSync();
     } catch (error) {
-      // After a failed fsync nobody knows what is on the disk; going on could break a promise.
+      // After a failed fsync the state of the disk is unknown, so continuing could violate durability.
       this.fail(error);
     }
   }

@@ -1,6 +1,6 @@
 /**
- * The routes that every node has, whatever its model: messages of peers, the status, who leads, the addresses of
- * peers, and how wrong the wall clock is. A model's own routes come first (some have a `GET /` of their own).
+ * The routes common to all nodes: peer messages, status, leader, peer addresses and clock skew. A model's own routes
+ * take precedence; some define their own `GET /`.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import { nodeId } from '../kernel/ids.ts';
@@ -18,7 +18,7 @@ import {
 } from './clientApi.ts';
 import type { MessageCheck } from './messageCheck.ts';
 
-/** What the routes look at and act on. */
+/** The node state that these routes read and change. */
 export interface HostView<P extends Protocol> {
   readonly model: NodeModel<P>;
   readonly self: NodeId;
@@ -28,17 +28,17 @@ export interface HostView<P extends Protocol> {
   counters(): Json;
   addresses(): Readonly<Record<string, string>>;
   setAddress(node: NodeId, url: string): void;
-  /** Makes the wall clock wrong by so much. */
+  /** Sets the skew of the wall clock. */
   setClock(offsetMs: number): void;
 }
 
-/** What a peer says in one request. */
+/** The messages in one request from a peer. */
 export interface PeerBatch {
   readonly from: NodeId;
   readonly messages: readonly unknown[];
 }
 
-/** An answer, or the messages of a peer, whose answer comes later (exchange.ts). */
+/** A response, or a batch of peer messages whose response is sent later (exchange.ts). */
 type Understood = Refusal | { readonly batch: PeerBatch };
 
 type Answer<P extends Protocol> = (view: HostView<P>, incoming: Incoming) => Understood;
@@ -60,7 +60,7 @@ export function answerOfHost<P extends Protocol>(view: HostView<P>, incoming: In
   return route.answer(view as unknown as HostView<Protocol>, incoming);
 }
 
-/** `{from, messages}`: all of it is taken, or nothing. */
+/** `{from, messages}`: the batch is accepted or rejected as a whole. */
 function onPeer({ self, messageCheck }: HostView<Protocol>, { body }: Incoming): Understood {
   const batch = parse(body);
   if (batch === undefined) return malformed([bodyProblem(body)]);
@@ -99,7 +99,7 @@ function onLeader(view: HostView<Protocol>): Refusal {
   return { answer: { status: 404, body } };
 }
 
-/** `{"4": "http://…"}`: adds or moves peers, for changes of the membership. */
+/** `{"4": "http://…"}`: adds peers or updates their addresses, for membership changes. */
 function onPeers(view: HostView<Protocol>, { body }: Incoming): Refusal {
   const given = parse(body);
   if (given === undefined) return malformed([bodyProblem(body)]);
@@ -115,7 +115,7 @@ function onPeers(view: HostView<Protocol>, { body }: Incoming): Refusal {
   return { answer: { status: 200, body: { peers: view.addresses() } } };
 }
 
-/** `{"offsetMs": 2500}`: a fault makes the wall clock wrong; 0 puts it right. Monotonic time goes on as it is. */
+/** `{"offsetMs": 2500}`: skews the wall clock; 0 resets it. Monotonic time is not affected. */
 function onClock(view: HostView<Protocol>, { body }: Incoming): Refusal {
   const given = parse(body);
   if (given === undefined) return malformed([bodyProblem(body)]);
@@ -128,7 +128,7 @@ function onClock(view: HostView<Protocol>, { body }: Incoming): Refusal {
 
 const clockOffsetMsMax = 1e12;
 
-/** Whether a wall clock may be wrong by this much: a time of day that JavaScript can express is left. */
+/** Whether this is a valid clock offset: an integer small enough to keep the time in JavaScript's date range. */
 export function isClockOffset(offsetMs: unknown): offsetMs is number {
   return Number.isSafeInteger(offsetMs) && Math.abs(Number(offsetMs)) <= clockOffsetMsMax;
 }
@@ -150,7 +150,7 @@ function onAbout(view: HostView<Protocol>): Refusal {
   return { answer: { status: 200, body } };
 }
 
-/** Whether a peer can be reached at this address. */
+/** Whether this is a valid peer address. */
 export function isHttpUrl(text: string): boolean {
   return URL.canParse(text) && new URL(text).protocol === 'http:';
 }

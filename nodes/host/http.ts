@@ -1,31 +1,31 @@
 /**
- * The HTTP server of a node. It is on the path of every operation, so each request costs one read, one JSON parse and
- * one write: answers go out whole, with their length, on connections that stay open.
+ * A node's HTTP server. It is on the path of every operation, so each request costs one read, one JSON parse and one
+ * write: responses are sent whole, with a Content-Length, over persistent connections.
  */
 import { isUtf8 } from 'node:buffer';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { malformed, type Incoming, type Refusal } from './clientApi.ts';
 
-/** An answer, or the JSON text of one with status 200: whoever has the text already saves a walk through it. */
+/** A response, or the already serialized JSON body of a 200 response. */
 export type Outgoing = Refusal | string;
 
-/** Answers one request. `respond` is called at most once; `onGone` registers what to do if the client goes first. */
+/** Handles one request. `respond` is called at most once. `onGone` registers a callback for an early disconnect. */
 export type Handle = (
   incoming: Incoming,
   respond: (outgoing: Outgoing) => void,
   onGone: (gone: () => void) => void,
 ) => void;
 
-/** How many bytes a body may have: peers send whole batches, clients one request. */
+/** Body size limits. Peers send whole batches, and clients single requests. */
 export const bodyBytesMax = { client: 1024 * 1024, peer: 256 * 1024 * 1024 } as const;
 
-/** A server that is not listening yet. `isForPeers` tells the paths by which peers send what they have to say. */
+/** Creates a server that is not listening yet. `isForPeers` selects the paths that have the peers' size limit. */
 export function createHttpServer(handle: Handle, isForPeers: (path: string) => boolean): Server {
   const server = createServer({ noDelay: true, keepAlive: true }, (request, response) =>
     onRequest(request, response, handle, bodyBytesMax[isForPeers(request.url ?? '') ? 'peer' : 'client']),
   );
-  // A client must never find its idle connection closed under its next request: it could not know the outcome. And a
-  // node that was paused must not punish its clients for that time.
+  // Disable all timeouts. Closing an idle connection could race with a request and make its outcome unknown, and a
+  // node must not time out its clients because it was itself paused.
   server.keepAliveTimeout = 0;
   server.headersTimeout = 0;
   server.requestTimeout = 0;
@@ -54,7 +54,7 @@ function onRequest(
   else readBody(request, bytesMax, proceed, response);
 }
 
-/** Collects the body; one that is too large is read to its end, so that the client gets to read the refusal. */
+/** Collects the body. An oversized body is still drained, so that the client can read the rejection. */
 function readBody(
   request: IncomingMessage,
   bytesMax: number,
@@ -75,7 +75,7 @@ function readBody(
     }
     const [first] = chunks;
     const whole = chunks.length === 1 && first !== undefined ? first : Buffer.concat(chunks);
-    // Read as text, all broken bytes look alike: two keys of a client would become one.
+    // Decoding would replace all invalid bytes with the same character, so distinct keys could collide.
     if (isUtf8(whole)) proceed(whole.toString());
     else respond(response, malformed(['the body is not UTF-8']));
   });

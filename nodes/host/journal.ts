@@ -1,11 +1,11 @@
 /**
- * The journal of one node: records are appended in memory, and a sync writes and fdatasyncs all of them at once (group
- * commit). A compaction writes a whole new file and renames it into place. What was synced survives everything but the
- * loss of the disk; a torn last write is cut off; damage elsewhere is refused (see journalFormat.ts).
+ * A node's journal. Records are buffered in memory, and a sync writes and fdatasyncs all of them together (group
+ * commit). A compaction writes a new file and renames it into place. Synced records survive anything but the loss of
+ * the disk. Recovery truncates a torn last write, and rejects damage elsewhere (see journalFormat.ts).
  *
- * Beside the journal stands `journal.synced`: how many bytes are durable. It is written without a sync after every
- * sync, so it is never ahead: what is missing below it was lost, not torn. It also serves whoever damages disks on purpose
- * and must not touch what was promised.
+ * A second file, `journal.synced`, publishes the durable length. It is written after every sync and never synced
+ * itself, so it is never ahead: data missing below that length was lost, not torn. Disk fault injection also reads
+ * it, to avoid damaging durable data.
  */
 import type { OptionValues } from '../kernel/model.ts';
 import type { Disk, DiskFile } from './disk.ts';
@@ -31,21 +31,21 @@ export interface JournalCounters {
   compactions: number;
 }
 
-/** Whose journal it is: a folder that belongs to another one is refused. */
+/** Identifies the node that owns a journal. Any other node refuses to open it. */
 export interface JournalOwner {
   readonly model: string;
   readonly node: string;
-  /** The options without which nobody can read it. */
+  /** The options that determine how its records are interpreted. */
   readonly options?: OptionValues;
 }
 
 export class Journal<Record> {
   readonly counters: JournalCounters = { syncs: 0, records: 0, bytes: 0, compactions: 0 };
-  /** Of this start: one more than any earlier one on this journal. Durable before `open` resolves. */
+  /** One more than the journal's previous incarnation. Durable before `open` resolves. */
   readonly incarnation: number;
-  /** Of the earlier incarnations, in order. */
+  /** The records of earlier incarnations, in order. */
   readonly recovered: readonly Record[];
-  /** How many bytes of a torn last write were cut off at the start. */
+  /** The size of the torn write that recovery truncated, in bytes. */
   readonly tornBytes: number;
 
   private readonly disk: Disk;
@@ -55,15 +55,15 @@ export class Journal<Record> {
   private generation: number;
   /** The length of the file; all of it is durable, except during a sync. */
   private fileBytes = 0;
-  /** Records as JSON, so that what a core changes later changes nothing here. */
+  /** Serialized on append, so that later mutations by the core do not affect them. */
   private pending: string[] = [];
-  /** Whether `pending` replaces everything before. */
+  /** Whether `pending` replaces the whole journal. */
   private replaces = false;
 
-  /** Opens the journal of this folder, or makes it, and begins the next incarnation. Throws `JournalCorrupt`. */
+  /** Opens or creates the journal in this folder, and starts the next incarnation. Throws `JournalCorrupt`. */
   static async open<Record>(disk: Disk, owner: JournalOwner): Promise<Journal<Record>> {
     const bytes = disk.read(journalFile);
-    // A length is only ever published for a journal that has its name for good.
+    // A length is published only after the journal's rename is durable, so the journal must exist.
     if (bytes === null && (disk.read(syncedFile)?.length ?? 0) > 0)
       throw new JournalCorrupt(`it is missing, although ${syncedFile} shows that it existed`);
     const published = bytes === null ? undefined : publishedBytes(disk, bytes);
@@ -85,19 +85,19 @@ export class Journal<Record> {
     this.generation = found?.header.generation ?? 0;
   }
 
-  /** Adds records; durable when the next `sync` has ended. */
+  /** Buffers records. They are durable once the next `sync` completes. */
   append(records: readonly Record[]): void {
     for (const record of records) this.pending.push(JSON.stringify(record));
   }
 
-  /** Atomically replaces everything, what was appended before included; durable when the next `sync` has ended. */
+  /** Atomically replaces the journal, including buffered records. Durable once the next `sync` completes. */
   replace(records: readonly Record[]): void {
     this.pending = [];
     this.replaces = true;
     this.append(records);
   }
 
-  /** Makes everything durable that was added before this call. One at a time. */
+  /** Makes all records added before this call durable. Calls must not overlap. */
   async sync(): Promise<void> {
     const { pending, replaces } = this;
     this.pending = [];
@@ -119,8 +119,9 @@ export class Journal<Record> {
   }
 
   /**
-   * Goes on with the file that is there: cuts the torn tail off, and notes the new incarnation. The last records may be
-   * intact and yet unsynced, since they outlive a process that is killed: durable is what was published, and no more.
+   * Continues an existing file: truncates the torn tail and appends the new incarnation. The last records may be
+   * intact but unsynced, since the page cache outlives a killed process, so only the published length counts as
+   * durable.
    */
   private async resume(intactBytes: number, publishedBytes: number): Promise<void> {
     this.file = this.disk.open(journalFile, false);
@@ -138,7 +139,7 @@ export class Journal<Record> {
     this.noteSync(bytes.length);
   }
 
-  /** A new file with these records as its base takes the place of the old one. */
+  /** Replaces the file with a new one that has these records as its base. */
   private async rewrite(records: readonly string[]): Promise<void> {
     this.generation += 1;
     const header: JournalHeader = {
@@ -153,7 +154,7 @@ export class Journal<Record> {
     const bytes = Buffer.from(encodeFrame(0, 'h', JSON.stringify(header)) + base);
     const file = this.disk.open(newFile, true);
     file.write(bytes, 0);
-    // Durable before it has the name: otherwise a crash could leave an empty file under it.
+    // Sync before the rename, or a crash could leave an empty file under the journal's name.
     await file.sync();
     this.disk.rename(newFile, journalFile);
     await this.disk.syncFolder();
@@ -181,12 +182,12 @@ function nameOf({ model, node, options = {} }: JournalOwner): string {
   return [`node ${node} of model ${model}`, ...pairs].join(' with ');
 }
 
-/** Of fixed width, so that one small write replaces it. */
+/** Fixed width, so that one small write overwrites it. */
 function publishedText(generation: number, durableBytes: number): string {
   return `${String(generation).padStart(10, '0')} ${String(durableBytes).padStart(15, '0')}\n`;
 }
 
-/** The durable length that was published for this very file; undefined when none was. */
+/** The durable length published for this generation of the journal, or undefined if there is none. */
 function publishedBytes(disk: Disk, journal: Buffer): number | undefined {
   const text = disk.read(syncedFile)?.toString('latin1') ?? '';
   const [, generation, bytes] = /^(\d{10}) (\d{15})\n/.exec(text) ?? [];
@@ -194,11 +195,11 @@ function publishedBytes(disk: Disk, journal: Buffer): number | undefined {
 }
 
 /**
- * How many bytes of the journal in this folder are promised: a disk fault may damage only what lies beyond. Null when
- * there is no journal yet.
+ * The durable length of the journal in this folder, or null if there is no journal yet. A disk fault may damage only
+ * the bytes beyond it.
  */
 export function promisedBytes(disk: Disk): number | null {
   const journal = disk.read(journalFile);
-  // Without a published length the file has just been renamed into place, all of it synced.
+  // Without a published length, the file has just been renamed into place and is fully synced.
   return journal === null ? null : (publishedBytes(disk, journal) ?? journal.length);
 }

@@ -1,16 +1,16 @@
 /**
- * The journal on disk: one frame a line, to be read with `less`.
+ * The on-disk format of the journal: one frame per line, readable with `less`.
  *
  *     crc32     durable tag payload
- *     5ba1d7c3  0       h   {"format":"ordeal-journal", … "records":1}      the header, then that many records:
- *     0c93e5aa  0       r   {"kind":"hardState", …}                         the base: durable before the file got its name
- *     77f20b1e  158     i   2                                               the second incarnation begins
- *     a9e01f44  181     r   {"kind":"entry", …}                             appended by commit groups
+ *     5ba1d7c3  0       h   {"format":"ordeal-journal", … "records":1}      the header, followed by that many records
+ *     0c93e5aa  0       r   {"kind":"hardState", …}                         the base, synced before the file is renamed
+ *     77f20b1e  158     i   2                                               the second incarnation starts
+ *     a9e01f44  181     r   {"kind":"entry", …}                             appended by group commits
  *
- * The checksum covers the rest of the line. JSON text holds no raw newline, so a line is a frame. `durable` is how many
- * bytes of the file were synced when the frame was written: a witness that tells a torn tail from a damaged middle.
- * One commit group at most is unsynced at any time, and while a node starts also the one that its last process left. So
- * damage before the `durable` of any intact frame is damage to something that was promised, and must never be cut off
+ * The checksum covers the rest of the line. JSON text contains no raw newlines, so each line is one frame. `durable`
+ * is the number of bytes that were synced when the frame was written, which distinguishes a torn tail from corruption
+ * in the middle. At most one commit group is unsynced at a time, plus, during start-up, the one that the previous
+ * process left. So damage below the `durable` of any intact frame affects durable data, and must never be truncated
  * silently.
  */
 import { crc32 } from 'node:zlib';
@@ -22,7 +22,7 @@ export interface JournalHeader {
   readonly model: string;
   readonly node: string;
   readonly options?: OptionValues;
-  /** Counts the compactions; tells whether a published length speaks of this file. */
+  /** Incremented by each compaction. Identifies the file that a published length refers to. */
   readonly generation: number;
   /** The incarnation that wrote this file. */
   readonly incarnation: number;
@@ -38,7 +38,7 @@ interface Frame {
   readonly payload: unknown;
 }
 
-/** The file is damaged where it had been durable, or is no journal: the node must not start on it. */
+/** Durable data is damaged, or the file is not a journal. The node must not start. */
 export class JournalCorrupt extends Error {
   override name = 'JournalCorrupt';
 }
@@ -46,15 +46,15 @@ export class JournalCorrupt extends Error {
 export interface DecodedJournal {
   readonly header: JournalHeader;
   readonly records: readonly unknown[];
-  /** The last incarnation that has begun. */
+  /** The last incarnation that was started. */
   readonly incarnation: number;
   /** Where the intact part ends. */
   readonly lengthBytes: number;
-  /** How much follows it: the torn tail. */
+  /** The length of the torn tail that follows it. */
   readonly tornBytes: number;
 }
 
-/** The line of one frame; `json` is the payload's text. */
+/** Encodes one frame as a line. `json` is the serialized payload. */
 export function encodeFrame(durableBytes: number, tag: FrameTag, json: string): string {
   const content = `${durableBytes} ${tag} ${json}\n`;
   return `${checksum(content)} ${content}`;
@@ -65,9 +65,9 @@ function checksum(content: string | Uint8Array): string {
 }
 
 /**
- * Reads a journal. `publishedBytes` is the durable length that was published beside it, if that speaks of this file:
- * it is never more than what was synced, so nothing may be missing below it. A damaged or cut frame at the end is a
- * torn tail; any other damage throws `JournalCorrupt`. O(bytes).
+ * Decodes a journal. `publishedBytes` is the durable length published for this file, if any. It never exceeds the
+ * synced length, so no data may be missing below it. A damaged or incomplete frame at the end is a torn tail; any
+ * other damage throws `JournalCorrupt`. O(bytes).
  */
 export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined): DecodedJournal {
   const first = frameAt(bytes, 0);
@@ -95,7 +95,7 @@ export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined)
   return { header, records, incarnation, lengthBytes: at, tornBytes: bytes.length - at };
 }
 
-/** The generation of the file that these bytes begin; undefined when its header is damaged. */
+/** The generation in the journal's header, or undefined if the header is damaged. */
 export function generationOf(bytes: Buffer): number | undefined {
   const first = frameAt(bytes, 0)?.frame;
   return first?.tag === 'h' ? (first.payload as JournalHeader).generation : undefined;
@@ -111,8 +111,8 @@ function headerOf(frame: Frame): JournalHeader {
 }
 
 /**
- * Throws unless the damage at `at` can be the torn last write: nothing durable comes after it. `isKnown` says that it
- * lies beyond a published length.
+ * Throws unless the damage at `at` can be a torn last write, which requires that no durable data follows it.
+ * `isKnown` means that it lies beyond a published length.
  */
 function mustBeTail(bytes: Buffer, at: number, isKnown: boolean): void {
   let intactAt: number | null = null;
@@ -130,7 +130,7 @@ function mustBeTail(bytes: Buffer, at: number, isKnown: boolean): void {
     }
     next = found.endBytes;
   }
-  // The rest of its own commit group may be intact. Then only a published length knows that it was not promised.
+  // Later frames of a torn group may be intact. Only a published length can prove that they were not durable.
   if (intactAt !== null && !isKnown) {
     throw new JournalCorrupt(`${damageAt(bytes, at)}, and an intact frame follows at byte ${intactAt}`);
   }

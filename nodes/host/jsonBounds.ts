@@ -1,16 +1,15 @@
 /**
- * What JSON text can say, and nodes cannot keep. `1e999` is read as infinity and written as null, so that a node would
- * hold one value and its journal and peers another one; and what is nested very deeply overflows the stack of whoever
- * writes it again. Both are refused at the door.
+ * Rejects valid JSON that nodes cannot store. `1e999` parses as infinity and serializes as null, so a node's memory
+ * would differ from its journal and its peers. Very deep nesting overflows the stack on serialization.
  */
 import type { Json } from '../kernel/wire.ts';
 
-/** Arrays and objects within each other. */
+/** The maximum nesting depth of arrays and objects. */
 export const jsonDepthMax = 100;
-/** In messages of peers, where what a client has sent lies deeper: in entries of logs, or sessions of snapshots. */
+/** The limit for peer messages, which nest client values inside log entries or snapshot sessions. */
 export const messageDepthMax = 2 * jsonDepthMax;
 
-/** Why this value cannot be kept, or null. O(size). */
+/** The reason why this value cannot be stored, or null. O(size). */
 export function unkeepable(value: Json, depthMax = jsonDepthMax): string | null {
   const found = firstUnkeepable(value, depthMax);
   if (found === null) return null;

@@ -1,13 +1,13 @@
-/** The definition of the gRPC service, from the file that is published. It stands beside a bundle, too. */
+/** Loads the gRPC service definition from the published kv.proto, which is also shipped next to each bundle. */
 import { loadSync, type MethodDefinition } from '@grpc/proto-loader';
 import { fileURLToPath } from 'node:url';
 import { grpcService, type Rpc } from '../kernel/transport.ts';
 
-/** A message as an object: all fields are there, with their defaults. */
+/** A decoded message. All fields are present, with defaults filled in. */
 export type Message = Readonly<Record<string, unknown>>;
 export type ServiceDefinition = Readonly<Record<Rpc, MethodDefinition<Message, Message>>>;
 
-/** Its methods, with functions that turn messages to bytes and back. */
+/** The service's methods, with their serializers and deserializers. */
 export function loadService(): ServiceDefinition {
   const file = fileURLToPath(new URL('./kv.proto', import.meta.url));
   const loaded = loadSync(file, { keepCase: true, longs: Number, defaults: true, arrays: true });

@@ -1,6 +1,6 @@
 /**
- * What peers say, looked at before a core sees it: each message must have the form that its model gives to messages of its
- * type, and nothing in it that a node could not keep. A lie that is well formed passes.
+ * Validates peer messages before they reach a core. Each must match the model's schema for its type, and contain only
+ * values that a node can store. Well-formed but false messages are not detected.
  */
 import type { NodeModel } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
@@ -8,7 +8,7 @@ import type { Json } from '../kernel/wire.ts';
 import { messageDepthMax, unkeepable } from './jsonBounds.ts';
 import { messageValidatorsOf } from './validation.ts';
 
-/** What is wrong with these messages: all of it. Nothing of them may be taken if there is anything. */
+/** Returns all problems with a batch. If there are any, the whole batch must be rejected. */
 export type MessageCheck = (messages: readonly unknown[]) => readonly string[];
 
 const noProblems: readonly string[] = [];
@@ -25,7 +25,7 @@ export function messageCheckOf<P extends Protocol>(model: NodeModel<P>): Message
   return (messages) => {
     const reason = unkeepable(messages as readonly Json[], messageDepthMax);
     if (reason !== null) return [reason];
-    // Mostly there are none, and then no list is made.
+    // Avoid allocating an array in the common case of no problems.
     let problems = noProblems;
     for (const [at, message] of messages.entries()) {
       const found = problemsOf(message);

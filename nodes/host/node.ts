@@ -1,4 +1,4 @@
-/** One node, put together: journal, core, event loop, peers and HTTP server. This is where a real node comes to life. */
+/** Assembles and starts a real node: journal, core, event loop, peers and HTTP server. */
 import type { AddressInfo, Server } from 'node:net';
 import type { NodeId } from '../kernel/ids.ts';
 import type { NodeModel, OptionValues } from '../kernel/model.ts';
@@ -21,7 +21,7 @@ import { Peers, type Hear } from './peers.ts';
 export interface NodeSettings<P extends Protocol> {
   readonly model: NodeModel<P>;
   readonly self: NodeId;
-  /** 0 takes any free port. */
+  /** 0 selects any free port. */
   readonly port: number;
   /** The address of each other node. */
   readonly peers: Readonly<Record<NodeId, string>>;
@@ -29,39 +29,39 @@ export interface NodeSettings<P extends Protocol> {
   readonly options: OptionValues;
   readonly seed: string;
   readonly bug: string | null;
-  /** How wrong its wall clock is at first. */
+  /** The initial skew of the wall clock. */
   readonly clockOffsetMs?: number;
-  /** The node cannot go on; it has gone silent already. */
+  /** Called on a fatal error, after the node has closed all its connections. */
   readonly onFatal: (error: Error) => void;
 }
 
 export interface RunningNode<P extends Protocol> {
   readonly port: number;
   readonly incarnation: number;
-  /** How many bytes of a torn last write were cut off the journal. */
+  /** The size of the torn write that recovery truncated from the journal, in bytes. */
   readonly tornBytes: number;
   readonly host: Host<P>;
   readonly peers: Peers<P['message']>;
   readonly carrier: Carrier;
   readonly journal: Journal<P['record']>;
   readonly clock: Clock;
-  /** Ends in good order: what was taken is synced and answered first. */
+  /** Stops gracefully, after syncing and releasing all completed steps. */
   stop(): Promise<void>;
-  /** Ends at once, as a crash does: open requests end in broken connections. */
+  /** Stops immediately, like a crash. Open requests end with a broken connection. */
   drop(): void;
 }
 
-/** The port of a node is taken by another process. */
+/** The node's port is in use by another process. */
 export class PortInUse extends Error {
   override name = 'PortInUse';
 }
 
 /** Starts a node; resolves when it accepts connections. Throws `PortInUse` or `JournalCorrupt`. */
 export async function startNode<P extends Protocol>(settings: NodeSettings<P>): Promise<RunningNode<P>> {
-  // Whoever finds the port open counts on an answer in time.
+  // Prepare before listening, because clients expect timely responses once the port is open.
   await settings.model.prepare?.(settings.options);
-  // Requests that come before the core lives wait for it: the journal is opened only once the port is ours, so that a
-  // second process on the same folder cannot touch it.
+  // Bind the port before opening the journal, so that a duplicate process fails without touching it. Requests that
+  // arrive before the core exists are queued.
   const early: Parameters<Handle>[] = [];
   let handle: Handle = (...request) => early.push(request);
   const forPeers = [
@@ -96,7 +96,7 @@ function keptOptions<P extends Protocol>({ model, options }: NodeSettings<P>): O
   return Object.fromEntries(kept.map((option) => [option.name, options[option.name] ?? option.default]));
 }
 
-/** What gRPC needs is loaded only where it is spoken: it would cost every start of a node some 50 ms. */
+/** Loads gRPC only on demand, because it adds about 50 ms to a node's start-up. */
 async function doorOf<P extends Protocol>(
   { model, options }: NodeSettings<P>,
   handle: Handle,
@@ -176,7 +176,7 @@ function assemble<P extends Protocol>(
   return { handle: handlerOf(model, host, exchange, viewOf(settings, running, messageCheck)), running };
 }
 
-/** For what peers say in answers: to them nobody can be told what was wrong. */
+/** Delivers the messages piggybacked on a peer's response. An invalid batch is dropped without an error response. */
 function hearerOf<P extends Protocol>(
   messageCheck: MessageCheck,
   deliver: (from: NodeId, message: P['message']) => void,
@@ -212,7 +212,7 @@ function viewOf<P extends Protocol>(
   };
 }
 
-/** A message goes with the batches for its peer, unless the model has it carried by a request of its own. */
+/** Batches each message for its peer, unless the model sends it as a standalone request. */
 function senderOf<P extends Protocol>(
   model: NodeModel<P>,
   peers: Peers<P['message']>,

@@ -1,12 +1,12 @@
 /**
- * The messages for one peer: they leave in requests, many small ones in one, over kept-alive connections, or in answers
- * to the peer's own requests (exchange.ts), whichever comes first; nothing is ever sent again. The answer to a request
- * carries what the peer has to say in return, and paces the next request.
+ * The outgoing messages for one peer. They are batched into requests over persistent connections, or piggybacked on
+ * responses to the peer's requests (exchange.ts), whichever comes first. They are never resent. Each response carries
+ * the peer's messages in return, and paces the next request.
  *
- * Pacing: normally one request is under way, and what is sent meanwhile shares the next one. A request without an
- * answer for `stallMs` no longer holds up the next: a link that loses or holds the answers only must not stop the
- * messages, which travel the other way. After `timeoutMs` (more for a large batch) it is given up, and its connection
- * with it.
+ * Pacing: normally one request is in flight, and messages queued meanwhile share the next one. After `stallMs`
+ * without a response, the next request is sent anyway, so that a link that drops or delays only responses does not
+ * block the other direction. After `timeoutMs` (longer for a large batch), the request is abandoned and its
+ * connection closed.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import { parse } from './clientApi.ts';
@@ -15,11 +15,11 @@ import { PeerConnection } from './peerConnection.ts';
 export interface PeerCounters {
   requests: number;
   messages: number;
-  /** Given up before they left: no address, or the queue was full. */
+  /** Messages that were never sent: the peer had no address, or the queue was full. */
   dropped: number;
-  /** Messages that left in answers to the peer's own requests. */
+  /** Messages piggybacked on responses to the peer's requests. */
   answered: number;
-  /** Requests that broke or were given up; whether their messages came nobody knows. */
+  /** Requests that failed or timed out. Their messages may or may not have arrived. */
   broken: number;
 }
 
@@ -28,23 +28,25 @@ const limits = {
   queuedCharactersMax: 16 * 1024 * 1024,
   batchMessagesMax: 1000,
   batchCharactersMax: 256 * 1024,
-  /** Whoever asks gives up by the size of its question: a large answer would never get through a narrow link. */
+  /**
+   * The requester's timeout depends on the size of its request, so a large response could never cross a slow link.
+   */
   answerCharactersMax: 8 * 1024,
   requestsMax: 16,
   stallMs: 50,
   timeoutMs: 800,
-  /** On top of the timeout, for large batches: a link this narrow must still get them through. */
+  /** The minimum throughput assumed. It extends the timeout for large batches. */
   charactersPerMsMin: 16,
-  /** Connections that are kept for the next request. */
+  /** The number of idle connections to keep. */
   idleMax: 2,
-  /** After a broken request, before the next one: a dead peer must not cost a connection attempt per message. */
+  /** The backoff after a failed request, so that a dead peer does not cost a connection attempt per message. */
   restMs: 20,
 } as const;
 
 export class Peer {
   private readonly self: NodeId;
   private readonly counters: PeerCounters;
-  /** False when they make no sense. */
+  /** Returns false if the messages are invalid. */
   private readonly onMessages: (messages: readonly unknown[]) => boolean;
   private readonly connections = new Set<PeerConnection>();
   private idle: PeerConnection[] = [];
@@ -52,7 +54,7 @@ export class Peer {
   private queue: string[] = [];
   private queuedCharacters = 0;
   private underWay = 0;
-  /** Of those under way, how many still hold up the next one. */
+  /** The number of requests in flight that still block the next one. */
   private pacing = 0;
   private isResting = false;
   private isScheduled = false;
@@ -93,7 +95,7 @@ export class Peer {
     this.schedule();
   }
 
-  /** Messages for an answer to this peer. */
+  /** Dequeues messages to piggyback on a response to this peer. */
   takeForAnswer(): readonly string[] {
     const [first] = this.queue;
     if (first === undefined || first.length > limits.answerCharactersMax) return [];
@@ -108,7 +110,7 @@ export class Peer {
     for (const connection of this.connections) connection.close();
   }
 
-  /** After the present events: what they send shares the request. */
+  /** Deferred until pending events have run, so that their messages share the request. */
   private schedule(): void {
     if (this.isScheduled || !this.maySend()) return;
     this.isScheduled = true;
@@ -173,7 +175,7 @@ export class Peer {
   private onAnswer(connection: PeerConnection, answer: string | null): void {
     if (answer === null) return this.rest();
     const messages = messagesIn(answer);
-    // An answer that makes no sense is none.
+    // An invalid response counts as a failed request.
     const isHeard = messages !== null && !this.isStopped && this.onMessages(messages);
     const isIdle = isHeard && connection.url === this.url && this.idle.length < limits.idleMax;
     if (isIdle) this.idle.push(connection);
@@ -202,7 +204,7 @@ export class Peer {
   }
 }
 
-/** Null unless this is what a peer answers. */
+/** The messages in a peer's response, or null if it is malformed. */
 function messagesIn(answer: string): readonly unknown[] | null {
   const batch = parse(answer) as { messages?: unknown } | null | undefined;
   return Array.isArray(batch?.messages) ? (batch.messages as unknown[]) : null;

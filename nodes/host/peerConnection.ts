@@ -1,11 +1,11 @@
 /**
- * A kept-alive connection to a peer: one question at a time, head and body in one write, and its answer. It is an HTTP
- * client for nothing but the server in http.ts, whose answers are whole and say their length: all that `node:http`
- * does besides would cost a busy leader a good part of its processor time (README.md).
+ * A persistent connection to a peer, with one request at a time, sent in a single write. This minimal HTTP client
+ * supports only the server in http.ts, whose responses always have a Content-Length. The overhead of `node:http`
+ * would take a large share of a busy leader's CPU time (README.md).
  */
 import { connect, type Socket } from 'node:net';
 
-/** What an answer may have at most; its sender keeps far below (peers.ts). */
+/** The maximum response size. Senders stay far below it (peer.ts). */
 const answerBytesMax = 1024 * 1024;
 const headEnd = '\r\n\r\n';
 
@@ -26,7 +26,7 @@ export class PeerConnection {
     this.socket.on('close', () => this.close());
   }
 
-  /** Asks while nothing else is asked. `onAnswer` gets the body of a 200, or null if none can come any more; once. */
+  /** Sends a request; none may be in flight. Calls `onAnswer` once, with the body of a 200 or null on failure. */
   ask(path: string, body: string, onAnswer: (body: string | null) => void): void {
     this.onAnswer = onAnswer;
     this.socket.write(
@@ -63,7 +63,7 @@ export class PeerConnection {
   }
 }
 
-/** Takes bytes for malformed, too, that no question has asked for, and answers that refuse the question. */
+/** Parses a response. Trailing bytes, and any status other than 200, count as malformed. */
 function answerIn(bytes: Buffer): { body: string } | 'incomplete' | 'malformed' {
   const headBytes = bytes.indexOf(headEnd, 0, 'latin1');
   if (headBytes < 0) return bytes.length > answerBytesMax ? 'malformed' : 'incomplete';

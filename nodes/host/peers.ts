@@ -1,8 +1,8 @@
-/** Who the peers are, and the way to each of them (host law 4: what cannot be sent is forgotten). */
+/** A node's peers and their addresses. Messages that cannot be sent are dropped (host law 4). */
 import type { NodeId } from '../kernel/ids.ts';
 import { Peer, type PeerCounters } from './peer.ts';
 
-/** Takes what a peer says, all or nothing; false when it makes no sense. */
+/** Delivers a batch from a peer. Returns false, and delivers nothing, if any message is invalid. */
 export type Hear = (from: NodeId, messages: readonly unknown[]) => boolean;
 
 export class Peers<Message> {
@@ -11,21 +11,21 @@ export class Peers<Message> {
   private readonly hear: Hear;
   private readonly peers = new Map<NodeId, Peer>();
 
-  /** `hear` takes what the peers say in their answers. */
+  /** `hear` receives the messages piggybacked on peers' responses. */
   constructor(self: NodeId, addresses: Readonly<Record<NodeId, string>>, hear: Hear) {
     this.self = self;
     this.hear = hear;
     for (const [node, url] of Object.entries(addresses)) this.setAddress(node as NodeId, url);
   }
 
-  /** Adds a peer, or moves it. What is queued for it goes to the new address. */
+  /** Adds a peer, or updates its address. Queued messages go to the new address. */
   setAddress(node: NodeId, url: string): void {
     const peer = this.peers.get(node);
     if (peer !== undefined) peer.moveTo(new URL(url));
     else this.peers.set(node, new Peer(this.self, new URL(url), this.counters, this.listenTo(node)));
   }
 
-  /** Where this peer listens; undefined if nobody has said. */
+  /** The peer's origin, or undefined if it has no address. */
   originOf(node: NodeId): string | undefined {
     return this.peers.get(node)?.origin;
   }
@@ -34,24 +34,24 @@ export class Peers<Message> {
     return Object.fromEntries([...this.peers].map(([node, peer]) => [node, peer.origin]));
   }
 
-  /** Sends and forgets. */
+  /** Fire and forget. */
   send(to: NodeId, message: Message): void {
     const peer = this.peers.get(to);
     if (peer === undefined) this.counters.dropped += 1;
     else peer.enqueue(JSON.stringify(message));
   }
 
-  /** What is queued for this peer, as JSON, to be told in an answer to it. It will not be sent otherwise. */
+  /** Dequeues this peer's messages, as JSON, to piggyback on a response. They will not be sent otherwise. */
   takeForAnswer(node: NodeId): readonly string[] {
     return this.peers.get(node)?.takeForAnswer() ?? [];
   }
 
-  /** Breaks all connections and forgets what is queued. */
+  /** Closes all connections and drops queued messages. */
   stop(): void {
     for (const peer of this.peers.values()) peer.stop();
   }
 
-  /** What an answer says was said by the peer that was asked, whatever is in it. */
+  /** Attributes the messages in a response to the peer that the request was sent to, regardless of their content. */
   private listenTo(node: NodeId): (messages: readonly unknown[]) => boolean {
     return (messages) => this.hear(node, messages);
   }

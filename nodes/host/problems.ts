@@ -1,15 +1,15 @@
 /**
- * What a schema has found wrong, in sentences for the person who sent it. Of alternatives (`anyOf`, `oneOf`) each says on its own
- * what it lacks, and together they contradict each other: only the closest one is told, or what they agree on.
+ * Turns schema errors into readable sentences. Each alternative of an `anyOf` or `oneOf` produces its own errors,
+ * which contradict each other, so this reports only the closest alternative, or one combined error.
  */
 import type { SchemaError } from './compile.ts';
 
-/** Each problem once; `subject` is what the whole value is called. */
+/** One sentence per distinct problem. `subject` names the whole value. */
 export function problemsOf(errors: readonly SchemaError[], subject: string): readonly string[] {
   return [...new Set(explained(errors).map((problem) => sentence(problem, subject)))];
 }
 
-/** A problem as ajv tells it, with what several alternatives would have taken. */
+/** An ajv error, plus the values that several alternatives would have accepted. */
 type Problem = SchemaError & { readonly expected?: readonly string[] };
 
 function explained(errors: readonly SchemaError[]): readonly Problem[] {
@@ -18,7 +18,7 @@ function explained(errors: readonly SchemaError[]): readonly Problem[] {
   const alone = errors.filter(
     (error) =>
       !choices.includes(error) &&
-      // That one of two alternatives was meant is said by what is wrong with it.
+      // An `if` error adds nothing to the errors of the branch that was chosen.
       error.keyword !== 'if' &&
       !isExplainedByName(error, errors) &&
       !outermost.some((choice) => isWithin(error, choice)),
@@ -32,24 +32,26 @@ function explained(errors: readonly SchemaError[]): readonly Problem[] {
   return [...alone, ...chosen];
 }
 
-/** Nothing was among the alternatives; of `oneOf` several may have been, and then none has a problem of its own. */
+/** Whether no alternative matched. A `oneOf` also fails if several match, but then none has errors of its own. */
 function isChoice({ keyword, params }: SchemaError): boolean {
   return keyword === 'anyOf' || (keyword === 'oneOf' && (params['passingSchemas'] ?? null) === null);
 }
 
-/** Whether an error is one of those of an alternative of this choice. */
+/** Whether an error comes from one of the alternatives of this choice. */
 function isWithin(error: SchemaError, choice: SchemaError): boolean {
   const isUnder =
     error.instancePath === choice.instancePath || error.instancePath.startsWith(`${choice.instancePath}/`);
   return error !== choice && isUnder && error.schemaPath.startsWith(`${choice.schemaPath}/`);
 }
 
-/** A name that breaks a rule is told twice: which rule, and that there is such a name. */
+/** ajv reports an invalid property name twice: once for the rule it breaks, and once as `propertyNames`. */
 function isExplainedByName({ keyword, params }: SchemaError, errors: readonly SchemaError[]): boolean {
   return keyword === 'propertyNames' && errors.some((error) => error.propertyName === params['propertyName']);
 }
 
-/** Alternatives begin with a tag, differ in their kind, or ask for other members; else the one with fewest problems. */
+/**
+ * Narrows the alternatives by tag, then by type, then by required fields. Otherwise picks the one with fewest errors.
+ */
 function closest(choice: SchemaError, errors: readonly SchemaError[]): readonly Problem[] {
   const branches = branchesOf(choice, errors);
   const tagged = branches.filter((branch) => branch.some(({ keyword }) => keyword === 'const'));
@@ -82,7 +84,7 @@ function branchesOf(
   return [...branches.values()];
 }
 
-/** One problem for those of several alternatives, with what each would have taken. */
+/** Combines the errors of several alternatives into one that lists what each would have accepted. */
 function together(
   errors: readonly SchemaError[],
   expected: (error: SchemaError) => string,

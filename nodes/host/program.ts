@@ -1,6 +1,6 @@
 /**
- * What a node process does: flags, start, one line on stdout when it is ready, and an end in good order on SIGTERM.
- * Exit codes: 0 ended as asked, 254 bad flags, 255 could not start or go on (the reason is on stderr).
+ * The life cycle of a node process: parse flags, start, print a ready line on stdout, and stop gracefully on SIGTERM.
+ * Exit codes: 0 after a requested shutdown, 254 for invalid flags, 255 for any failure (the reason is on stderr).
  */
 import { setFlagsFromString } from 'node:v8';
 import type { NodeModel } from '../kernel/model.ts';
@@ -13,9 +13,9 @@ import { startNode } from './node.ts';
 const exitUsage = 254;
 const exitFailed = 255;
 
-/** Runs a node until it is asked to end. `args` are the flags alone. */
+/** Runs a node until it is stopped. `args` contains only the flags. */
 export async function runNode(args: readonly string[], models: readonly NodeModel[]): Promise<void> {
-  // A node that is in an unknown state must not go on; whoever started it finds the reason on stderr.
+  // A node in an unknown state must not continue. The reason goes to stderr.
   process.on('uncaughtException', (error) => leave(exitFailed, error.stack ?? String(error)));
   process.on('unhandledRejection', (error) => leave(exitFailed, `unhandled rejection: ${String(error)}`));
   try {
@@ -27,7 +27,7 @@ export async function runNode(args: readonly string[], models: readonly NodeMode
 }
 
 async function run({ folder, exitWithStdin, ...flags }: NodeFlags): Promise<void> {
-  // To optimise SQLite takes half a second of processor, just when the first clients come, and gains them little.
+  // Optimising SQLite's WebAssembly costs half a second of CPU just as the first clients arrive, and gains little.
   setFlagsFromString('--liftoff-only');
   let isEnding = false;
   const node = await startNode({
@@ -62,7 +62,7 @@ function refusal(folder: string, error: JournalCorrupt): string {
   );
 }
 
-/** What the system refuses, as a full disk does, is no defect: nobody needs to know where it was met. */
+/** System call errors, such as a full disk, are not bugs, so they need no stack trace. */
 function reasonOf(error: Error): string {
   return 'syscall' in error ? error.message : (error.stack ?? error.message);
 }

@@ -1,7 +1,7 @@
 /**
- * Host law 3: named timers; setting replaces, and all die with the incarnation. Protocols set their timers far more
- * often than these run out (an election timer with every heartbeat), so a timer that moves to later keeps its pending
- * timeout and is armed again only when that fires: setting costs two map look-ups, no system timer.
+ * Named timers (host law 3): setting a timer replaces it, and none outlives the incarnation. Protocols reset timers
+ * far more often than they fire (the election timer on every heartbeat). So postponing a timer keeps its pending
+ * timeout, and re-arms it when that fires. A reset then costs two map look-ups and no system timer.
  */
 interface Timer {
   dueMs: number;
@@ -20,7 +20,7 @@ export class Timers<Name extends string> {
     this.onTimeout = onTimeout;
   }
 
-  /** Runs out at `dueMs`, never before. */
+  /** Sets a timer to fire at `dueMs`, never earlier. */
   set(name: Name, dueMs: number): void {
     const timer = this.timers.get(name);
     if (timer !== undefined && timer.armedMs <= dueMs) {
@@ -36,7 +36,7 @@ export class Timers<Name extends string> {
     this.timers.delete(name);
   }
 
-  /** Forgets all: the incarnation ends. */
+  /** Cancels all timers at the end of the incarnation. */
   stop(): void {
     for (const { handle } of this.timers.values()) clearTimeout(handle);
     this.timers.clear();
@@ -51,7 +51,7 @@ export class Timers<Name extends string> {
   private fire(name: Name): void {
     const timer = this.timers.get(name);
     if (timer === undefined) return;
-    // It was moved, or the system fired up to a millisecond early.
+    // The timer was postponed, or the system timer fired up to a millisecond early.
     if (this.clockMs() < timer.dueMs) {
       this.arm(name, timer.dueMs);
       return;

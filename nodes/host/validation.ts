@@ -1,4 +1,4 @@
-/** What is wrong with a request: all of it, not only the first problem. */
+/** Returns all problems with a request or message, not only the first. */
 import { assert } from '../kernel/assert.ts';
 import type { JsonSchema, NodeModel, Route } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
@@ -7,7 +7,7 @@ import { problemsOf } from './problems.ts';
 
 export type Validate = (value: unknown) => readonly string[];
 
-/** What a model says of requests and messages. */
+/** The parts of a model that define its requests and messages. */
 export type Described<P extends Protocol = Protocol> = Pick<
   NodeModel<P>,
   'name' | 'routes' | 'messageSchemas'
@@ -15,7 +15,7 @@ export type Described<P extends Protocol = Protocol> = Pick<
 
 const noProblems: readonly string[] = [];
 
-/** For each route of the model that has a schema, the function that lists the problems of what it describes. */
+/** A validator for each of the model's routes that has a schema. */
 export function validatorsOf<P extends Protocol>(model: Described<P>): ReadonlyMap<Route<P>, Validate> {
   const compiled = compileSchemas(schemasOf(model));
   const validators = new Map<Route<P>, Validate>();
@@ -28,7 +28,7 @@ export function validatorsOf<P extends Protocol>(model: Described<P>): ReadonlyM
   return validators;
 }
 
-/** For each type of message that comes in batches, the function that lists the problems of one. */
+/** A validator for each type of batched message. */
 export function messageValidatorsOf<P extends Protocol>(model: Described<P>): ReadonlyMap<string, Validate> {
   const compiled = compileSchemas(schemasOf(model));
   const validators = new Map<string, Validate>();
@@ -40,7 +40,7 @@ export function messageValidatorsOf<P extends Protocol>(model: Described<P>): Re
   return validators;
 }
 
-/** The schemas of a model's routes and messages, by names that no two models share. */
+/** The schemas of a model's routes and messages, with names that are unique across models. */
 export function schemasOf<P extends Protocol>(model: Described<P>): readonly NamedSchema[] {
   const { name, routes } = model;
   return [
@@ -59,7 +59,7 @@ function ofMessages<P extends Protocol>({
   return Object.entries(messageSchemas as Readonly<Record<string, JsonSchema | null>>);
 }
 
-/** A bundle holds what was compiled for some models: without its schema nothing may be taken. */
+/** A bundle contains the schemas of only some models. Input must never be accepted without its schema. */
 function schemaNamed(compiled: ReadonlyMap<string, CompiledSchema>, name: string): CompiledSchema {
   const schema = compiled.get(name);
   assert(schema !== undefined, `the schema of ${name} is not in this program`);

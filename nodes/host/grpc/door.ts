@@ -1,7 +1,7 @@
 /**
- * One port for both protocols. Every HTTP/2 connection opens with the same words (RFC 9113, §3.4), no HTTP/1 request
- * begins like them; so the first bytes tell who is to have it. Peers and whoever looks at the status go on speaking HTTP,
- * and a node still has one address.
+ * Serves HTTP and gRPC on one port. Every HTTP/2 connection starts with the same preface (RFC 9113, §3.4) and no
+ * HTTP/1 request does, so the first bytes select the server. Peers and status requests keep using HTTP, and a node
+ * still has a single address.
  */
 import { createServer, type Socket } from 'node:net';
 import type { Server as HttpServer } from 'node:http';
@@ -9,9 +9,9 @@ import type { Door } from '../door.ts';
 import type { Handle } from '../http.ts';
 import { createGrpcServer, credentials, type Served } from './server.ts';
 
-/** "PRI * HTTP/2.0"; no method of HTTP/1 begins with these three. */
+/** The start of "PRI * HTTP/2.0". No HTTP/1 method starts with these three bytes. */
 const opening = Buffer.from('PRI');
-/** How long answers may take to leave when a node ends. */
+/** How long a graceful shutdown waits for pending responses. */
 const endMs = 500;
 
 export function grpcDoor(http: HttpServer, model: Served, handle: Handle): Door {
@@ -41,7 +41,7 @@ export function grpcDoor(http: HttpServer, model: Served, handle: Handle): Door 
   return { listener, end, destroy };
 }
 
-/** Waits for the first bytes, and leaves them where they are. */
+/** Peeks at the first bytes of a connection. */
 function whenOpened(socket: Socket, decide: (isHttp2: boolean) => void): void {
   const give = (): void => {
     socket.destroy();
@@ -55,7 +55,7 @@ function whenOpened(socket: Socket, decide: (isHttp2: boolean) => void): void {
     decide(first.equals(opening));
   };
   socket.on('readable', onReadable);
-  // Whoever ends, or breaks, before it has said anything wants nothing.
+  // Close connections that end or fail before sending anything.
   socket.on('end', give);
   socket.on('error', give);
 }

@@ -1,11 +1,11 @@
 /**
- * What fields of kv.proto mean as JSON, the same for requests and answers, in nodes and in whoever asks them: values are
- * JSON texts, a micro-operation `["add", "k1", 2, 0]` is its kind, its key, and the rest as JSON texts; a field that is
- * empty is not there.
+ * Converts kv.proto messages to and from JSON, for requests and responses, in both nodes and clients. Values are JSON
+ * strings. A micro-operation such as `["add", "k1", 2, 0]` becomes its kind, its key, and its arguments as JSON
+ * strings. Empty fields are treated as absent.
  */
 import type { Json } from '../../kernel/wire.ts';
 
-/** By the names of kv.proto. */
+/** Keyed by the field names in kv.proto. */
 export type Fields = Readonly<Record<string, Json>>;
 
 interface MicroMessage {
@@ -16,12 +16,12 @@ interface MicroMessage {
 
 type MicroJson = readonly [kind: string, key: string, ...more: Json[]];
 
-/** A text in a message that must be JSON is none; says which field. */
+/** Thrown if a field that must contain JSON does not. The message names the field. */
 export class NotJson extends Error {
   override name = 'NotJson';
 }
 
-/** How JSON texts are read and written. */
+/** The JSON parser and serializer to use. */
 export interface JsonCodec {
   readonly parse: (text: string) => Json;
   readonly stringify: (value: Json) => string;
@@ -70,7 +70,7 @@ function readField(name: string, value: unknown, parsed: Parsed): Json | undefin
   }
 }
 
-/** The message that says these fields; what it has no field for is left out by whoever writes it. */
+/** Converts JSON fields to a message. The protobuf encoder drops fields that the message type lacks. */
 export function messageOf(fields: Fields, { stringify }: JsonCodec = usualCodec): Record<string, unknown> {
   const message: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(fields)) message[name] = writtenField(name, value, stringify);
@@ -94,7 +94,7 @@ function writtenField(name: string, value: Json, stringify: JsonCodec['stringify
   }
 }
 
-/** What has no arguments has null in their place: `["r", "k1", null]`. */
+/** A micro-operation without arguments gets a null placeholder: `["r", "k1", null]`. */
 function fromMicro({ kind, key, arguments: texts }: MicroMessage, parsed: Parsed): Json {
   return [kind, key, ...(texts.length === 0 ? [null] : texts.map((text) => parsed('arguments', text)))];
 }

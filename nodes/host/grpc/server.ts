@@ -1,4 +1,6 @@
-/** The gRPC server of a node: every call becomes a request of the node's one API, and its answer a message or a status. */
+/**
+ * A node's gRPC server. It translates each call to an HTTP API request, and the response to a message or a status.
+ */
 import {
   Metadata,
   Server,
@@ -19,7 +21,7 @@ import type { Refusal } from './statuses.ts';
 
 export type Served = Pick<NodeModel, 'name' | 'api' | 'routes'>;
 
-/** A server that takes no connections by itself: they are given to it. */
+/** The server does not listen. Connections are injected into it. */
 export function createGrpcServer(model: Served, handle: Handle): Server {
   const server = new Server({
     'grpc.max_receive_message_length': bodyBytesMax.client,
@@ -31,7 +33,7 @@ export function createGrpcServer(model: Served, handle: Handle): Server {
   return server;
 }
 
-/** Connections without encryption, as those over HTTP are. */
+/** Unencrypted, like the HTTP connections. */
 export const credentials = ServerCredentials.createInsecure();
 
 function methodOf(model: Served, rpc: Rpc, handle: Handle): handleUnaryCall<Message, Message> {
@@ -48,7 +50,7 @@ function methodOf(model: Served, rpc: Rpc, handle: Handle): handleUnaryCall<Mess
     }
     handle(
       asked,
-      // Texts are answers to peers, who do not come this way.
+      // Strings are responses to peers, which never use gRPC.
       (outgoing) => typeof outgoing === 'object' && respond(outgoing.answer),
       (gone) => call.on('cancelled', gone),
     );

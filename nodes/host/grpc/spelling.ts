@@ -1,6 +1,6 @@
 /**
- * How calls are spelled in the HTTP API of a model, and its answers in the messages of kv.proto. So a node has one API,
- * with one set of checks, whichever way a request came.
+ * Maps gRPC calls to a model's HTTP API, and its responses to kv.proto messages. A node thus has a single API and a
+ * single set of checks for both transports.
  */
 import { routeOf, type ApiName, type NodeModel } from '../../kernel/model.ts';
 import type { Rpc } from '../../kernel/transport.ts';
@@ -14,7 +14,7 @@ interface Spelling {
   readonly method: 'GET' | 'POST';
   /** `{key}` is filled in. */
   readonly path: string;
-  /** Which member of the body, or parameter of the query, says what a field says. */
+  /** Maps each proto field to its body field or query parameter. */
   readonly members: Readonly<Record<string, string>>;
 }
 
@@ -22,7 +22,7 @@ const get = (path: string, members: Spelling['members'] = {}): Spelling => ({ me
 const post = (path: string, members: Spelling['members']): Spelling => ({ method: 'POST', path, members });
 const leader = get('/leader');
 
-/** What answers call that which a client has seen of a key. */
+/** The response field that holds a key's causal context. */
 const contextMembers: Readonly<Partial<Record<ApiName, string>>> = {
   'key-value': 'vector_clock',
   crdt: 'context',
@@ -51,7 +51,7 @@ const spellings: Readonly<Partial<Record<ApiName, Readonly<Partial<Record<Rpc, S
 
 type Spelled = Pick<NodeModel, 'name' | 'api' | 'routes'>;
 
-/** The request that asks the same over HTTP, or the answer to one that makes no sense. */
+/** The equivalent HTTP request, or an error response if the call is invalid. */
 export function requestOf(
   { name, api, routes }: Spelled,
   rpc: Rpc,
@@ -79,7 +79,7 @@ function problemsOf({ path, members }: Spelling, fields: Fields): string[] {
   const problems = takesKey && fields['key'] === undefined ? ['the message is missing "key"'] : [];
   for (const [field, value] of Object.entries(fields)) {
     const isTaken = Object.hasOwn(members, field) || (field === 'key' && takesKey);
-    // Checked before it is written as JSON again: what is nested too deeply could not be.
+    // Check before serializing again, which would fail for a value that is nested too deeply.
     const reason = isTaken ? unkeepable(value) : 'this model does not support it';
     if (reason !== null) problems.push(`"${field}": ${reason}`);
   }
@@ -88,7 +88,7 @@ function problemsOf({ path, members }: Spelling, fields: Fields): string[] {
   return problems;
 }
 
-/** Of a field that kv.proto has as a string. */
+/** Reads a field that kv.proto declares as a string. */
 function textOf(value: Json | undefined): string {
   return typeof value === 'string' ? value : '';
 }
@@ -101,14 +101,14 @@ function isJson(text: string): boolean {
   }
 }
 
-/** Every host answers `GET /leader`; all else is up to the model. */
+/** Every host serves `GET /leader`. All other routes depend on the model. */
 function isServed(routes: Spelled['routes'], { method, path }: Spelling): boolean {
   return (
     path === leader.path || typeof routeOf(routes, { method, path: path.replace('{key}', 'k') }) === 'object'
   );
 }
 
-/** The message of a success, or how the call ends without one. */
+/** The response message on success, or else the error status. */
 export function replyOf(
   api: ApiName,
   { status, body }: WireAnswer,
@@ -124,7 +124,7 @@ export function replyOf(
   return { message: messageOf({ ...Object.fromEntries(told), ...seen }) };
 }
 
-/** Longer ones are not told: to forget what was seen is sound, and trailers have to stay small. */
+/** Trailers must stay small, so longer contexts and session tokens are omitted. Forgetting them is sound. */
 const seenCharactersMax = 4096;
 
 function seenIn(
@@ -140,7 +140,7 @@ function seenIn(
   return Object.fromEntries(Object.entries(seen).filter(([, text]) => text.length <= seenCharactersMax));
 }
 
-/** JSON text that a header can carry. */
+/** Escapes JSON text so that it is valid in a header. */
 function ascii(text: string): string {
   return text.replace(
     /[^\x20-\x7e]/g,

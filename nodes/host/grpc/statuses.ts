@@ -1,6 +1,6 @@
 /**
- * What answers are as gRPC statuses, and back: the error table of the kernel goes with a call as the trailer `code`,
- * because a status alone does not tell whether anything happened, and libraries make up some of them by themselves.
+ * Maps error responses to and from gRPC statuses. The kernel's error code is sent in the `code` trailer, because a
+ * status alone does not show whether the call took effect, and gRPC libraries generate some statuses themselves.
  */
 import { errorKinds, type ErrorName } from '../../kernel/errors.ts';
 import type { Json, WireAnswer } from '../../kernel/wire.ts';
@@ -26,11 +26,11 @@ export const statuses = {
 } as const;
 export type StatusName = keyof typeof statuses;
 
-/** What ends a call that is not answered. */
+/** The status and trailers of a failed call. */
 export interface Refusal {
   readonly status: number;
   readonly message: string;
-  /** By their names: `code`, `leader`, `context`, `session`. */
+  /** Keyed by name: `code`, `leader`, `context`, `session`. */
   readonly trailers: Readonly<Record<string, string>>;
 }
 
@@ -49,8 +49,8 @@ const statusOfError: Readonly<Record<ErrorName, StatusName>> = {
 };
 
 /**
- * The HTTP status that says as much to the rule of meaning (harness/client/outcome.ts). Those that libraries make up when a
- * connection breaks, a message is too large or a handler throws must stay as unclear as a 5xx is.
+ * The equivalent HTTP status for classifying outcomes (harness/client/outcome.ts). Statuses that libraries generate
+ * when a connection breaks, a message is too large or a handler throws must stay indefinite, like a 5xx.
  */
 const httpStatusOf: Readonly<Record<StatusName, number>> = {
   OK: 200,
@@ -77,7 +77,7 @@ const names = new Map<number, StatusName>(
 );
 const errorByCode = new Map<number, ErrorName>(errorKinds.map(({ code, name }) => [code, name]));
 
-/** How an answer other than a success ends the call. `seen` is what the client is to give back. */
+/** Converts an error response to a failed call. `seen` holds the tokens that the client must pass back. */
 export function refusalOf(body: Json, seen: Readonly<Record<string, string>>): Refusal {
   const { error, code, leader } = (body ?? {}) as { readonly [name: string]: Json | undefined };
   const name = typeof code === 'number' ? errorByCode.get(code) : undefined;
@@ -92,16 +92,16 @@ export function refusalOf(body: Json, seen: Readonly<Record<string, string>>): R
   };
 }
 
-/** Half a surrogate pair, which JSON can say, is no text that a header can carry: encoding it would throw. */
+/** JSON allows lone surrogates, but encoding one in a header would throw. */
 function wellFormed(text: string): string {
   return text.replace(/\p{Surrogate}/gu, '\ufffd');
 }
 
-/** The same as an answer over HTTP. */
+/** Converts a failed call to the equivalent HTTP response. */
 export function answerOf({ status, message, trailers }: Refusal): WireAnswer {
   const { code, leader, context, session } = trailers;
   const name = names.get(status) ?? 'UNKNOWN';
-  // Without a code this is the only promise in UNAVAILABLE: libraries never name a leader.
+  // Without a code, UNAVAILABLE is definite only if it names a leader, which libraries never do.
   const http = name === 'UNAVAILABLE' && leader !== undefined ? 421 : httpStatusOf[name];
   return {
     status: http,
