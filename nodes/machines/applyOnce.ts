@@ -3,7 +3,7 @@ import type { Machine, Operation } from './index.ts';
 import type { MachineResult } from './machine.ts';
 import type { Serial, Sessions } from './sessions.ts';
 
-/** Applies an operation, unless it is a retry of one that was applied: then returns the earlier result. */
+/** Applies an operation. For a retry of one that was already applied, returns the earlier result instead. */
 export function applyOnce(
   { machine, sessions }: { readonly machine: Machine; readonly sessions: Sessions },
   { operation, serial }: { readonly operation: Operation; readonly serial?: Serial },

@@ -1,6 +1,6 @@
 /**
- * The client API of a key–value machine: how HTTP requests become queries and operations; and how the results of any
- * machine become answers. Pure mapping, shared by all models that replicate machines.
+ * The HTTP mapping of the key–value machine's requests, and of every machine's results. Shared by all models that
+ * replicate a state machine.
  */
 import { assertNever } from '../kernel/assert.ts';
 import { errorKind } from '../kernel/errors.ts';
@@ -23,7 +23,7 @@ const microOperation: JsonSchema = {
   ],
 };
 
-/** Bodies have passed their schema; this is where they get their types. */
+/** Bodies have already been validated against their schema, so the cast is safe. */
 interface Fields {
   readonly key: string;
   readonly value: Json;
@@ -36,7 +36,7 @@ const fields = (value: Json): Fields => value as unknown as Fields;
 const put = ({ key, value }: Fields): Operation => ({ type: 'put', key, value });
 const cas = ({ key, from, to }: Fields): Operation => ({ type: 'cas', key, from, to });
 
-/** A transaction that only reads is a query: it need not go through a log. */
+/** A read-only transaction is a query, so it can bypass the log. */
 function transactionRequest(txn: readonly MicroOperation[], requestId: string | undefined): MachineRequest {
   if (isReadOnly(txn)) return { type: 'query', query: { type: 'txn', txn } };
   return operationRequest({ type: 'txn', txn }, requestId);
@@ -104,7 +104,7 @@ export function answerOfResult(result: MachineResult): WireAnswer {
       return { status: 200, body: { status: 'success', txn: result.txn } };
     case 'sql': {
       const [first] = result.results;
-      // A single statement is answered as such, several as a list.
+      // A single statement gets its result inline, and several get an array.
       const answered = result.isSingle && first !== undefined ? { ...first } : { results: result.results };
       return { status: 200, body: { status: 'success', ...answered } as unknown as Json };
     }
@@ -118,7 +118,7 @@ export function answerOfResult(result: MachineResult): WireAnswer {
   }
 }
 
-/** Definite: nothing was started here. 421 says that the leader must be asked. */
+/** A definite error: the request was not started. Status 421 redirects the client to the leader. */
 export function redirectAnswer(leader: NodeId): WireAnswer {
   const { code } = errorKind('temporarily-unavailable');
   return { status: 421, body: { error: 'not the leader', code, leader } };

@@ -1,4 +1,4 @@
-/** The registry of machines: what a model with a log can replicate (`--set machine=NAME`). */
+/** The registry of state machines that the log-based models can replicate (`--set machine=NAME`). */
 import { OptionsError } from '../kernel/options.ts';
 import type { OptionSpec, OptionValues } from '../kernel/model.ts';
 import { keyValueRoutes } from './http.ts';
@@ -25,12 +25,12 @@ export const machineOption = {
     'the replicated state machine: a key–value store, or SQLite (POST /sql; workloads register, bank, session, leader)',
 } as const satisfies OptionSpec;
 
-/** The machine that a node with these options has; only of models with a log. */
+/** The state machine that these options select. Applies only to log-based models. */
 export function machineOf(options: OptionValues): MachineName {
   return options[machineOption.name] === 'sql' ? 'sql' : 'kv';
 }
 
-/** The options, unless they ask for what there is not. Throws `OptionsError`. */
+/** Returns the options, or throws `OptionsError` for an unsupported combination. */
 export function checkedMachine(options: OptionValues): OptionValues {
   if (machineOf(options) === 'sql' && options['proxy'] === 'on')
     throw new OptionsError([
@@ -39,7 +39,7 @@ export function checkedMachine(options: OptionValues): OptionValues {
   return options;
 }
 
-/** What must be loaded before a machine of this name is made. */
+/** Loads the machine's dependencies. Must complete before a machine is created. */
 export async function prepareMachine(name: MachineName): Promise<void> {
   if (name !== 'sql') return;
   await loadSqlite();
@@ -48,11 +48,11 @@ export async function prepareMachine(name: MachineName): Promise<void> {
 
 export interface MachineSettings {
   readonly name: MachineName;
-  /** All that an operation does happens, or nothing (not so: a planted bug of the relational machine). */
+  /** Whether operations are atomic. False only with a planted bug of the SQL machine. */
   readonly isAtomic: boolean;
 }
 
-/** A machine in a state that one of that name has saved, or in its first one. */
+/** Creates a machine from a snapshot, or an empty one if `state` is null. */
 export function createMachine({ name, isAtomic }: MachineSettings, state: MachineState | null): Machine {
   return name === 'sql'
     ? new SqlMachine(state as SqlState | null, { isAtomic })
@@ -64,5 +64,5 @@ export function routesOfMachine(name: MachineName): readonly MachineRoute[] {
   return name === 'sql' ? [sqlRoute] : keyValueRoutes;
 }
 
-/** The client routes of all machines: a node refuses those of the machines that it has not. */
+/** The client routes of all machines. A node rejects requests for a machine that it does not run. */
 export const machineRoutes: readonly MachineRoute[] = [...keyValueRoutes, sqlRoute];

@@ -1,23 +1,23 @@
-/** The key–value machine: keys with JSON values. A key that is absent is null, and null makes a key absent. */
+/** The key–value machine: keys with JSON values. A missing key reads as null, and writing null deletes a key. */
 import { assertNever } from '../kernel/assert.ts';
 import type { Json } from '../kernel/wire.ts';
 import type { MachineResult, MicroOperation, StateMachine } from './machine.ts';
 
-/** What the machine is asked to do. */
+/** A state-changing command. */
 export type Operation =
   | { readonly type: 'put'; readonly key: string; readonly value: Json }
   | { readonly type: 'delete'; readonly key: string }
   | { readonly type: 'cas'; readonly key: string; readonly from: Json; readonly to: Json }
   | { readonly type: 'txn'; readonly txn: readonly MicroOperation[] };
 
-/** What only looks: it goes through a log only if nothing else can make it current. */
+/** A read-only request, which need not go through the log. */
 export type Query =
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'txn'; readonly txn: readonly MicroOperation[] };
 
 export type KeyValues = readonly (readonly [key: string, value: Json])[];
 
-/** Deep equality of JSON values; the order of an object's members does not matter. */
+/** Deep equality of JSON values, ignoring the order of object fields. */
 export function jsonEquals(left: Json, right: Json): boolean {
   if (left === right) return true;
   if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return false;
@@ -34,12 +34,12 @@ export function jsonEquals(left: Json, right: Json): boolean {
   );
 }
 
-/** Whether a transaction changes nothing, whatever it finds. */
+/** Whether a transaction contains only reads. */
 export function isReadOnly(txn: readonly MicroOperation[]): boolean {
   return txn.every(([kind]) => kind === 'r');
 }
 
-/** What an operation would do: its result, and the keys that change. */
+/** An operation's result and its uncommitted changes. */
 interface Outcome {
   readonly result: MachineResult;
   readonly changes: ReadonlyMap<string, Json>;
@@ -47,7 +47,7 @@ interface Outcome {
 
 const nothing: ReadonlyMap<string, Json> = new Map();
 
-/** Why a transaction leaves nothing behind. */
+/** The reason why a transaction aborts. */
 class Abort {
   readonly why: string;
   constructor(why: string) {
@@ -55,7 +55,7 @@ class Abort {
   }
 }
 
-/** One micro-operation on a working copy; gives it back with what it read, or the reason to abort. */
+/** Runs one micro-operation on a working copy. Returns it with the value read, or the reason to abort. */
 function microStep(
   step: MicroOperation,
   read: (key: string) => Json,
@@ -98,7 +98,7 @@ function microStep(
   }
 }
 
-/** Requests to other machines take the same ways as those to this one. */
+/** Requests for other machines are routed here too, and must be rejected. */
 const knownTypes: ReadonlySet<string> = new Set<(Operation | Query)['type']>([
   'get',
   'put',
@@ -136,7 +136,7 @@ export class KeyValueMachine implements StateMachine<Operation, Query, KeyValues
     return this.outcomeOf(operation).result;
   }
 
-  /** What the operation would do to the state as it is; changes nothing. */
+  /** Evaluates an operation against the current state, without changing it. */
   private outcomeOf(operation: Operation): Outcome {
     switch (operation.type) {
       case 'put': {
@@ -164,7 +164,7 @@ export class KeyValueMachine implements StateMachine<Operation, Query, KeyValues
     }
   }
 
-  /** All micro-operations one after another, or nothing at all. */
+  /** Runs the micro-operations in order, atomically. */
   private transact(txn: readonly MicroOperation[]): Outcome {
     const changes = new Map<string, Json>();
     const read = (key: string): Json => (changes.has(key) ? (changes.get(key) ?? null) : this.read(key));

@@ -1,23 +1,23 @@
 /**
- * A replicated state machine: what a log of operations acts on. Deterministic: the same operations in the same order
- * give the same state and the same results on every node, so results may depend on nothing but state and operation.
+ * The interface of a replicated state machine. It must be deterministic: the same operations in the same order give
+ * the same state and results on every node, so a result may depend only on the state and the operation.
  */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { Json } from '../kernel/wire.ts';
 
 export interface StateMachine<Operation, Query, State> {
-  /** Why this must not even be started, whatever the state is; null when it may. */
+  /** The error for a request that is invalid in any state, or null. Called before the request is started. */
   refusal(asked: Operation | Query): MachineResult | null;
-  /** Looks, and changes nothing. */
+  /** Evaluates a read-only request. */
   query(query: Query): MachineResult;
-  /** What the operation would answer to the state as it is; changes nothing. */
+  /** Returns the result that the operation would have, without applying it. */
   preview(operation: Operation): MachineResult;
   apply(operation: Operation): MachineResult;
-  /** The whole state, as plain JSON; what is applied later does not change it. */
+  /** The whole state as plain JSON, unaffected by later operations. */
   snapshot(): State;
 }
 
-/** One step of a transaction. Reads and pops are answered with the value in place of `null`. */
+/** One step of a transaction. In the response, reads and pops have their value in place of `null`. */
 export type MicroOperation =
   | readonly ['r', string, Json]
   | readonly ['w', string, Json]
@@ -26,15 +26,15 @@ export type MicroOperation =
   | readonly ['add', string, number, number]
   | readonly ['pop', string, Json];
 
-/** What a statement of SQL answered. */
+/** The result of one SQL statement. */
 export interface SqlRows {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly Json[])[];
-  /** How many rows it has changed. */
+  /** The number of rows changed. */
   readonly changes: number;
 }
 
-/** What a machine answers; kept in a session for when the client asks again. */
+/** The result of a request. Sessions store it, to return it again for a retry. */
 export type MachineResult =
   | { readonly type: 'value'; readonly key: string; readonly value: Json }
   | { readonly type: 'written'; readonly key: string; readonly value: Json }
@@ -42,7 +42,7 @@ export type MachineResult =
   | { readonly type: 'sql'; readonly results: readonly SqlRows[]; readonly isSingle: boolean }
   | { readonly type: 'refused'; readonly error: ErrorName; readonly why: string; readonly key?: string };
 
-/** The definite "not now": nothing was started. */
+/** The definite "try again later" error: the request was not started. */
 export function unavailable(why: string): MachineResult {
   return { type: 'refused', error: 'temporarily-unavailable', why };
 }

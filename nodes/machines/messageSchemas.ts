@@ -1,4 +1,4 @@
-/** What logs and snapshots of any machine look like in messages between nodes. */
+/** JSON schemas for the operations and snapshots of all machines, as they appear in peer messages. */
 import { errorKinds } from '../kernel/errors.ts';
 import type { JsonSchema } from '../kernel/model.ts';
 import {
@@ -17,7 +17,7 @@ import {
 const startsWith = (kind: string): JsonSchema => ({ items: [{ const: kind }] });
 const number: JsonSchema = { type: 'number' };
 
-/** Asked for, and answered. What a read or a pop carries is of no matter when it is asked for. */
+/** Covers both requests and results. In a request, the value of a read or a pop is ignored. */
 const microOperation = choice(
   startsWith('add'),
   tuple({ const: 'add' }, text, number, number),
@@ -32,7 +32,7 @@ const txn = listOf(microOperation);
 const scalar: JsonSchema = { type: ['null', 'boolean', 'number', 'string'] };
 const params = choice({ type: 'array' }, { items: scalar }, { type: 'object', additionalProperties: scalar });
 
-/** What a machine is asked to do, by its clients or by a log. */
+/** An operation of any machine. */
 export const operation = oneOfTypes(
   typed('put', { key: text, value: anyJson }),
   typed('delete', { key: text }),
@@ -56,7 +56,7 @@ const result = oneOfTypes(
 
 export const savedSessions = listOf(tuple(text, count, result));
 
-/** Keys with values, or the file of a database. */
+/** Key–value pairs, or a database file. */
 export const machineState = choice(
   { type: 'array' },
   { items: tuple(text, anyJson) },

@@ -5,15 +5,15 @@ import type { Operation as KeyValueOperation, Query as KeyValueQuery } from './k
 import { parseSerial, type Serial } from './sessions.ts';
 import type { SqlRequest } from './sql/sqlMachine.ts';
 
-/** What any machine may be asked. Each refuses what is not its own, before it is started (`StateMachine.refusal`). */
+/** The operations of all machines. Each machine rejects the others' up front (`StateMachine.refusal`). */
 export type Operation = KeyValueOperation | SqlRequest;
 export type Query = KeyValueQuery | SqlRequest;
 
-/** What a client may ask for of a machine. */
+/** A client request to a state machine. */
 export type MachineRequest =
   | { readonly type: 'query'; readonly query: Query }
   | { readonly type: 'operation'; readonly operation: Operation; readonly serial?: Serial }
-  /** Passed the schema, and still makes no sense. */
+  /** Matches the schema but is otherwise invalid. */
   | { readonly type: 'malformed'; readonly why: string };
 
 /** A route that fits every protocol whose requests include those of the machines. */

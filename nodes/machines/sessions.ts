@@ -1,21 +1,22 @@
 /**
- * Exactly-once clients (Ongaro 2014, §6.3): for each client the number and the result of its latest request. The table is part of
- * the replicated state: it changes only as entries are applied, and travels in snapshots. It is bounded; the session
- * longest unused is evicted, and since use is decided by the log, every node evicts the same one.
+ * Client sessions for exactly-once semantics (Ongaro 2014, §6.3): the serial number and result of each client's
+ * latest request. The table is part of the replicated state, so it changes only as entries are applied, and snapshots
+ * include it. It is bounded by LRU eviction. The log determines the order of use, so every node evicts the same
+ * session.
  */
 import { assert } from '../kernel/assert.ts';
 import type { MachineResult } from './machine.ts';
 
-/** A client's request number: the same client never has two in flight, and counts upwards. */
+/** A request's serial number. Each client's numbers increase, and it has at most one request in flight. */
 export interface Serial {
   readonly client: string;
   readonly number: number;
 }
 
-/** From the session longest unused to the latest, so that all who go on from here evict the same one. */
+/** Ordered from least to most recently used, so that a restored table evicts the same sessions. */
 export type SavedSessions = readonly (readonly [client: string, number: number, result: MachineResult])[];
 
-/** `<client>/<n>`; the client may contain slashes itself. Null when there is no number at the end. */
+/** Parses `<client>/<n>`, where the client may itself contain slashes. Null if it does not end in a number. */
 export function parseSerial(requestId: string): Serial | null {
   const slash = requestId.lastIndexOf('/');
   const digits = requestId.slice(slash + 1);
@@ -29,7 +30,7 @@ interface Session {
 }
 
 export class Sessions {
-  /** In order of use, the longest unused first (a Map keeps the order of insertion). */
+  /** Least recently used first (a Map preserves insertion order). */
   private readonly sessions = new Map<string, Session>();
   private readonly limit: number;
 
@@ -40,8 +41,8 @@ export class Sessions {
   }
 
   /**
-   * The earlier result if this request was applied before, else null. A number below the latest belongs to a request
-   * whose client has gone on since, so its result is forgotten: nothing can be said about it any more.
+   * The earlier result if this request was already applied, else null. A number below the client's latest belongs to
+   * a superseded request whose result is no longer stored, so its outcome is reported as unknown.
    */
   resultOf({ client, number }: Serial): MachineResult | null {
     const session = this.sessions.get(client);

@@ -1,8 +1,8 @@
 /**
- * Databases of SQLite, each a file in the memory of one WebAssembly module, which is loaded once a process. That memory
- * knows no garbage collection, and nobody tells a core when it is dropped; so few databases are open at a time, and the
- * one longest unused goes on as bytes until it is used again. Nothing else than the file may therefore matter to a
- * database (see functions.ts and text.ts): what belongs to a connection would come and go.
+ * SQLite databases, each an in-memory file in a WebAssembly module that is loaded once per process. That memory is
+ * not garbage collected, and a core is not notified when it is dropped. So only a few databases stay open, and the
+ * least recently used is serialized and closed until it is needed again. Connection state can thus vanish at any
+ * time, and results may depend only on the file (see functions.ts and text.ts).
  */
 import type { Database as Connection, SqlJs, SqlJsValue as SqlValue } from 'sql.js/dist/sql-wasm-inline.js';
 import { assert } from '../../kernel/assert.ts';
@@ -11,21 +11,21 @@ export type { Connection, SqlValue };
 
 let sqlite: SqlJs | null = null;
 
-/** Must have ended before the first database is used. Loads some 700 kB; nobody pays for it who uses no database. */
+/** Must complete before the first database is used. Loads about 700 kB, so it is imported only on demand. */
 export async function loadSqlite(): Promise<void> {
   if (sqlite !== null) return;
   const { default: initialise } = await import('sql.js/dist/sql-wasm-inline.js');
-  // The functions of its own that sql.js could add are not those of SQLite.
+  // Disable sql.js's extension functions, which are not part of SQLite.
   sqlite = await initialise({ useOldExtensionFunctions: false });
 }
 
-/** A file of at most 4 MiB: it travels in snapshots. Small pages, because most are small. */
+/** The file is limited to 4 MiB, because snapshots contain it. Pages are small, because most databases are. */
 export const fileBytesMax = 4 * 1024 * 1024;
 export const pageBytes = 1024;
 
 /**
- * Page size and limit are those of every node, so that a full file is full everywhere. The rest spares work: a crash ends
- * the whole node, so nothing in its memory has to survive one.
+ * All nodes use the same page size and limit, so a full file is full everywhere. The other settings save work: the
+ * file is in memory, so it never has to survive a crash.
  */
 const settings = `
   PRAGMA page_size = ${pageBytes};
@@ -34,22 +34,22 @@ const settings = `
   PRAGMA temp_store = MEMORY;
   PRAGMA synchronous = OFF;`;
 
-/** So many databases are open at once: more than a cluster of the simulator has nodes. */
+/** The maximum number of open databases. Larger than any simulated cluster. */
 const openMax = 32;
 
-/** The open ones, from the one longest unused to the latest (a Set keeps the order of insertion). */
+/** The open databases, least recently used first (a Set preserves insertion order). */
 const openFiles = new Set<DatabaseFile>();
 
 export class DatabaseFile {
   private bytes: Uint8Array | null;
   private connection: Connection | null = null;
 
-  /** An empty one, or one with this content. */
+  /** Creates a database from a file's bytes, or an empty one. */
   constructor(bytes: Uint8Array | null = null) {
     this.bytes = bytes;
   }
 
-  /** To be used at once, and not to be kept. */
+  /** Returns a connection for immediate use. Do not keep it, because it may be closed later. */
   open(): Connection {
     openFiles.delete(this);
     openFiles.add(this);
@@ -65,7 +65,7 @@ export class DatabaseFile {
     return this.connection;
   }
 
-  /** Goes on as bytes until it is used again. No transaction may be open. */
+  /** Serializes the database and closes its connection until the next `open`. No transaction may be open. */
   close(): void {
     openFiles.delete(this);
     if (this.connection === null) return;

@@ -1,12 +1,11 @@
 /**
- * Which functions of SQLite a statement may call. Nodes apply the same statements and must come to the same rows, in a
- * time and a size that can be bounded beforehand. What is in neither list does not exist (a test compares both lists with
- * what SQLite has).
+ * The SQLite functions that a statement may call. All nodes apply the same statements and must get the same rows,
+ * with time and size bounded in advance. The two lists cover every function, which a test checks against SQLite.
  */
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** The result depends on nothing but the arguments, and is not much longer than these. */
+/** Deterministic functions whose result is not much longer than their arguments. */
 export const allowedFunctions: ReadonlySet<string> = new Set(
   words(`
     abs avg char coalesce concat concat_ws count group_concat hex if ifnull iif instr length likelihood likely lower
@@ -67,7 +66,7 @@ const refusals: readonly { readonly why: string; readonly functions: string }[] 
   },
 ];
 
-/** By name, why a function must not be called. */
+/** The reason why each forbidden function is rejected, by name. */
 export const refusedFunctions: ReadonlyMap<string, string> = new Map(
   refusals.flatMap(({ why, functions }) => words(functions).map((name) => [name, why] as const)),
 );

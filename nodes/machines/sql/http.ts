@@ -1,4 +1,4 @@
-/** The client route of the relational machine, with the schema of its body. Pure mapping. */
+/** The HTTP route of the SQL machine, and the schema of its body. */
 import type { JsonSchema } from '../../kernel/model.ts';
 import { operationRequest, type MachineRequest, type MachineRoute } from '../requests.ts';
 import { isReadOnly, type SqlRequest, type SqlStatement } from './sqlMachine.ts';
@@ -39,7 +39,7 @@ const schema: JsonSchema = {
   ],
 };
 
-/** The body has passed its schema; this is where it gets its type. */
+/** The type of a body that has passed the schema. */
 type Body = SqlStatement & { readonly statements?: readonly SqlStatement[] };
 
 export const sqlRoute: MachineRoute = {

@@ -1,7 +1,7 @@
-/** The program that SQLite compiles a statement to, as EXPLAIN tells it. */
+/** Reads the bytecode that SQLite compiles a statement to, using EXPLAIN. */
 import type { Connection, SqlValue } from './databases.ts';
 
-/** The columns of EXPLAIN that are of use. */
+/** The relevant columns of EXPLAIN. */
 export interface Instruction {
   readonly opcode: string;
   readonly p1: number;

@@ -1,23 +1,23 @@
 /**
- * The numbers of rows (rowid). SQLite counts upwards from the highest one of a table, and draws by chance once that is
- * 2^63 - 1: every node would draw something else. So no request may leave a row with a number of 2^62 or more behind;
- * below that no statement can count up to the end. What is left is a statement that writes the last number itself, draws
- * another one, and takes its own first row away again: statements that could do that are refused.
+ * Keeps rowids deterministic. SQLite allocates the next rowid after a table's highest, but picks one at random once
+ * that is 2^63 - 1, which would make nodes diverge. So no request may leave a rowid of 2^62 or more, and from below
+ * that no statement can count up to the maximum. One loophole remains: a statement could insert the maximum rowid,
+ * get a random one, and then delete its first row. Statements that could do so are rejected.
  */
 import type { Connection } from './databases.ts';
 import { quoted, rowsOf, type Instruction } from './instructions.ts';
 
 const highest = 2n ** 62n;
 
-/** What to look at before and after a statement that numbers rows. */
+/** The checks to run before and after a statement that assigns rowids. */
 export interface RowNumbers {
-  /** Why it must not run; null when it may. */
+  /** The reason to reject the statement, or null. */
   readonly refusal: string | null;
-  /** Each finds a row whose number is too high, if there is one. */
+  /** Queries that each find a row whose rowid is too high, if there is one. */
   readonly searches: readonly string[];
 }
 
-/** `opened`: the table behind each cursor. Of INSERT, REPLACE, UPDATE and DELETE; no other statement gives numbers away. */
+/** `opened` maps each cursor to its table. Applies to INSERT, REPLACE, UPDATE and DELETE; no others assign rowids. */
 export function rowNumbersOf(
   connection: Connection,
   instructions: readonly Instruction[],
@@ -43,13 +43,13 @@ export function rowNumbersOf(
   return { refusal: null, searches: [...searches] };
 }
 
-/** Why the rows must not stay as they are now; null when they may. O(log n) for each table. */
+/** The reason to roll back if a rowid is too high, or null. O(log n) per table. */
 export function refusalOfRows(connection: Connection, searches: readonly string[]): string | null {
   const isTooHigh = searches.some((search) => rowsOf(connection, search).length > 0);
   return isTooHigh ? 'a rowid would be 2^62 or more' : null;
 }
 
-/** A column may have taken one of the names for itself. */
+/** An alias of rowid that none of the table's columns shadows. */
 function nameOfNumber(connection: Connection, table: string): string | undefined {
   const columns = rowsOf(connection, `PRAGMA table_xinfo(${quoted(table)})`);
   const taken = new Set(columns.map(([, name]) => String(name).toLowerCase()));

@@ -1,7 +1,7 @@
 /**
- * The relational machine: a database of SQLite, on which each request is one transaction. The statements come from a log,
- * so each node carries out the same ones in the same order; whatever could make their databases differ is refused, for
- * most of it before the log sees it.
+ * The SQL machine: a SQLite database that runs each request as one transaction. Statements come from the log, so all
+ * nodes execute the same ones in the same order. Anything that could make their databases diverge is rejected, in
+ * most cases before it reaches the log.
  */
 import { assert } from '../../kernel/assert.ts';
 import type { ErrorName } from '../../kernel/errors.ts';
@@ -19,35 +19,35 @@ type SqlScalar = null | boolean | number | string;
 export interface SqlStatement {
   readonly sql: string;
   readonly params?: SqlParams;
-  /** How many rows it must change: else the whole request leaves nothing behind. */
+  /** The number of rows that it must change. Otherwise the whole request is rolled back. */
   readonly changes?: number;
 }
 
-/** All statements at one moment, or none. A request that only reads is a query, any other an operation. */
+/** Statements that run atomically. A read-only request is a query, and any other is an operation. */
 export interface SqlRequest {
   readonly type: 'sql';
   readonly statements: readonly SqlStatement[];
-  /** Whether it came as one statement: then its answer is not a list. */
+  /** Whether the request had the single-statement form, whose response is not an array. */
   readonly isSingle: boolean;
 }
 
-/** The file of the database, in base64. */
+/** The database file, in base64. */
 export interface SqlState {
   readonly database: string;
 }
 
 export interface SqlMachineSettings {
-  /** The statements of a request are one transaction (not so: a planted bug). */
+  /** Whether the statements of a request form one transaction. False only with a planted bug. */
   readonly isAtomic: boolean;
 }
 
 export const rowsMax = 1000;
-/** Of all rows of an answer together, as JSON: answers to writes are kept in sessions. */
+/** The maximum JSON length of all rows in a response. It is bounded because sessions store the results of writes. */
 export const answerLengthMax = 100_000;
-/** So many statements are known at a time, with what they would do. */
+/** The size of the statement caches. */
 const knownMax = 200;
 
-/** Why a request leaves nothing behind. */
+/** An error that rolls the request back. */
 class SqlRefusal extends Error {
   override name = 'SqlRefusal';
   readonly error: ErrorName;
@@ -61,10 +61,10 @@ class SqlRefusal extends Error {
 export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState> {
   private readonly file: DatabaseFile;
   private readonly settings: SqlMachineSettings;
-  /** What statements would do, as long as no table is made or changed. */
+  /** Caches the analysis of each statement. Valid until the schema changes. */
   private readonly programs = new Map<string, Program>();
   private schemaVersion = -1;
-  /** Why statements are refused from their text, null for those that are not. */
+  /** Caches the check of each statement's text: the reason for rejecting it, or null. */
   private readonly refusals = new Map<string, string | null>();
 
   constructor(state: SqlState | null = null, settings: SqlMachineSettings = { isAtomic: true }) {
@@ -115,7 +115,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
     try {
       const results = this.runAll(connection, request.statements);
       connection.run(end);
-      // A table that was made for nothing takes its version number back, which another one may get.
+      // A rollback also undoes the schema version, which a different schema may then reuse.
       if (end === 'ROLLBACK' && !isReadOnly(request.statements)) this.programs.clear();
       return { type: 'sql', results, isSingle: request.isSingle };
     } catch (error) {
@@ -125,7 +125,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
     }
   }
 
-  /** The planted bug: each statement is a transaction of its own, and those before one that is refused stay. */
+  /** The planted bug: each statement runs in its own transaction, so those before a failure stay committed. */
   private split({ statements, isSingle }: SqlRequest): MachineResult {
     try {
       return { type: 'sql', results: this.runAll(this.file.open(), statements), isSingle };
@@ -161,9 +161,9 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
     });
   }
 
-  /** What a statement would do; null for those that only make or change tables, of their own accord. */
+  /** The statement's analysis, or null for ALTER and DROP, which need none. */
   private knownProgram(connection: Connection, sql: string): Program | null {
-    // A few passes over one table. What other statements would do may be something else from then on.
+    // These cost a few passes over one table, but may change the plans of other statements.
     if (/^\s*(alter|drop)\b/i.test(sql)) {
       this.programs.clear();
       return null;
@@ -177,7 +177,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   }
 }
 
-/** What is compiled at its first use costs a tenth of a second: before a node listens, and not while its first clients wait. */
+/** Compilation on first use takes about 100 ms. Trigger it before the node listens, not while clients wait. */
 export function warmUp(): void {
   const machine = new SqlMachine();
   for (const sql of ['CREATE TABLE t (a PRIMARY KEY, b)', 'INSERT INTO t VALUES (1, 2)', 'SELECT b FROM t']) {
@@ -187,7 +187,7 @@ export function warmUp(): void {
   }
 }
 
-/** SQLite binds null to what is not given, and leaves out what has no place: a name with a typo would be both. */
+/** Rejects unknown parameter names. SQLite ignores them and binds null to missing ones, which would hide a typo. */
 function refusalOfNames({ sql, params = [] }: SqlStatement): string | null {
   if (Array.isArray(params)) return null;
   const known = parametersIn(sql);
@@ -196,7 +196,7 @@ function refusalOfNames({ sql, params = [] }: SqlStatement): string | null {
   return `the statement has no parameter ${JSON.stringify(unknown)}; names in params must include their prefix, as in ":name"`;
 }
 
-/** How many rows a statement passes over at most, where no other limit stands against it. */
+/** Checks the statement's other limits, and returns an upper bound on the rows that it visits. */
 function checkedRows(
   connection: Connection,
   program: Program | null,
@@ -204,7 +204,7 @@ function checkedRows(
 ): number {
   if (program === null) return 0;
   if (program.refusal !== null) throw new SqlRefusal('txn-conflict', program.refusal);
-  // A character has three bytes at most, as UTF-8.
+  // A UTF-16 code unit takes at most three bytes in UTF-8.
   const given = 3 * (sql.length + JSON.stringify(params).length);
   const { rows, valueBytes, gatheredBytes } = workOf(connection, program, given);
   if (valueBytes > valueBytesMax) throw tooMuch('bytes could be in one value', valueBytes, valueBytesMax);
@@ -217,7 +217,7 @@ function tooMuch(what: string, most: number, allowed: number): SqlRefusal {
   return new SqlRefusal('txn-conflict', `too much work: up to ${most} ${what}; the limit is ${allowed}`);
 }
 
-/** Whether a request changes nothing, whatever it finds. */
+/** Whether a request contains only reads. */
 export function isReadOnly(statements: readonly SqlStatement[]): boolean {
   return statements.every(({ sql }) => effectOf(sql) === 'reads');
 }
@@ -238,7 +238,7 @@ function runStatement(connection: Connection, { sql, params }: SqlStatement): Om
   }
 }
 
-/** JSON has no bytes, and no infinity: a journal would turn it into null, and nodes would differ. */
+/** JSON has no blobs or infinity. The journal would turn infinity into null, and nodes would diverge. */
 function jsonOf(value: SqlValue): Json {
   if (value instanceof Uint8Array) return { base64: Buffer.from(value).toString('base64') };
   return typeof value === 'number' && !Number.isFinite(value) ? null : value;
@@ -254,7 +254,7 @@ function schemaVersionOf(connection: Connection): number {
   }
 }
 
-/** Some errors have ended the transaction already. */
+/** Some errors have already rolled the transaction back. */
 function rollBack(connection: Connection): void {
   try {
     connection.run('ROLLBACK');
@@ -263,26 +263,26 @@ function rollBack(connection: Connection): void {
   }
 }
 
-/** These say nothing about the statement, but about this node, so that others may not have them: it must not go on. */
+/** Failures of this node rather than of the statement. Other nodes may not see them, so this node must stop. */
 const nodeProblem =
   /^(out of memory|disk I\/O error|database disk image is malformed|file is not a database|unable to open|database is locked|bad parameter)/;
 
-/** What a request is answered that came to nothing; throws what only concerns this node. */
+/** Converts an error to the request's result. Throws if the failure is specific to this node. */
 function refusedBy(error: unknown): MachineResult {
   if (error instanceof SqlRefusal) return { type: 'refused', error: error.error, why: error.message };
-  // A trap of WebAssembly is a RuntimeError, and what sql.js finds wrong with its own use a string.
+  // A WebAssembly trap is a RuntimeError, and sql.js throws strings when it is misused.
   if (!(error instanceof Error) || error.constructor !== Error || nodeProblem.test(error.message)) {
     throw new Error(`SQLite failed: ${String(error)}`, { cause: error });
   }
   return { type: 'refused', error: errorNameOf(error.message), why: error.message };
 }
 
-/** That a table is missing reveals as much of the state as that a key is. */
+/** A missing table is an observation of the state, just like a missing key. */
 function errorNameOf(message: string): ErrorName {
   return message.startsWith('no such table') ? 'key-does-not-exist' : 'txn-conflict';
 }
 
-/** An empty database, to ask whether a text is SQL at all: that does not depend on any table. */
+/** An empty database for syntax checks, which do not depend on any table. */
 let blank: DatabaseFile | null = null;
 
 function syntaxProblem(sql: string): string | null {

@@ -1,4 +1,4 @@
-/** What is used of sql.js: SQLite as WebAssembly, in one module that needs no file beside it. */
+/** Types for the parts of sql.js that are used: SQLite as WebAssembly, in one self-contained module. */
 declare module 'sql.js/dist/sql-wasm-inline.js' {
   export interface Statement {
     bind(params: SqlJsParams): boolean;
@@ -14,7 +14,7 @@ declare module 'sql.js/dist/sql-wasm-inline.js' {
     | { readonly [name: string]: number | string | boolean | null };
 
   export interface Database {
-    /** Runs all statements of the text, and answers nothing. */
+    /** Runs all statements in the text, and discards their rows. */
     run(sql: string): Database;
     /** Compiles the first statement of the text. */
     prepare(sql: string): Statement;
@@ -22,7 +22,7 @@ declare module 'sql.js/dist/sql-wasm-inline.js' {
     getRowsModified(): number;
     /** The bytes of the file. */
     export(): Uint8Array;
-    /** Makes a function of SQL of one of JavaScript. */
+    /** Registers a JavaScript function as an SQL function. */
     create_function(name: string, act: (argument: SqlJsValue) => number): Database;
     close(): void;
   }

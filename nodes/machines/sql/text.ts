@@ -1,7 +1,6 @@
 /**
- * What can be said of a statement from its text alone, whatever the tables are: so it is refused before anything starts.
- * The text is cut into tokens as SQLite does it; what SQLite makes of them is looked at again when it is carried out
- * (work.ts).
+ * Checks that need only a statement's text, so that they can reject it before it is started. The text is tokenized as
+ * SQLite does it. The compiled statement is checked again when it is executed (work.ts).
  */
 import { refusedFunctions } from './functions.ts';
 
@@ -35,23 +34,23 @@ function* tokensOf(sql: string): Generator<Token> {
   }
 }
 
-/** Whatever may be a name in this text, spelt alike. */
+/** All tokens that could be names, normalised. */
 export function namesIn(sql: string): readonly string[] {
   return [...tokensOf(sql)].filter(({ kind }) => kind !== 'other').map(({ text }) => plainName(text));
 }
 
-/** The parameters that stand in this text, as they are bound: `:name`, `@name`, `$name`, `?1`. */
+/** The parameters in this text, with their prefix: `:name`, `@name`, `$name`, `?1`. */
 export function parametersIn(sql: string): ReadonlySet<string> {
   const literals = [...tokensOf(sql)].filter(({ kind }) => kind === 'literal');
   return new Set(literals.map(({ text }) => text).filter((text) => /^[?:@$#]/.test(text)));
 }
 
-/** Without quotes of any kind, and in lower case: two names that SQLite takes for one are the same then. */
+/** Strips quotes and lower-cases, so that names which SQLite treats as equal compare equal. */
 export function plainName(name: string): string {
   return name.replace(/["'`[\]]/g, '').toLowerCase();
 }
 
-/** What a statement does to the tables. */
+/** A statement's effect on the database. */
 export type Effect = 'reads' | 'changes' | 'defines';
 
 const effects: ReadonlyMap<string, Effect> = new Map([
@@ -66,16 +65,16 @@ const effects: ReadonlyMap<string, Effect> = new Map([
   ['alter', 'defines'],
 ]);
 
-/** The effect of a statement that is not refused. */
+/** The effect of a statement that has passed the checks. */
 export function effectOf(sql: string): Effect {
-  // The rest is not looked at.
+  // Only the first token is needed.
   const [first] = tokensOf(sql);
   return effects.get(first?.text ?? '') ?? 'defines';
 }
 
 const ownTransaction = 'each request already runs as one transaction';
 
-/** Why a statement must not begin like this. */
+/** Forbidden first words, with the reason. */
 const refusedBeginnings: ReadonlyMap<string, string> = new Map([
   ...['begin', 'commit', 'end', 'rollback', 'savepoint', 'release'].map(
     (word) => [word, ownTransaction] as const,
@@ -92,7 +91,7 @@ const refusedBeginnings: ReadonlyMap<string, string> = new Map([
 const recursion = 'it can recurse without end; use a subquery or a view';
 const patternTime = 'it can take exponential time with some patterns; use instr or substr';
 
-/** Why this word must not stand anywhere in a statement. */
+/** Words that are forbidden anywhere in a statement, with the reason. */
 const refusedWords: ReadonlyMap<string, string> = new Map([
   ['with', recursion],
   ['like', patternTime],
@@ -102,7 +101,7 @@ const refusedWords: ReadonlyMap<string, string> = new Map([
   ),
 ]);
 
-/** What a CREATE must not create. */
+/** Forbidden kinds of CREATE, with the reason. */
 const refusedKinds: ReadonlyMap<string, string> = new Map([
   ['temp', 'it would belong to the connection of one node'],
   ['temporary', 'it would belong to the connection of one node'],
@@ -112,7 +111,7 @@ const refusedKinds: ReadonlyMap<string, string> = new Map([
 
 export const sqlLengthMax = 20_000;
 
-/** Why a statement must not be carried out, in a sentence; null when its text says nothing against it. */
+/** The reason to reject a statement based on its text, or null. */
 export function refusalOfText(sql: string): string | null {
   if (sql.length > sqlLengthMax) return `a statement may have at most ${sqlLengthMax} characters`;
   if (sql.includes('\0')) return 'a statement must not contain a NUL character';
@@ -143,7 +142,7 @@ function refusalOfPlaces(tokens: readonly Token[]): string | null {
       return 'AS (…) is not allowed: generated columns can depend on each other and take exponential time';
     if (kind === 'word' && text === 'over' && before === ')')
       return 'OVER is not allowed: the cost of window functions cannot be bounded in advance';
-    // A name of a database, table or column may also stand in the quotes of a text.
+    // SQLite also accepts a string literal as the name of a database, table or column.
     if (kind === 'literal' && text.toLowerCase() === "'temp'" && next === '.')
       return refused(refusedKinds.get('temp'));
     if (kind !== 'word' && kind !== 'name') continue;

@@ -1,14 +1,14 @@
 /**
- * Views stand for their text wherever they are named, and SQLite compiles that text anew each time. Views of views double it
- * with every level: two dozen short ones would keep a node busy for ever, before anybody could count what a statement
- * does. So it is bounded how long texts get with their views written out. Every name counts that a view has, also where
- * it means something else.
+ * Bounds the length of statements with their views expanded. SQLite recompiles a view's text wherever it is named, so
+ * nested views can double the length at every level. Two dozen short views would keep a node compiling indefinitely,
+ * before the statement's cost could be estimated. Every occurrence of a view's name counts, even if it means
+ * something else there.
  */
 import type { Connection } from './databases.ts';
 import { rowsOf } from './instructions.ts';
 import { namesIn, plainName } from './text.ts';
 
-/** Characters of a statement, and of all views together, with the views in them written out. */
+/** The maximum expanded length in characters, of one statement and of all views together. */
 export const writtenOutMax = 100_000;
 
 type Views = ReadonlyMap<string, string>;
@@ -18,12 +18,12 @@ function viewsOf(connection: Connection): Views {
   return new Map(rows.map(([name, sql]) => [plainName(String(name)), String(sql)]));
 }
 
-/** Why a statement must not even be compiled; null when it may. */
+/** The reason to reject a statement before compiling it, or null. */
 export function refusalOfLength(connection: Connection, sql: string): string | null {
   return refusalOf(new Lengths(viewsOf(connection)).of(sql));
 }
 
-/** Why the views must not stay as they are now; null when they may. */
+/** The reason to roll back if the views have become too long, or null. */
 export function refusalOfViews(connection: Connection): string | null {
   const views = viewsOf(connection);
   const lengths = new Lengths(views);
@@ -38,20 +38,20 @@ function refusalOf(length: number): string | null {
 
 class Lengths {
   private readonly views: Views;
-  /** Infinite while it is being counted: views that name each other have no length. */
+  /** Memoized lengths. Infinity while a view is being measured, so that cyclic views exceed the limit. */
   private readonly known = new Map<string, number>();
 
   constructor(views: Views) {
     this.views = views;
   }
 
-  /** A view cannot read itself: there its name means a column, or itself in its definition. */
+  /** A view cannot read itself, so its own name there is either a column or the name being defined. */
   of(sql: string, self: string | null = null): number {
     if (this.views.size === 0) return sql.length;
     return namesIn(sql).reduce((sum, name) => sum + (name === self ? 0 : this.ofView(name)), sql.length);
   }
 
-  /** 0 for what is no view. */
+  /** 0 if `name` is not a view. */
   ofView(name: string): number {
     const known = this.known.get(name);
     const text = this.views.get(name);

@@ -1,17 +1,17 @@
 /**
- * What a statement would do, told by the program that SQLite compiles it to (EXPLAIN), before it is carried out: which
- * functions it calls, and how many rows its loops pass over at most. A limit in seconds would let one node finish what
- * another one gives up; this bound depends on nothing but the statement and the tables, so every node decides alike.
+ * Analyses a statement's bytecode (EXPLAIN) before it runs, to find the functions that it calls and an upper bound on
+ * the rows that it visits. With a time limit, one node could finish a statement that another aborts. This bound
+ * depends only on the statement and the tables, so every node makes the same decision.
  *
- * The bound. Rows come from tables and indices, or are written out in the statement. Loops over tables may all be nested:
- * their sizes are multiplied. A loop over a sorter, or over rows that were gathered on the way, passes over rows that a
- * counted loop has put there, but for those written out, each of which has an instruction of its own. A copy of gathered
- * rows (OpenDup: the same view twice) may be looped over for each of them, so it counts as all tables once more.
- * Nothing recursive is compiled (text.ts). Loops one after another are multiplied too: that is too much, and safe.
+ * Rows. Rows come from tables and indexes, or are literals in the statement. All table loops are assumed to be
+ * nested, so their sizes are multiplied. A loop over a sorter or an ephemeral table visits rows that a counted loop
+ * produced, except for literal rows, each of which has its own instruction. A duplicated ephemeral cursor (OpenDup:
+ * the same view used twice) may be scanned once per row, so it multiplies by all tables again. Recursion is rejected
+ * earlier (text.ts). Sequential loops are multiplied too, which is a safe overestimate.
  *
- * Lengths. A value starts as one of the file, of the parameters or of the text. Each instruction that puts values together
- * makes a value at most so many times as long as its longest argument; whatever the order, the product of all these
- * factors bounds every value. Rows that are gathered hold each row of a table as often as the other loops go round.
+ * Lengths. Every value originates in the file, the parameters or the text. An instruction that combines values
+ * produces at most a known multiple of its longest argument, so the product of these factors bounds every value, in
+ * any order. Buffered rows contain each row of a table once per iteration of the other loops.
  */
 import { allowedFunctions } from './functions.ts';
 import { pageBytes, type Connection } from './databases.ts';
@@ -20,28 +20,28 @@ import { rowNumbersOf, type RowNumbers } from './rowNumbers.ts';
 import { effectOf } from './text.ts';
 import { refusalOfLength } from './views.ts';
 
-/** So many rows may be passed over by the statements of a request: some tenths of a second. */
+/** The maximum number of rows that one request may visit, which takes a few tenths of a second. */
 export const rowsPassedMax = 2_000_000;
-/** A value may become so long, and all rows that a statement gathers together. */
+/** The maximum sizes of one value, and of all rows that a statement buffers. */
 export const valueBytesMax = 32 * 1024 * 1024;
 export const gatheredBytesMax = 512 * 1024 * 1024;
 
-/** What the program of a statement says, until a table is made or changed. */
+/** The analysis of a statement's bytecode. Valid until the schema changes. */
 export interface Program {
-  /** Why it must not run; null when it may. */
+  /** The reason to reject the statement, or null. */
   readonly refusal: string | null;
-  /** The table of each loop over a table or an index; one that is looped over twice is there twice. */
+  /** The table of each loop over a table or an index. A table that is scanned twice appears twice. */
   readonly tables: readonly string[];
-  /** How often the rows of all these tables may be passed over once more, and a factor for rows that are written out. */
+  /** The number of duplicated cursors, each of which may rescan all these tables, and a factor for literal rows. */
   readonly copies: number;
   readonly writtenOut: number;
-  /** How many times as long as what there was a value can become. */
+  /** The maximum factor by which a value can grow. */
   readonly growth: number;
-  /** What tells whether it has given a row a number that is too high. */
+  /** Queries that detect whether the statement assigned a rowid that is too high. */
   readonly searches: RowNumbers['searches'];
 }
 
-/** What a statement would do at most, as the tables are now. */
+/** Upper bounds on a statement's cost, given the current tables. */
 export interface Work {
   readonly rows: number;
   readonly valueBytes: number;
@@ -53,7 +53,7 @@ const looping = new Set(['Next', 'Prev']);
 const yielding = new Set(['Yield']);
 const inserting = new Set(['Insert', 'IdxInsert']);
 
-/** Looks at a statement as it would run now. */
+/** Analyses a statement against the current schema. */
 export function programOf(connection: Connection, sql: string): Program {
   const tooLong = refusalOfLength(connection, sql);
   if (tooLong !== null)
@@ -62,11 +62,11 @@ export function programOf(connection: Connection, sql: string): Program {
   const tables: string[] = [];
   const opened = tablesOfCursors(connection, instructions);
   const sorters = new Set(instructions.filter(({ opcode }) => opcode === 'SorterOpen').map(({ p1 }) => p1));
-  /** How many instructions of this kind act on the same cursor, or the same coroutine. */
+  /** Counts the instructions with these opcodes that act on the same cursor or coroutine. */
   const count = (p1: number, opcodes: ReadonlySet<string>): number =>
     instructions.filter((other) => other.p1 === p1 && opcodes.has(other.opcode)).length;
   let [copies, writtenOut, growth] = [0, 1, 1];
-  // A table that is only made now has no number of its own yet, and cannot be looked at.
+  // Skip CREATE: a table that is being created has no root page yet, and cannot be inspected.
   const numbers =
     effectOf(sql) === 'changes'
       ? rowNumbersOf(connection, instructions, opened)
@@ -79,7 +79,7 @@ export function programOf(connection: Connection, sql: string): Program {
       growth *= growthOf(called, instructions.length);
     }
     if (opcode === 'Concat') growth *= 2;
-    // Only the first database of a connection is the file.
+    // Only the connection's first database is the replicated file.
     if (opcode === 'Transaction' && p1 !== 0)
       refusal = 'temporary tables belong to the connection of one node';
     if (opcode === 'VOpen') refusal = 'virtual tables are not supported';
@@ -93,17 +93,17 @@ export function programOf(connection: Connection, sql: string): Program {
   return { refusal, tables, copies, writtenOut, growth, searches: numbers.searches };
 }
 
-/** How many times as long as its longest argument the result of a function can be. */
+/** The maximum length of a function's result, as a multiple of its longest argument. */
 function growthOf(name: string, instructions: number): number {
   if (name === 'hex' || name === 'group_concat' || name === 'string_agg') return 2;
   if (name === 'quote') return 3;
-  // As many arguments as there may be: each is put somewhere by an instruction.
+  // Variadic functions. Each argument takes an instruction to load, which bounds their number.
   if (name === 'concat' || name === 'concat_ws' || name === 'char' || name === 'json_extract')
     return instructions;
   return 1;
 }
 
-/** The table behind each cursor that is opened on one, or on an index of it. */
+/** Maps each cursor that is opened on a table or one of its indexes to the table's name. */
 function tablesOfCursors(
   connection: Connection,
   instructions: readonly Instruction[],
@@ -115,7 +115,7 @@ function tablesOfCursors(
   return new Map(opens.map(({ p1, p2 }) => [p1, names.get(p2) ?? 'sqlite_schema']));
 }
 
-/** `given`: the length of text and parameters. O(pages of the tables that are looped over). */
+/** `given` is the size of the text and parameters in bytes. O(pages of the scanned tables). */
 export function workOf(
   connection: Connection,
   { tables, copies, writtenOut, growth }: Program,
