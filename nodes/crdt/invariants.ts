@@ -24,7 +24,7 @@ function stampsOf({ name }: AnyType, state: State): readonly (readonly [stamp: s
 }
 
 /** A node's changes in this incarnation, in order, starting with its recovered state. */
-interface Told {
+interface ChangeLog {
   readonly changes: { readonly at: number; readonly states: Entries }[];
   /** For each peer, how many of these changes it is verified to have. */
   readonly seen: Map<NodeId, number>;
@@ -34,7 +34,7 @@ interface Told {
 function missingAt(
   type: AnyType,
   held: ReadonlyMap<string, State> = new Map<string, State>(),
-  { changes, seen }: Told,
+  { changes, seen }: ChangeLog,
   peer: NodeId,
   through: number,
 ): readonly [key: string, state: State] | null {
@@ -144,15 +144,15 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
     meaning: 'a replica discards a delta only if its peer has it',
     observer: () => {
       const held = new Map<NodeId, Map<string, State>>();
-      const told = new Map<NodeId, Told>();
+      const changeLogs = new Map<NodeId, ChangeLog>();
       return ({ node, status: { dataType, changed, changes, kept, isFirst } }) => {
         const type = dataTypeNamed(dataType);
         const own = held.get(node) ?? new Map<string, State>();
         held.set(node, own);
         for (const [key, state] of changed) own.set(key, type.merge(own.get(key) ?? type.bottom, state));
-        const known = told.get(node);
-        const all: Told = isFirst || known === undefined ? { changes: [], seen: new Map() } : known;
-        told.set(node, all);
+        const known = changeLogs.get(node);
+        const all: ChangeLog = isFirst || known === undefined ? { changes: [], seen: new Map() } : known;
+        changeLogs.set(node, all);
         if (changed.length > 0 && (isFirst || changes > 0))
           all.changes.push({ at: changes, states: changed });
         for (const [peer, through] of kept) {

@@ -51,7 +51,7 @@ export class Carrier {
     const openCount = origin === undefined ? 0 : (this.openCounts.get(origin) ?? 0);
     if (origin === undefined || openCount >= limits.openMax) {
       this.counters.dropped += 1;
-      setImmediate(() => this.tell(onAnswer, null));
+      setImmediate(() => this.complete(onAnswer, null));
       return;
     }
     this.counters.requests += 1;
@@ -62,7 +62,7 @@ export class Carrier {
       isOver = true;
       this.openCounts.set(origin, (this.openCounts.get(origin) ?? 1) - 1);
       this.counters[answer === null ? 'broken' : 'answered'] += 1;
-      this.tell(onAnswer, answer);
+      this.complete(onAnswer, answer);
     });
   }
 
@@ -73,7 +73,7 @@ export class Carrier {
     this.agent.destroy();
   }
 
-  private tell(onAnswer: OnAnswer, answer: WireAnswer | null): void {
+  private complete(onAnswer: OnAnswer, answer: WireAnswer | null): void {
     if (!this.isStopped) onAnswer(answer);
   }
 

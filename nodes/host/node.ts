@@ -226,8 +226,8 @@ function senderOf<P extends Protocol>(
       return;
     }
     carrier.ask(peers.originOf(to), request, (answer) => {
-      const told = model.answered?.(message, answer) ?? null;
-      if (told !== null) deliver(to, told);
+      const reply = model.answered?.(message, answer) ?? null;
+      if (reply !== null) deliver(to, reply);
     });
   };
 }

@@ -44,7 +44,7 @@ export function covers(held: Version | null, version: Version): boolean {
 }
 
 /** A node's wall-clock timestamps, in microseconds, are congruent to its number modulo this value. */
-const nodesTold = 64;
+const nodeModulus = 64;
 
 /**
  * The node's next wall-clock timestamp: its first tick that is at or after the current time, and after `previous`. In
@@ -52,8 +52,8 @@ const nodesTold = 64;
  */
 export function wallTimestamp(wallMs: number, node: number, previous: number): number {
   const earliestUs = Math.max(Math.floor(wallMs) * 1000, Math.round(previous * 1e6) + 1);
-  const behind = (node - earliestUs) % nodesTold;
-  return (earliestUs + (behind < 0 ? behind + nodesTold : behind)) / 1e6;
+  const behind = (node - earliestUs) % nodeModulus;
+  return (earliestUs + (behind < 0 ? behind + nodeModulus : behind)) / 1e6;
 }
 
 /** Formats the pair [7, 2] as `7.2`, and a number as itself. */

@@ -50,10 +50,10 @@ function gatherEnds(raft: Raft, read: WaitingRead<LogEnd | null>, { incarnation,
   const { self, term, rules } = raft;
   // This node's own log counts immediately, because no output is released until it is durable (host law 2).
   read.ends.set(self, ownEnd(raft));
-  const told = new Map([...read.ends].filter((one): one is [NodeId, LogEnd] => one[1] !== null));
-  const ends = [...told.values()];
+  const reported = new Map([...read.ends].filter((one): one is [NodeId, LogEnd] => one[1] !== null));
+  const ends = [...reported.values()];
   const { members } = ends.reduce((one, other) => (rules.isUpToDate(one, other) ? one : other));
-  const votes = members.filter((member) => told.has(member)).length;
+  const votes = members.filter((member) => reported.has(member)).length;
   if (members.length > 0 && votes >= rules.quorumOf(members.length)) {
     read.index = Math.max(...ends.map(({ lastIndex }) => lastIndex));
     return;

@@ -27,12 +27,12 @@ export interface JsonCodec {
   readonly stringify: (value: Json) => string;
 }
 
-const usualCodec: JsonCodec = { parse: (text) => JSON.parse(text) as Json, stringify: JSON.stringify };
+const defaultCodec: JsonCodec = { parse: (text) => JSON.parse(text) as Json, stringify: JSON.stringify };
 
 /** The message as JSON. Throws `NotJson`. */
 export function fieldsOf(
   message: Readonly<Record<string, unknown>>,
-  { parse }: JsonCodec = usualCodec,
+  { parse }: JsonCodec = defaultCodec,
 ): Fields {
   const parsed = (field: string, text: string): Json => {
     try {
@@ -71,7 +71,7 @@ function readField(name: string, value: unknown, parsed: Parsed): Json | undefin
 }
 
 /** Converts JSON fields to a message. The protobuf encoder drops fields that the message type lacks. */
-export function messageOf(fields: Fields, { stringify }: JsonCodec = usualCodec): Record<string, unknown> {
+export function messageOf(fields: Fields, { stringify }: JsonCodec = defaultCodec): Record<string, unknown> {
   const message: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(fields)) message[name] = writtenField(name, value, stringify);
   return message;

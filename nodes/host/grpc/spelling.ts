@@ -117,11 +117,11 @@ export function replyOf(
   const seen = seenIn(api, members);
   const success = members['status'] ?? 'success';
   if (status !== 200 || success !== 'success') return { refusal: refusalOf(body, seen) };
-  const told = ['value', 'values', 'txn', 'leader', 'term'].flatMap((name): [string, Json][] => {
+  const results = ['value', 'values', 'txn', 'leader', 'term'].flatMap((name): [string, Json][] => {
     const value = members[name];
     return value === undefined ? [] : [[name, value]];
   });
-  return { message: messageOf({ ...Object.fromEntries(told), ...seen }) };
+  return { message: messageOf({ ...Object.fromEntries(results), ...seen }) };
 }
 
 /** Trailers must stay small, so longer contexts and session tokens are omitted. Forgetting them is sound. */
