@@ -123,7 +123,7 @@ function integerFlag(
 function clockOffsetOf(text: string, problems: string[]): number {
   const offsetMs = /^-?\d+$/.test(text) ? Number(text) : NaN;
   if (isClockOffset(offsetMs)) return offsetMs;
-  problems.push(`--clock-offset must be whole milliseconds, not ${JSON.stringify(text)}`);
+  problems.push(`--clock-offset must be a whole number of milliseconds, not ${JSON.stringify(text)}`);
   return 0;
 }
 

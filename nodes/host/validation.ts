@@ -62,7 +62,7 @@ function ofMessages<P extends Protocol>({
 /** A bundle contains the schemas of only some models. Input must never be accepted without its schema. */
 function schemaNamed(compiled: ReadonlyMap<string, CompiledSchema>, name: string): CompiledSchema {
   const schema = compiled.get(name);
-  assert(schema !== undefined, `the schema of ${name} is not in this program`);
+  assert(schema !== undefined, `the schema of ${name} is missing from this bundle`);
   return schema;
 }
 

@@ -52,7 +52,7 @@ export function recover(init: CoreInit<LeaderFollowerProtocol>): Replica {
   addReplicated(replica, [...replica.replicated]);
   assert(
     options.failover !== 'none' || replica.epoch === 1,
-    'this data was written with failover enabled, under another leader: start it with failover',
+    'this journal was written with failover enabled; start the node with failover=highest-log',
   );
   return replica;
 }

@@ -248,7 +248,7 @@ describe('leader-follower', () => {
       cluster.crash(n1);
       cluster.run(3000);
       cluster.setOptions({ failover: 'none' });
-      assert.throws(() => cluster.restart(n2), /start it with failover/);
+      assert.throws(() => cluster.restart(n2), /start the node with failover=highest-log/);
     });
   });
 
