@@ -1,4 +1,4 @@
-/** What a successful answer means by its members: as the API profile says, else by words that programs of others use. */
+/** Interprets the body of a successful response: by the API profile's rules, or else by common naming conventions. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { AnswerMeaning, ApiProfile } from '../contract/apiProfile.ts';
@@ -12,7 +12,7 @@ import {
 } from './foreignAnswers.ts';
 import { at } from './profile.ts';
 
-/** These look something up, or take it out: where nothing is, that is what they find. */
+/** Actions that look up or take a value. For these, a missing key is a valid result. */
 export const finds: ReadonlySet<ActionKind> = new Set([
   'read',
   'elements',
@@ -24,7 +24,7 @@ export const finds: ReadonlySet<ActionKind> = new Set([
   'committed',
 ]);
 
-/** null: its members say nothing special; `mismatch`: a condition did not hold, which only carrying it out can tell. */
+/** Null if the fields have no special meaning. `mismatch`: the operation was executed and its precondition failed. */
 export function meaningOf(
   { operations, isOwnProto = false, isForeign = false }: ApiProfile,
   kind: ActionKind,
@@ -32,7 +32,7 @@ export function meaningOf(
 ): AnswerMeaning | 'mismatch' | null {
   const { answers, result } = operations[kind] ?? {};
   if (answers === undefined && isOwnProto) return meaningOfMessage(kind, body, result);
-  // Rules about failures say nothing about missing keys, so an empty result still means one.
+  // Rules for failures do not cover missing keys, so an empty result still means that the key is missing.
   const isMissing = isOwnProto && answers?.nothing === undefined && isEmptyResult(kind, body, result);
   const said = (['nothing', 'fail', 'info', 'ok'] as const).find((meaning) =>
     holds(body, answers?.[meaning]),
@@ -52,8 +52,8 @@ function holds(body: Json, members: Readonly<Record<string, Json>> | undefined):
 }
 
 /**
- * The first bool of a response usually says whether the request succeeded, unless its name says the opposite, as with
- * `wrongLeader`. After a failure the outcome is unknown: a leader that was deposed may have replicated the write.
+ * The first bool of a response usually indicates success, unless its name implies the opposite, as in `wrongLeader`.
+ * After a failure the outcome is unknown: a deposed leader may have replicated the write.
  */
 function meaningOfMessage(kind: ActionKind, body: Json, result: string | undefined): AnswerMeaning | null {
   if (flagsFailure(body) || defersToLeader(body)) return 'info';
@@ -64,7 +64,7 @@ function meaningOfMessage(kind: ActionKind, body: Json, result: string | undefin
   return first === false ? 'info' : null;
 }
 
-/** A protobuf message has all its fields, so a missing key shows as an empty one. Clients write neither "" nor 0. */
+/** Protobuf fields are never absent, so a missing key appears as an empty value. Clients write neither "" nor 0. */
 function isEmptyResult(kind: ActionKind, body: Json, result: string | undefined): boolean {
   const found = result === undefined || !finds.has(kind) ? null : at(body, result);
   return found === 0 || (typeof found === 'string' && saysNothing.test(found));

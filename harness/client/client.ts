@@ -1,16 +1,17 @@
 /**
- * One client thread: it takes one operation at a time through its attempts and answers with the one completion that the
- * history may show. A state machine without I/O: invocations, outcomes of attempts and timers go in.
+ * One client thread. It runs one operation at a time, in one or more attempts, and returns the completion to record
+ * in the history. It is a state machine without I/O, driven by invocations, attempt outcomes and timers.
  *
  * Soundness, for a write:
  * - `ok`: some attempt took effect.
- * - `fail`: no attempt can have taken effect. Either surely none did, or one answer was *decided* by carrying the
- *   operation out; all attempts share one Request-Id, so that answer is the answer of its one execution.
- * - `info`: an attempt ended unclearly, and until the deadline nothing definite came. A later refusal (a redirect, 503,
- *   a refused connection) says nothing about that earlier attempt.
+ * - `fail`: no attempt can have taken effect. Either all were definitely rejected, or one response was *decided* by
+ *   executing the operation. All attempts share one Request-Id, so that response is the result of its only execution.
+ * - `info`: an attempt was indeterminate, and no definite response arrived before the deadline. A later rejection (a
+ *   redirect, 503, a refused connection) proves nothing about the earlier attempt.
  *
- * Attempts are repeated only where that is free (after a refusal that names the leader), or where the system declares
- * that it deduplicates; then a few writes are sent twice on purpose, so that this is exercised without faults too.
+ * The client retries only when that is safe: after a rejection that names the leader, or if the system declares that
+ * it deduplicates. In the latter case a few writes are sent twice on purpose, to test deduplication even without
+ * faults.
  */
 import { assert } from '../../nodes/kernel/assert.ts';
 import type { NodeId } from '../../nodes/kernel/ids.ts';
@@ -27,7 +28,7 @@ import type { ApiProfile } from '../contract/apiProfile.ts';
 
 export interface ClientOptions {
   readonly nodes: readonly NodeId[];
-  /** The node that this client asks first, and again when the one it remembered fails. */
+  /** The node that this client tries first, and falls back to when the remembered node fails. */
   readonly home: NodeId;
   readonly profile: ApiProfile;
   readonly deduplicates: boolean;
@@ -35,42 +36,40 @@ export interface ClientOptions {
   readonly operationTimeoutMs: number;
   readonly prng: Prng;
   readonly port: ClientPort;
-  /** Which nodes have answered which kind of action (default: none yet); all clients of a run share it. */
+  /** The (node, action kind) pairs that have succeeded so far (default: none). Shared by all clients of a run. */
   readonly routes?: Set<string>;
-  /** How its processes choose nodes (default: they roam). */
+  /** How processes choose nodes (default: roaming). */
   readonly sessions?: Sessions;
 }
 
-/** What a client does to the world. */
+/** The client's side effects. */
 export interface ClientPort {
-  /** Sends a request; the outcome comes back under the answered id. */
+  /** Sends a request. Returns the id with which its outcome will be delivered. */
   send(node: NodeId, request: WireRequest, timeoutMs: number): number;
-  /** Counts something that the run reached. */
+  /** Increments a coverage probe. */
   count(probe: 'retries' | 'redirects' | 'duplicates' | 'unclear-attempts'): void;
 }
 
-/** An operation to be carried out. */
 export interface ClientOperation {
   readonly process: number;
   readonly action: Action;
-  /** It changes nothing. */
+  /** True if the operation is read-only. */
   readonly isObserver: boolean;
-  /** The action is one of several, and one before it changed something. */
+  /** True if an earlier action of the same operation changed state. */
   readonly hasChanged?: boolean;
-  /** The node to ask first: `entryNode`, or the one that the operation is about. */
+  /** The node to try first: `entryNode`, or the node that the operation targets. */
   readonly node: NodeId;
-  /** No other node may be asked. */
+  /** True if the request must not go to any other node. */
   readonly isPinned?: boolean;
 }
 
-/** How an operation ended. */
 export type ClientResult =
   | { readonly type: 'ok'; readonly result: Json; readonly node: NodeId }
   | {
       readonly type: 'fail' | 'info';
       readonly error: string;
       readonly node: NodeId;
-      /** The node with which the process must stay sent it away: it can do no more. */
+      /** The node to which the process is bound redirected it, so the process cannot continue. */
       readonly endsSession?: true;
     };
 
@@ -81,17 +80,17 @@ interface Current {
   readonly resend: 'no' | 'after' | 'late';
   /** Attempts in flight. */
   open: { id: number; node: NodeId }[];
-  /** Why it is not known whether an earlier attempt took effect; null while surely none did. */
+  /** The error of an earlier indeterminate attempt; null while no attempt can have taken effect. */
   unclear: string | null;
   redirects: number;
-  /** What the timer is for, when no attempt is in flight. */
+  /** What to do when the timer fires, if no attempt is in flight. */
   pause: { kind: 'retry'; node: NodeId } | { kind: 'end'; result: ClientResult } | null;
 }
 
 const redirectsMax = 3;
-/** Share of writes that are sent a second time, though nothing went wrong. */
+/** Fraction of writes that are deliberately sent twice. */
 const duplicateRatio = 0.05;
-/** How much later than promised an outcome may come before the client stops waiting for it. */
+/** How long past an attempt's timeout the client waits for its outcome. */
 const outcomeGraceMs = 500;
 
 export class Client {
@@ -104,7 +103,7 @@ export class Client {
   private readonly routes: Set<string>;
   private current: Current | null = null;
   private sequence = 0;
-  /** An acknowledged write to be sent again after the next one: its number is then an old one. */
+  /** An acknowledged write to resend after the next write, when its sequence number is stale. */
   private late: { request: WireRequest; node: NodeId } | null = null;
 
   constructor(options: ClientOptions) {
@@ -116,18 +115,18 @@ export class Client {
     this.routes = options.routes ?? new Set();
   }
 
-  /** Nodes have come or gone. Whether the process had to stay with one that is gone. */
+  /** Applies a membership change. Returns true if the process was bound to a node that has left. */
   setNodes(nodes: readonly NodeId[], home: NodeId): boolean {
     this.nodes = nodes;
     return this.choice.setNodes(nodes, home);
   }
 
-  /** Another process takes over. */
+  /** Called when a new process takes over the thread. */
   endSession(): void {
     this.choice.endSession();
   }
 
-  /** The node that the next operation of this kind asks first. Draws: ask once for each operation. */
+  /** The node to try first for the next operation. Consumes randomness, so call it once per operation. */
   entryNode(isObserver: boolean): NodeId {
     return this.choice.entry(isObserver);
   }
@@ -155,7 +154,7 @@ export class Client {
     this.attempt(this.current, operation.node, nowNs);
   }
 
-  /** An attempt ended. The result, once the operation has one. Outcomes of operations that have ended are ignored. */
+  /** Handles the end of an attempt. Returns the operation's result, if it now has one. Late outcomes are ignored. */
   onOutcome(id: number, outcome: WireOutcome, nowNs: number): ClientResult | null {
     const { current } = this;
     const attempt = current?.open.find((open) => open.id === id);
@@ -179,7 +178,7 @@ export class Client {
     }
   }
 
-  /** The time of `timerNs` has come: a pause is over, or outcomes are overdue. */
+  /** Called at `timerNs`: either a pause is over or outcomes are overdue. */
   onTimer(nowNs: number): ClientResult | null {
     const { current } = this;
     if (current === null) return null;
@@ -218,7 +217,7 @@ export class Client {
       return this.end({ type: typeWithoutOk(current.operation, false), error, node });
     }
     if (isPinned) {
-      // Where another node leads does not matter: no other one may be asked.
+      // A pinned operation cannot follow a leader hint.
       this.choice.troubled();
       return this.goOn(current, error, node, nowNs);
     }
@@ -226,7 +225,7 @@ export class Client {
     if (this.choice.stays(isObserver)) {
       this.choice.failed(isObserver, node);
       if (hint !== undefined) this.choice.redirected(isObserver, hint);
-      // A process that must stay, and was sent away, is at its end.
+      // A redirect ends the session of a process that is bound to its node.
       const endsSession =
         hint !== undefined && !(isObserver && this.options.sessions === 'reads-at-one-node');
       return this.goOn(current, error, node, nowNs, endsSession);
@@ -254,9 +253,9 @@ export class Client {
   }
 
   /**
-   * After an attempt that brought no answer, once none is in flight: sends the same request again if an earlier attempt
-   * may have taken effect, the system allows that and time is left; else the operation ends. Either after a pause, so that
-   * a system that refuses everything is not asked in a tight loop.
+   * Continues after a failed attempt, once no other is in flight. Resends the request if an earlier attempt may have
+   * taken effect, the system deduplicates and time is left; otherwise ends the operation. Both happen after a pause,
+   * to avoid a tight loop against a system that rejects everything.
    */
   private goOn(current: Current, error: string, node: NodeId, nowNs: number, endsSession = false): null {
     const { operation, unclear, open, deadlineNs } = current;
@@ -293,7 +292,7 @@ export class Client {
     this.timerNs = nowNs + (timeoutMs + outcomeGraceMs) * 1e6;
   }
 
-  /** After an acknowledged write: the deliberate second copies. Nobody waits for their outcomes. */
+  /** Sends the deliberate duplicates after an acknowledged write. Their outcomes are ignored. */
   private sendAgain(request: WireRequest, node: NodeId, resend: Current['resend']): void {
     const { port, attemptTimeoutMs } = this.options;
     const copies = [this.late, resend === 'after' ? { request, node } : null];
@@ -310,5 +309,7 @@ function keyOf(action: Action): string {
   return 'key' in action ? action.key : '';
 }
 
-/** `together`: at the same time; `after`: when the first was answered; `late`: when the next write was answered. */
+/**
+ * When a duplicate is sent: `together` with the original, `after` its response, or `late`, after the next write's.
+ */
 const resends = ['together', 'after', 'late'] as const;

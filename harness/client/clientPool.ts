@@ -1,6 +1,6 @@
 /**
- * All client threads of a run: the interpreter says what is invoked, a client carries it out, and what comes of it goes
- * into the history. It keeps the figures that the live view shows. O(1) per event, apart from the number of threads.
+ * The client threads of a run. The interpreter chooses each operation, a client executes it, and the pool records it
+ * in the history and updates the metrics of the live view. O(1) per event, for a fixed number of threads.
  */
 import { assert } from '../../nodes/kernel/assert.ts';
 import type { NodeId } from '../../nodes/kernel/ids.ts';
@@ -27,48 +27,48 @@ export interface ClientPoolOptions {
   readonly profile: ApiProfile;
   readonly deduplicates: boolean;
   readonly sessions: Sessions;
-  /** What is claimed of convergence, if anything. */
+  /** The system's convergence claim, if any. */
   readonly converges?: Settling | undefined;
   readonly attemptTimeoutMs: number;
   readonly operationTimeoutMs: number;
   readonly prng: Prng;
   readonly record: (op: Op) => void;
-  /** Sends a request; the outcome comes back under the answered id. */
+  /** Sends a request. Returns the id with which its outcome will be delivered. */
   readonly send: (node: NodeId, request: WireRequest, timeoutMs: number) => number;
-  /** When the thread's client wants `onTimer` to be called. */
+  /** Schedules `onTimer` for a thread. */
   readonly setTimer: (thread: number, atNs: number | null) => void;
 }
 
 interface Thread {
   readonly client: Client;
-  /** What it is doing. */
+  /** The operation in progress. */
   dispatch: Dispatch | null;
   sinceNs: number;
-  /** The action that is carried out, and the results of those before it. */
+  /** The current action, and the results of the operation's earlier actions. */
   action: Action | null;
   results: readonly Json[];
-  /** Whether one of those before it may have changed something. */
+  /** Whether an earlier action may have changed state. */
   hasChanged: boolean;
-  /** The process cannot go on after what it is doing. */
+  /** True if the process must end after the current operation. */
   endsSession: boolean;
 }
 
 export class ClientPool {
   readonly probes: Record<string, number> = {};
-  /** The latest request that says which one it is, so that it can come again. */
+  /** The latest request that has a request id, and so can be replayed. */
   identified: WireRequest | undefined;
   private readonly options: ClientPoolOptions;
   private readonly interpreter: Interpreter;
   private readonly threads: readonly Thread[];
-  /** Which thread waits for the outcome of which send. */
+  /** The thread that awaits each request, by send id. */
   private readonly senders = new Map<number, number>();
   private readonly routes = new Set<string>();
-  /** Operations that change nothing. */
+  /** Names of the read-only operations. */
   private readonly observers: readonly string[];
   private readonly counts = { ok: 0, fail: 0, info: 0 };
   private readonly latencies = new LatencyWindow();
   private readonly service: Service;
-  /** The keys of operations that have several. */
+  /** Keys touched by multi-key operations. */
   private readonly furtherKeys = new Set<string>();
   private nodes: readonly NodeId[];
 
@@ -105,7 +105,7 @@ export class ClientPool {
     return this.counts.ok;
   }
 
-  /** Invokes all that can be invoked now; then when to ask again, or that there is nothing more to come. */
+  /** Invokes every operation that is due. Returns when to call again, or `done` if the generator is exhausted. */
   dispatch(nowNs: number): { readonly untilNs: number | null } | 'done' {
     for (;;) {
       const next = this.interpreter.next(nowNs);
@@ -115,7 +115,7 @@ export class ClientPool {
     }
   }
 
-  /** Whether this outcome belonged to a client, and was taken. */
+  /** Returns false if the outcome does not belong to a client. */
   onOutcome(id: number, outcome: WireOutcome, nowNs: number): boolean {
     const thread = this.senders.get(id);
     if (thread === undefined) return false;
@@ -128,7 +128,7 @@ export class ClientPool {
     this.settle(thread, this.threadOf(thread).client.onTimer(nowNs), nowNs);
   }
 
-  /** Nodes have come or gone. A process that had to stay with one that is gone acts no more. */
+  /** Applies a membership change. A process bound to a node that has left is retired. */
   setNodes(nodes: readonly NodeId[]): void {
     this.nodes = nodes;
     for (const [number, thread] of this.threads.entries()) {
@@ -138,12 +138,12 @@ export class ClientPool {
     }
   }
 
-  /** Goes on with these operations. */
+  /** Switches to another generator. */
   play(generator: Generator): void {
     this.interpreter.swap(generator);
   }
 
-  /** Goes on with the final reads. */
+  /** Switches to the final reads. */
   startFinalReads(): void {
     const { workload, sessions, converges } = this.options;
     const { interpreter } = this;
@@ -153,7 +153,7 @@ export class ClientPool {
     }));
     interpreter.swap(workload.finalGenerator(this.workloadOptions, keys));
     if (converges === undefined || sessions === 'roaming') return;
-    // Every node is read: no session that stayed with one may go on.
+    // The final reads visit every node, so sessions that are bound to one node must end.
     interpreter.renewProcesses();
     for (const { client } of this.threads) client.endSession();
   }
@@ -237,7 +237,9 @@ export class ClientPool {
     this.options.setTimer(number, thread.client.timerNs);
   }
 
-  /** After a client has moved: its timer; what follows if the operation goes on; and its completion once it has one. */
+  /**
+   * Follows each client step: updates the timer, then starts the operation's next action or records its completion.
+   */
   private settle(number: number, result: ClientResult | null, nowNs: number): void {
     const thread = this.threadOf(number);
     this.options.setTimer(number, thread.client.timerNs);
@@ -289,7 +291,7 @@ export class ClientPool {
   }
 }
 
-/** The node that the client of a thread asks first. */
+/** The node that a thread's client tries first. */
 function homeOf(thread: number, nodes: readonly NodeId[]): NodeId {
   const home = nodes[thread % nodes.length];
   assert(home !== undefined, 'at least one node is required');

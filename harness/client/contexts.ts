@@ -1,37 +1,39 @@
 /**
- * What a client gives back: the contexts that answers held, by what they are for (profile.ts, ApiContext). A context
- * belongs to a process; another process that takes over knows nothing. Only the keys used last are remembered, since
- * keys retire: to forget a context is always sound for a service, as it is what a new client does not have either. Whoever
- * judges what a client must have given back (harness/checkers/objects/onlyConcurrent.ts) rests on workloads that do not
- * come back to a key after so many others, which test/workloads/contexts.test.ts makes sure of.
+ * Contexts that a client takes from responses and returns in later requests (see ApiContext in profile.ts). They
+ * belong to a process, so a new process starts with none. Keys retire, so only the most recently used are kept.
+ * Forgetting a context is always sound for the service, since a new client has none either. But the checker that
+ * infers which context a client sent (harness/checkers/objects/onlyConcurrent.ts) assumes that workloads never return
+ * to an evicted key; test/workloads/contexts.test.ts verifies this.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { contextsIn } from './profile.ts';
 import type { Fields } from './template.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 
-/** With 32, a client of `deletion` came back to a forgotten key about once in 6,000 operations; beyond 60 none ever did. */
+/**
+ * With 32, a `deletion` client returned to an evicted key about once in 6,000 operations; above 60, none ever did.
+ */
 export const keysMax = 128;
 
 export class Contexts {
   private readonly profile: ApiProfile;
   private process: number | null = null;
   private session: Fields = {};
-  /** In the order of their last use. */
+  /** Least recently used first. */
   private readonly byKey = new Map<string, Fields>();
 
   constructor(profile: ApiProfile) {
     this.profile = profile;
   }
 
-  /** What goes with a request of the process about this key. */
+  /** The contexts to send with this process's request for this key. */
   of(process: number, key: string): Fields {
     if (process !== this.process) this.forget(process);
     const ofKey = this.byKey.get(key);
     return ofKey === undefined ? this.session : { ...this.session, ...ofKey };
   }
 
-  /** Takes what an answer to such a request held; the newest answer counts. */
+  /** Stores the contexts found in a response. The latest response wins. */
   learn(key: string, answer: Json): void {
     if (this.profile.contexts === undefined) return;
     const found = Object.entries(contextsIn(this.profile, answer));

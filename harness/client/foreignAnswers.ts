@@ -1,36 +1,37 @@
 /**
- * How programs of others answer in JSON where nobody has told them how. Many answer 200 to everything, and say in the body
- * that they did nothing: taken for a success, that would be a lost write. Many keep values as texts. Pure.
+ * Heuristics for the JSON responses of third-party programs that follow no prescribed format. Many return 200 for
+ * every request and report failure in the body; treating that as success would produce a false lost write. Many store
+ * values as strings. Pure.
  */
 import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { AnswerMeaning } from '../contract/apiProfile.ts';
 
-/** How programs say in a text that there is nothing. Clients write no such texts. */
+/** Strings that programs use for "no value". Clients never write these. */
 export const saysNothing = /^(|none|null|<?nil>?|undefined)$|\bnot found\b|\bno (se )?(existe|encontr)/i;
-/** Of these there may be none, too, which says nothing about a key. */
+/** Excludes messages such as "leader not found", which are not about the key. */
 const ofNodes = /leader|l[ií]der|qu[oó]rum|majorit|mayor[ií]a|node|nodo|peer|primary|master|replica/i;
 
-/** Names of members that say yes or no: whether it was done, whether something is there, whether a condition held. */
+/** Names of boolean fields: the request succeeded, the key exists, the precondition held. */
 const wentWell =
   /^(ok|success(ful)?|succeeded|[eé]xito|ack(ed|nowledged)?|accepted|aceptad[oa]|committed|confirmad[oa]|done|hecho|stored|saved|guardad[oa]|written|escrit[oa]|applied)$/i;
 const isThere = /^(found|exists|present|encontrad[oa]|existe)$/i;
 const conditionHeld =
   /^(swapped|exchanged|matched|granted|acquired|locked|released|unlocked|transferred|concedid[oa]|transferid[oa])$/i;
 
-/** Members whose text says how it went, and how it begins where that was not well. */
+/** Names of fields that hold a status message, and prefixes of such messages that indicate failure. */
 const tells = /^(message|msg|mensaje|result|resultado|response|respuesta|reason|detail|state|estado)$/i;
 const isError = /^err(or)?$/i;
 const soundsBad =
   /^\W*(error|fail|fall[oó]|no\b|not\b|sin\b|without\b|too few\b|reject|rechaz|time(d )?-?out|refused|unavailable|denied|unable|could ?n.t|can.?not)/i;
 
-/** What a `status` is called where something was done; "accepted" only promises it. */
+/** Values of `status` that mean completion. "accepted" is only a promise. */
 export const soundsDone =
   /^(done|stored|saved|created|written|committed|updated|added|replicated|completed?|applied|inserted|deleted|removed|hecho|guardad[oa]|escrit[oa]|cread[oa]|confirmad[oa]|actualizad[oa]|agregad[oa]|a[nñ]adid[oa]|replicad[oa]|borrad[oa]|eliminad[oa])\W*$/i;
 
 /**
- * What a success means to who looks something up; `found` is the result, null where there is none. Where it says that it
- * failed, the result is whatever the language has for nothing, or what this node alone knows.
+ * Interprets a successful HTTP response to a lookup. `found` is the result, or null if there is none. If the body
+ * reports a failure, the result is unreliable: it is the language's zero value, or this node's local state.
  */
 export function meaningOfFound(kind: ActionKind, body: Json, found: Json): AnswerMeaning | null {
   const hasFailed = saysNo(body, wentWell) || soundsFailed(body);
@@ -43,13 +44,13 @@ export function meaningOfFound(kind: ActionKind, body: Json, found: Json): Answe
   return found !== null || saysNo(body, isThere) ? 'nothing' : null;
 }
 
-/** Written values are above 0, which is what some languages have for nothing. */
+/** Written values are positive, and some languages return 0 for a missing value. */
 function isNothing(kind: ActionKind, found: Json): boolean {
   if (typeof found === 'string' && saysNothing.test(found)) return true;
   return found === null || ((kind === 'read' || kind === 'dequeue') && isNumber(found) && Number(found) <= 0);
 }
 
-/** What a success means to who wanted something done. Why it was not done nobody knows, so a part of it may have been. */
+/** Interprets a successful HTTP response to an update. A failure of unknown cause may have been partly applied. */
 export function meaningOfDone(body: Json): AnswerMeaning | 'mismatch' | null {
   if (saysNo(body, conditionHeld)) return 'mismatch';
   return soundsFailed(body) || saysNo(body, wentWell) ? 'info' : null;
@@ -66,7 +67,7 @@ export function flagsFailure(body: Json): boolean {
   return Object.entries(fieldsOf(body)).some(([name, value]) => value === true && isFailureFlag(name));
 }
 
-/** Whether it reports a failure and has a field for the leader, as followers' rejections do: `{success: false, leader_id: 2}`. */
+/** Whether the body reports a failure and has a leader field, like a follower's `{success: false, leader_id: 2}`. */
 export function defersToLeader(body: Json): boolean {
   return saysNo(body, wentWell) && Object.keys(fieldsOf(body)).some((name) => /leader|l[ií]der/i.test(name));
 }
@@ -78,7 +79,7 @@ function soundsFailed(body: Json): boolean {
   });
 }
 
-/** The first of these members that is a yes or no counts. */
+/** Whether the first boolean field with a matching name is false. */
 function saysNo(body: Json, names: RegExp): boolean {
   return (
     Object.entries(fieldsOf(body)).find(
@@ -87,7 +88,9 @@ function saysNo(body: Json, names: RegExp): boolean {
   );
 }
 
-/** Clients write numbers, so a text of digits is what became of one. Ids and echoes are what they are. */
+/**
+ * Clients write numbers, so a string of digits is converted back to one. Generated ids and echoes are left unchanged.
+ */
 export function withNumbers(kind: ActionKind, result: Json): Json {
   return kind === 'generate' || kind === 'echo' ? result : numbersIn(result);
 }

@@ -1,6 +1,6 @@
 /**
- * Quantiles of the latencies of the last one to two seconds, for the live view: two histograms with geometric buckets
- * (a tenth apart), of which the older one is thrown away each second. O(1) per latency.
+ * Latency quantiles over the last one to two seconds, for the live view. Keeps two histograms with geometric buckets
+ * (10% apart) and discards the older one every second. O(1) per sample.
  */
 
 const bucketCount = 200;

@@ -1,16 +1,20 @@
 /**
- * Which node a client asks. It starts at its home node and remembers, for reads and writes apart, the node that last
- * answered, until it fails. Apart, because a system may answer reads anywhere and writes only at its leader; and
- * because a client that keeps reading where it was answered is the one that sees a deposed leader's stale state.
+ * Chooses the node for each request. A client starts at its home node and then sticks to the node that last
+ * responded, until that node fails. Reads and writes are tracked separately: a system may serve reads anywhere but
+ * writes only at its leader, and a client that keeps reading from the same node is the one that sees a deposed
+ * leader's stale state.
  *
- * A claim may be made only for processes that stay (nodes/kernel/model.ts, Sessions). Then a process stays with the node
- * that first answered it, until that one sends it away and its session ends; or it reads at its home node alone.
+ * Some guarantees hold only for sticky sessions (Sessions in nodes/kernel/model.ts). In that case a process is either
+ * bound to the first node that responded, until a redirect ends its session, or it reads only from its home node.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Sessions } from '../../nodes/kernel/model.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 
-/** Share of operations that ask the home node though another one is remembered: every node keeps being asked. */
+/**
+ * Fraction of operations sent to the home node instead of the remembered one, so that every node keeps getting
+ * requests.
+ */
 const homeRatio = 0.02;
 const pauseMinMs = 5;
 const pauseMaxMs = 200;
@@ -21,10 +25,10 @@ export class NodeChoice {
   private readonly prng: Prng;
   private readNode: NodeId;
   private writeNode: NodeId;
-  /** Where all operations of the session go, once it has begun; only of sessions at one node. */
+  /** The node to which a `one-node` session is bound, once it has started. */
   private stay: NodeId | null = null;
   private readonly sessions: Sessions;
-  /** Attempts in a row that came to nothing. */
+  /** Consecutive failed attempts. */
   private failures = 0;
 
   constructor(nodes: readonly NodeId[], home: NodeId, prng: Prng, sessions: Sessions = 'roaming') {
@@ -36,7 +40,10 @@ export class NodeChoice {
     this.writeNode = home;
   }
 
-  /** Nodes have come or gone; `home` is for a client whose own is gone. Whether its process had to stay with one of those. */
+  /**
+   * Applies a membership change. `home` replaces a home node that has left. Returns true if the process was bound to
+   * a node that has left.
+   */
   setNodes(nodes: readonly NodeId[], home: NodeId): boolean {
     const isGone = (node: NodeId | null): boolean => node !== null && !nodes.includes(node);
     const isStranded = isGone(this.stay) || (this.sessions === 'reads-at-one-node' && isGone(this.home));
@@ -48,7 +55,7 @@ export class NodeChoice {
     return isStranded;
   }
 
-  /** Where a new operation begins. */
+  /** The node to try first for a new operation. */
   entry(isObserver: boolean): NodeId {
     if (this.stays(isObserver)) return this.next(isObserver);
     return this.prng.chance(homeRatio) ? this.home : this.next(isObserver);
@@ -61,17 +68,17 @@ export class NodeChoice {
     return isObserver ? this.readNode : this.writeNode;
   }
 
-  /** Whether the process must not take operations of this kind to another node. */
+  /** Whether operations of this kind are bound to one node. */
   stays(isObserver: boolean): boolean {
     return this.stay !== null || (isObserver && this.sessions === 'reads-at-one-node');
   }
 
-  /** Another process takes over. */
+  /** Called when a new process takes over the thread. */
   endSession(): void {
     this.stay = null;
   }
 
-  /** A pause that suits the failures so far, doubling from 5 ms to 200 ms. */
+  /** Exponential backoff, from 5 ms to 200 ms. */
   get pauseMs(): number {
     return Math.min(pauseMaxMs, pauseMinMs * 2 ** Math.max(0, this.failures - 1));
   }
@@ -82,22 +89,22 @@ export class NodeChoice {
     this.remember(isObserver, node);
   }
 
-  /** An operation that only one node may answer was answered; that says nothing about where to ask next. */
+  /** A pinned operation got a response: resets the backoff, but keeps the remembered nodes. */
   calm(): void {
     this.failures = 0;
   }
 
-  /** Such an operation came to nothing. */
+  /** A pinned operation failed: increases the backoff. */
   troubled(): void {
     this.failures++;
   }
 
-  /** A node named another one that leads. */
+  /** A node named another node as the leader. */
   redirected(isObserver: boolean, leader: NodeId): void {
     this.remember(isObserver, leader);
   }
 
-  /** Back to the home node after a first failure, then around the ring of all nodes. */
+  /** Falls back to the home node after the first failure, then tries all nodes round-robin. */
   failed(isObserver: boolean, node: NodeId): void {
     this.failures++;
     const after = this.nodes[(this.nodes.indexOf(node) + 1) % this.nodes.length] ?? this.home;
@@ -105,7 +112,7 @@ export class NodeChoice {
   }
 
   private remember(isObserver: boolean, node: NodeId): void {
-    // The first operation of a session decides where all of them go, whatever it is.
+    // The first operation of a session, read or write, determines the node for all of them.
     const isForAll = this.sessions === 'one-node';
     if (isObserver || isForAll) this.readNode = node;
     if (!isObserver || isForAll) this.writeNode = node;

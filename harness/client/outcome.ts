@@ -1,15 +1,15 @@
 /**
- * The one rule that decides what the end of an attempt means to the history. Its honesty is that of every verdict: an
- * effect that is called `fail` makes a correct system look wrong, a lost write that is called `info` hides a bug.
+ * Classifies the outcome of an attempt. Every verdict depends on this: recording an applied write as `fail` makes a
+ * correct system look wrong, and recording a lost write as `info` hides a bug.
  *
- * - A refusal that reveals state is an outcome: a 404 with JSON is `ok` with null for whoever looks something up or takes
- *   it out of a queue; a 409 says that what was to be sold is sold out, which is `ok` with false. (Otherwise a store that
- *   lost everything would pass.)
- * - A known code in the body says more than the status: definite codes are refusals, others leave all open.
- * - A success (200, 201, 204, or what the profile calls so) is only worth what its body says: with `error`, a `status` that
- *   is none, or without the result, the outcome is unclear. Where no result is expected, no body is needed. A profile may
- *   say what members of the body mean (answers.ts).
- * - Whatever else ends after the request may have left is unclear.
+ * - A rejection that reveals state is a result. A 404 with JSON is `ok` with null for a lookup or a dequeue; a 409
+ *   for a sale means sold out, which is `ok` with false. Otherwise a store that lost everything would pass.
+ * - A known error code in the body takes precedence over the status: definite codes are rejections, and the others
+ *   are indeterminate.
+ * - A success status (200, 201, 204, or one listed in the profile) needs a body that agrees. With an `error`, a
+ *   `status` other than success, or a missing result, the outcome is indeterminate. No body is needed if no result is
+ *   expected. A profile may define the meaning of body fields (answers.ts).
+ * - Any other outcome is indeterminate if the request may have been sent.
  */
 import { errorKinds, isDefinite } from '../../nodes/kernel/errors.ts';
 import type { NodeId } from '../../nodes/kernel/ids.ts';
@@ -23,21 +23,20 @@ import type { ApiProfile } from '../contract/apiProfile.ts';
 
 type WireAnswered = Extract<WireOutcome, { readonly kind: 'answer' }>;
 
-/** What became of an attempt. */
 export type AttemptOutcome =
-  /** It took effect, and this is what came out. */
+  /** The attempt took effect, with this result. */
   | { readonly kind: 'ok'; readonly result: Json }
   /**
-   * This attempt did not and never will take effect. `decided`: the state machine came to it by carrying the operation
-   * out (a cas that did not match), so under deduplication it speaks for all attempts of the operation.
+   * The attempt did not take effect and never will. `decided`: the state machine executed the operation and rejected
+   * it (such as a cas mismatch), so under deduplication the outcome applies to all attempts of the operation.
    */
   | { readonly kind: 'noEffect'; readonly decided: boolean; readonly error: string; readonly leader?: NodeId }
-  /** It may take effect, or have taken effect, or not. */
+  /** The attempt may have taken effect, or may do so later. */
   | { readonly kind: 'unclear'; readonly error: string };
 
 /**
- * What the end of an attempt means. `hasRoute`: the node has answered such a request before, so a 404 is about what was
- * looked for, whatever its body is. Pure; tested over every (status, code, operation).
+ * Classifies an attempt. `hasRoute`: the node has served this kind of request before, so a 404 refers to the key,
+ * whatever its body. Pure; tested over every (status, code, operation).
  */
 export function attemptOutcome(
   profile: ApiProfile,
@@ -60,9 +59,9 @@ export function attemptOutcome(
 }
 
 /**
- * How the history shows an operation that was never answered with success. `fail` promises that it did nothing and never
- * will: no attempt may have taken effect, or there is nothing that it could change. Of several actions the earlier ones
- * count, too: what they changed stays changed.
+ * The completion type of an operation that never succeeded. `fail` promises that it had no effect and never will:
+ * either no attempt can have taken effect, or the operation is read-only. Changes made by the operation's earlier
+ * actions count too, since they are not rolled back.
  */
 export function typeWithoutOk(
   { isObserver, hasChanged = false }: { readonly isObserver: boolean; readonly hasChanged?: boolean },
@@ -101,7 +100,7 @@ function answerOutcome(
   return unclear(error);
 }
 
-/** `mayFindNothing`: an answer without content says that nothing is there. A 200 never says that. */
+/** `mayFindNothing`: an empty body means that the key is missing, unless the status is 200. */
 function successOutcome(
   profile: ApiProfile,
   action: Action,
@@ -123,30 +122,30 @@ function successOutcome(
   if (!isDone) return unclear(`${sent} with status ${textOf(status)}`);
   const result = resultOf(profile, action, body);
   if (result !== malformed) return { kind: 'ok', result };
-  // Who translates gives it another place, so what was there has to be told.
+  // A translating client moves the result to another field, so include the original value in the error.
   const told = profile.isTranslated === true ? body['result'] : undefined;
   return unclear(
     `${sent} without the result${told === undefined ? '' : `, but ${textOf(JSON.stringify(told))}`}`,
   );
 }
 
-/** Done, done and made, done and nothing to say (RFC 9110 §15.3). A 202 has only been accepted. */
+/** OK, Created and No Content (RFC 9110 §15.3). A 202 only means that the request was accepted. */
 export const successStatuses: ReadonlySet<number> = new Set([200, 201, 204]);
 
-/** Whether an `error` in the body tells of one: some programs always have that member. */
+/** Whether the body's `error` field reports an error. Some programs always include the field. */
 export function isError(error: Json): boolean {
   return error !== null && error !== '' && error !== false && error !== 0;
 }
 
-/** What a `status` in the body is where all went well; an empty one says nothing. */
+/** Whether the body's `status` field is consistent with success. An empty or absent one is. */
 export function isSuccess(status: Json): boolean {
   if (typeof status === 'string') return /^(success|ok|[eé]xito|)$/i.test(status);
   return status === null || status === true || successStatuses.has(Number(status));
 }
 
-/** These do nothing where what they are about does not exist. */
+/** Actions that have no effect if their target does not exist. */
 const concerns: ReadonlySet<ActionKind> = new Set(['cas', 'delete', 'remove', 'release', 'transfer', 'sell']);
-/** These have a condition, and do nothing where it does not hold. */
+/** Actions that have no effect if their precondition fails. */
 const requires: ReadonlySet<ActionKind> = new Set([
   'cas',
   'delete',
@@ -157,10 +156,13 @@ const requires: ReadonlySet<ActionKind> = new Set([
   'release',
   'transfer',
 ]);
-/** These promise by themselves that nothing happened; 421 and 403 may name the node to ask instead. */
+/** Statuses that guarantee that the request had no effect. 421 and 403 may name the node to try instead. */
 const definiteStatuses = new Set([400, 403, 405, 421]);
 const keyMissing = 20;
-/** Key missing, key exists, precondition failed, transaction conflict: nobody can know without carrying it out. */
+/**
+ * Key missing, key exists, precondition failed, transaction conflict: errors that only executing the operation
+ * reveals.
+ */
 const decidedCodes = new Set([keyMissing, 21, 22, 30]);
 const knownCodes = new Set<number>(errorKinds.map(({ code }) => code));
 
@@ -178,7 +180,7 @@ function unclear(error: string): AttemptOutcome {
   return { kind: 'unclear', error };
 }
 
-/** The code of the error table in the body; null when there is none, or one that the table does not know. */
+/** The error code in the body; null if there is none, or if it is not in the error table. */
 function codeOf(fields: JsonObject): number | null {
   const code = fields['code'];
   return typeof code === 'number' && knownCodes.has(code) ? code : null;
@@ -190,7 +192,7 @@ function errorText(status: number, fields: JsonObject): string {
   return error === undefined || error === null ? String(status) : `${status} ${textOf(error)}`;
 }
 
-/** Text of a node for the history: hostile, and only for people, so it is cut. */
+/** Formats a node's output for the history. It is untrusted and only informational, so it is truncated. */
 function textOf(value: Json): string {
   const text = typeof value === 'string' ? value : JSON.stringify(value);
   return text.length > 200 ? `${text.slice(0, 200)}…` : text;

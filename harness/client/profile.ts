@@ -1,7 +1,7 @@
 /**
- * An API profile says, as data, how a service spells its operations: method, path, body, and where the result stands in
- * the answer. It is plain JSON, so a service with an API of its own is tested without writing code; template.ts says
- * what a template may hold.
+ * An API profile maps each operation to a service's HTTP API: method, path, body, and the location of the result in
+ * the response. It is plain JSON, so a service with its own API can be tested without writing code. See template.ts
+ * for the template syntax.
  */
 import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
 import { offsetOf, pageOf } from '../specs/offsets.ts';
@@ -10,10 +10,10 @@ import { bodyTemplate, pathTemplate, type Fields, type Known, type Template } fr
 import type { Action, ActionKind, Service } from '../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../contract/apiProfile.ts';
 
-/** What an answer without the expected result is. */
+/** Marks a response that lacks the expected result. */
 export const malformed = Symbol('malformed');
 
-/** What a workload may ask of a service with this profile: whatever can be spelled, and keys that go with requests. */
+/** The capabilities that a profile offers to workloads: which actions it supports, and which of them take a key. */
 export function serviceOf({ operations, onlyGrows = false }: ApiProfile): Service {
   return {
     knows: (kind) => operations[kind] !== undefined,
@@ -23,8 +23,8 @@ export function serviceOf({ operations, onlyGrows = false }: ApiProfile): Servic
 }
 
 /**
- * The request of an action. `contexts`, by name, are those that the client has. Throws when the profile does not know
- * the action: a workload was chosen wrongly.
+ * Builds the request for an action. `contexts` holds the client's contexts by name. Throws if the profile lacks the
+ * action, which means that the wrong workload was chosen.
  */
 export function toWire(
   profile: ApiProfile,
@@ -72,7 +72,7 @@ interface Templates {
   readonly body: Template<Json> | null;
 }
 
-/** Each operation of a profile is sent thousands of times. */
+/** Cache of compiled templates: each operation of a profile is sent thousands of times. */
 const templates = new WeakMap<ApiOperation, Templates>();
 
 function templatesOf(operation: ApiOperation): Templates {
@@ -85,7 +85,7 @@ function templatesOf(operation: ApiOperation): Templates {
   return found;
 }
 
-/** The result in the body of a successful answer; null for actions without one, but for a sale: it was sold. */
+/** Extracts the result from a successful response. An action without a result yields null, or true for a sale. */
 export function resultOf(profile: ApiProfile, action: Action, body: Json): Json | typeof malformed {
   const { result, siblings } = operationOf(profile, action.kind);
   if (result === undefined) return action.kind === 'sell' ? true : null;
@@ -100,7 +100,7 @@ export function resultOf(profile: ApiProfile, action: Action, body: Json): Json 
 
 const none: Fields = {};
 
-/** What the contexts of the profile are in this answer, by name; those that it does not hold are left out. */
+/** The profile's contexts that are present in a response, by name. */
 export function contextsIn({ contexts = {} }: ApiProfile, body: Json): Fields {
   const found: [string, Json][] = [];
   for (const name in contexts) {
@@ -116,11 +116,11 @@ function operationOf(profile: ApiProfile, kind: ActionKind): ApiOperation {
   return operation;
 }
 
-/** What stands at a path of member names and positions; undefined when nothing does. */
+/** The value at a dotted path of field names and array indexes, or undefined. */
 export function at(body: Json, path: string): Json | undefined {
   if (path === '') return body;
   let found: Json = body;
-  // Most paths are one name.
+  // Fast path: most paths are a single name.
   for (const step of path.includes('.') ? path.split('.') : [path]) {
     if (found === null || typeof found !== 'object' || !Object.hasOwn(found, step)) return undefined;
     const next: Json | undefined = (found as { readonly [key: string]: Json })[step];
@@ -130,7 +130,7 @@ export function at(body: Json, path: string): Json | undefined {
   return found;
 }
 
-/** The result in the form that workloads expect of this kind. */
+/** Converts a result to the shape that workloads expect for this kind of action. */
 function shaped(action: Action, result: Json): Json | typeof malformed {
   switch (action.kind) {
     case 'txn':
@@ -153,10 +153,7 @@ function shaped(action: Action, result: Json): Json | typeof malformed {
   }
 }
 
-/**
- * The balances by account; also from a transaction that read them, or from rows of a table. An account without one has
- * nothing yet.
- */
+/** Balances by account, from an object, a transaction's reads or table rows. An account without a row is null. */
 function balancesOf(accounts: readonly string[], result: Json): Json | typeof malformed {
   if (result === null || typeof result !== 'object') return malformed;
   if (!Array.isArray(result)) return result;

@@ -1,23 +1,22 @@
 /**
- * Templates of requests. In a path, `{key}`, `{value}` … are percent-encoded. A string of a body that is exactly
- * `"{value}"` becomes the JSON value itself; a placeholder inside a longer string, or in the name of a member, is
- * replaced as text; `"{-amount}"` is the negative of a number. In a list, `"{each accounts}"` and the item after it
- * become that item once for each account, with the account as `{each}`.
+ * Request templates. In a path, placeholders such as `{key}` and `{value}` are percent-encoded. In a body, a string
+ * that is exactly `"{value}"` becomes the JSON value itself; a placeholder inside a longer string or a field name is
+ * replaced as text; `"{-amount}"` negates a number. In a list, `"{each accounts}"` repeats the next item once per
+ * account, with the account available as `{each}`.
  *
- * `{option.NAME}` is an option of the model, `{context.NAME}` what the client got from an earlier answer. Where there is
- * no such thing, the member of the body or the parameter of the query whose value it is, is left out. Nothing that was
- * filled in is looked at again.
+ * `{option.NAME}` is a model option, and `{context.NAME}` is a context from an earlier response. If either is unset,
+ * the body field or query parameter that has it as its value is omitted. Substituted values are not expanded again.
  *
- * A template is taken apart once and filled in for every request.
+ * A template is compiled once and filled in for every request.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { plainText } from '../contract/exactJson.ts';
 
 /** Values by name. */
 export type Fields = Readonly<Record<string, Json>>;
-/** What a placeholder stands for; undefined when nobody knows it. */
+/** Resolves a placeholder; returns undefined if it has no value. */
 export type Known = (name: string) => Json | undefined;
-/** A template that was taken apart. */
+/** A compiled template. */
 export type Template<T extends Json> = (known: Known) => T;
 
 const placeholder = /\{(-?[\w.]+)\}/;
@@ -25,7 +24,7 @@ const wholePlaceholder = /^\{(-?[\w.]+)\}$/;
 const optionalPlaceholder = /^\{((?:option|context)\.\w+)\}$/;
 const eachItem = /^\{each (\w+)\}$/;
 
-/** A path, and its query without the parameters that have no value. */
+/** Compiles a path. Query parameters without a value are omitted. */
 export function pathTemplate(template: string): Template<string> {
   const [path = '', query = ''] = template.split('?', 2);
   const filledPath = textTemplate(path, encodeURIComponent);
@@ -44,7 +43,7 @@ export function pathTemplate(template: string): Template<string> {
   };
 }
 
-/** A body, without the members that have no value. */
+/** Compiles a body. Fields without a value are omitted. */
 export function bodyTemplate(template: Json): Template<Json> {
   if (typeof template === 'string') {
     const whole = wholePlaceholder.exec(template)?.[1];
@@ -89,7 +88,7 @@ function listTemplate(template: readonly Json[]): Template<Json> {
   };
 }
 
-/** What has to be known, or the member or parameter with this value is left out; null when nothing has to. */
+/** The optional placeholder that must be set for this field or parameter to be included; null if there is none. */
 function neededBy(template: Json): string | null {
   return (typeof template === 'string' ? optionalPlaceholder.exec(template)?.[1] : undefined) ?? null;
 }
@@ -108,7 +107,7 @@ function textTemplate(
   template: string,
   spelled: (text: string) => string = (text) => text,
 ): Template<string> {
-  // Text and names of placeholders take turns.
+  // Literal text and placeholder names alternate.
   const parts = template.split(placeholder);
   if (parts.length === 1) return () => template;
   return (known) =>

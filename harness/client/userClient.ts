@@ -1,6 +1,6 @@
 /**
- * Turns a `ClientDefinition` into a client for the `operations` API profile. Each request is one call of one operation, on a
- * connection used for nothing else at the time. A connection is discarded after a timeout or an indeterminate error.
+ * Turns a `ClientDefinition` into a client for the `operations` API profile. Each request calls one operation and has
+ * exclusive use of a connection. A connection is discarded after a timeout or an indeterminate error.
  */
 import { nodeId } from '../../nodes/kernel/ids.ts';
 import { errorAnswer, fieldsOf, type WireRequest } from '../../nodes/kernel/wire.ts';
@@ -42,7 +42,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     return this.attempt(node, name, timeoutMs, (connection) => this.perform(connection, request, node));
   }
 
-  /** Calls the definition's `setup` once, on this node. If that fails, `lastError` says why. */
+  /** Calls the definition's `setup` once, on this node. If that fails, `lastError` returns the reason. */
   async setUp(node: Node, timeoutMs: number): Promise<boolean> {
     if (this.definition.setup === undefined) return true;
     const outcome = await this.attempt(node, 'setup', timeoutMs, async (connection) => {
@@ -52,7 +52,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     return outcome.kind === 'answer' && outcome.status === 200;
   }
 
-  /** The last thing that went wrong with this node, such as `connect threw: password authentication failed`. */
+  /** The most recent error for this node, such as `connect threw: password authentication failed`. */
   lastError(node: Node): string | undefined {
     return this.errors.get(node);
   }
@@ -116,7 +116,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
 
   private discard(lease: Lease<Connection>): void {
     if (!this.open.delete(lease)) return;
-    // Closing a broken connection often fails, which changes nothing.
+    // Closing a broken connection often fails; ignore the error.
     new Promise((resolve) => resolve(this.definition.close?.(lease.connection))).catch(() => undefined);
   }
 

@@ -3,9 +3,9 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 import type { ActionKind } from '../contract/action.ts';
 import { Rejected } from '../contract/definiteErrors.ts';
 
-/** These have a precondition, and `false` means that it did not hold. */
+/** Actions with a precondition. Returning `false` means that it failed. */
 const conditional: ReadonlySet<ActionKind> = new Set(['cas', 'txn', 'transfer', 'acquire', 'release']);
-/** These have no result, so they may return whatever their driver does. */
+/** Actions without a result. Their return value is ignored, so it can be whatever the driver returns. */
 const withoutResult: ReadonlySet<ActionKind> = new Set([
   ...(['write', 'cas', 'delete', 'add', 'remove', 'enqueue'] as const),
   ...(['release', 'open', 'transfer', 'restock', 'commit'] as const),
@@ -18,8 +18,8 @@ export function resultOfOperation(kind: ActionKind, returned: unknown): Json {
 }
 
 /**
- * A deep copy, with undefined as null. Throws TypeError for values that JSON would silently turn into others, such as a
- * Set into `{}`: a checker would take that for the system's response.
+ * A deep copy, with undefined as null. Throws TypeError for values that JSON would silently alter, such as a Set
+ * becoming `{}`, because a checker would take the altered value for the system's response.
  */
 export function copyAsJson(value: unknown, what: string): Json {
   const text = JSON.stringify(value ?? null, (_, field: unknown) => {
@@ -38,7 +38,7 @@ function nonJsonType(value: unknown): string | undefined {
     : `a ${type}`;
 }
 
-/** The message of an error and of its cause: `fetch failed` alone says nothing. */
+/** The message of an error and of its cause, since `fetch failed` alone is uninformative. */
 export function causeOf(error: unknown): string {
   const { message, code, cause } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
   const text = String(message || code || error);

@@ -1,7 +1,4 @@
-/**
- * Conflict-free replicated data types: the one counter of the course without a name, and counters, sets and registers
- * with names.
- */
+/** API profile for CRDTs: the course's single unnamed counter, plus named counters, sets and registers. */
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 
 export const crdtProfile: ApiProfile = {

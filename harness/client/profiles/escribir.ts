@@ -1,6 +1,6 @@
 /**
- * Storage nodes whose leader takes `POST /escribir {"<key>": <value>}`. There is no usual way to read them, so this is that
- * of the same words: the answer holds the value, and 404 says that there is none.
+ * API profile for storage nodes whose leader accepts `POST /escribir {"<key>": <value>}`. They have no standard read
+ * route, so this one follows the same naming: the response holds the value, and 404 means that the key is missing.
  */
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 

@@ -1,13 +1,13 @@
 /**
- * The service of nodes/host/kv.proto as an API profile: paths are methods, bodies say the fields of messages. It is made
- * from the profile of the same service over HTTP, so that an operation means the same however it travels.
+ * The service of nodes/host/kv.proto as an API profile: paths are gRPC methods, and bodies are message fields. It is
+ * derived from the service's HTTP profile, so an operation means the same on either transport.
  */
 import { rpcPath, type Rpc } from '../../../nodes/kernel/transport.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 
-/** Which method does what a route does. */
+/** The gRPC method for each HTTP route. */
 const methods: Readonly<Record<string, Rpc>> = {
   'GET /get/{key}': 'Read',
   'GET /client_read/{key}': 'Read',
@@ -23,14 +23,14 @@ const methods: Readonly<Record<string, Rpc>> = {
 
 const seen = { context: '{context.context}', session: '{context.session}' };
 
-/** What the messages of a method hold; those of the others hold what the bodies of their routes do. */
+/** Request fields by method. Other methods use the body of their HTTP route. */
 const bodies: Readonly<Partial<Record<Rpc, Json>>> = {
   Read: { key: '{key}', level: '{option.level}', session: seen.session },
   Write: { key: '{key}', value: '{value}', level: '{option.level}', ...seen },
   Delete: { key: '{key}', ...seen },
 };
 
-/** The same operations; those for which the service has no method are left out. */
+/** Converts an HTTP profile to gRPC, dropping operations that have no gRPC method. */
 export function overGrpc(profile: ApiProfile): ApiProfile {
   const { operations, options, leader } = profile;
   const entries = Object.entries(operations) as [ActionKind, ApiOperation][];

@@ -1,4 +1,4 @@
-/** The registry of built-in API profiles, by the name of the API that a model has. */
+/** The built-in API profiles, by the name of a model's API. */
 import { routeOf, type ApiName, type System, type OptionValues } from '../../../nodes/kernel/model.ts';
 import { transportOf } from '../../../nodes/kernel/transport.ts';
 import { crdtProfile } from './crdt.ts';
@@ -19,23 +19,27 @@ export const profiles: Readonly<Record<ApiName, ApiProfile>> = {
   operations: operationsProfile,
 };
 
-/** What a program of others may name as its API: those of the models, and those that only such programs have. */
+/**
+ * The profiles that a third-party program may name as its API: those of the models, plus a few that no model uses.
+ */
 export const namedProfiles: Readonly<Record<string, ApiProfile>> = { ...profiles, escribir: escribirProfile };
 
 type Asked = Pick<System, 'api' | 'servedApi' | 'routes' | 'servedRoutes' | 'leaderless'>;
 
-/** How clients speak to nodes of a model: as its API is spelled, by the transport that its options name. */
+/** The profile that clients use for a model: its API, over the transport that the options select. */
 export function clientProfileOf(model: Asked, options: OptionValues): ApiProfile {
   const profile = apiProfileOf(model, options);
   return transportOf(options) === 'grpc' ? overGrpc(profile) : profile;
 }
 
-/** The profile of a model's API, without what it has no route for, or no leader. */
+/**
+ * The profile of a model's API, restricted to the routes that it serves, and without `leader` if it is leaderless.
+ */
 export function apiProfileOf(model: Asked, options: OptionValues): ApiProfile {
   const { leader, ...profile } = profiles[model.servedApi?.(options) ?? model.api];
   const routes = model.servedRoutes?.(options) ?? model.routes;
   const leads = model.leaderless !== true;
-  // Every host answers `GET /leader`; whether somebody leads is the model's business.
+  // Every host serves `GET /leader`, so the model determines whether there is a leader.
   const isServed = ([kind, { method, path }]: [string, ApiOperation]): boolean =>
     kind === 'leader' ? leads : typeof routeOf(routes, { method, path: withoutTemplates(path) }) === 'object';
   const entries = Object.entries(profile.operations) as [ActionKind, ApiOperation][];
@@ -47,7 +51,7 @@ export function apiProfileOf(model: Asked, options: OptionValues): ApiProfile {
   };
 }
 
-/** A path that any route takes which takes the filled in template. */
+/** Fills the placeholders with a dummy value, giving a path that matches the same routes as a real request. */
 function withoutTemplates(path: string): string {
   return path.split('?', 1)[0]?.replaceAll(/\{[^}]*\}/g, 'x') ?? path;
 }

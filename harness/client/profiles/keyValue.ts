@@ -1,10 +1,10 @@
 /**
- * The key–value models. Whatever they have no route for is a transaction: a set or a queue is a list, a counter or a
- * stock is a number, a lock is a key that holds its owner beside a number that grows with every acquisition.
+ * API profile for the key–value models. Actions without their own route are transactions: a set or queue is a list, a
+ * counter or stock is a number, and a lock is a key holding its owner, plus a token incremented on every acquisition.
  */
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 
-/** `add` refuses sums below its floor. All numbers that are exact lie above this one, so it is no floor. */
+/** `add` rejects sums below its floor. No safe integer is below this value, so it disables the floor. */
 const noFloor = -(2 ** 53) + 1;
 
 const read = { method: 'GET', path: '/get/{key}?session={context.session}', result: 'value' } as const;

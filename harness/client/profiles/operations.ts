@@ -1,6 +1,6 @@
 /**
- * Databases, whose clients are parts of the harness (harness/targets/database): an action travels as it is, and the client
- * translates it.
+ * API profile for databases whose clients run inside the harness (harness/targets/database). Actions are passed
+ * through unchanged, and the client translates them.
  */
 import { membersOf } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';

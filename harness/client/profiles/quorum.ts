@@ -1,4 +1,4 @@
-/** Replicated registers that are read and written by quorums, whose size a request may choose by its level. */
+/** API profile for quorum-replicated registers. A request's level selects the quorum size. */
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 
 const read = { method: 'GET', path: '/client_read/{key}?level={option.level}', result: 'value' } as const;

@@ -1,12 +1,12 @@
 /**
- * Relational models: every action is a request of statements, which is one transaction. What writes also makes the table,
- * unless it is there. A condition is a constraint of the table, or a number of rows that have to change.
+ * API profile for relational models. Each action is one request, whose statements run as one transaction. Writes
+ * create the table if needed. Preconditions are table constraints, or the number of rows that must change.
  */
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 
 const sql = { method: 'POST', path: '/sql' } as const;
 
-/** Values without a type of their own: a column keeps what it gets. */
+/** The value column has no declared type, so it stores values without conversion. */
 const registers = { sql: 'CREATE TABLE IF NOT EXISTS registers (key TEXT PRIMARY KEY, value)' };
 const accounts = {
   sql: 'CREATE TABLE IF NOT EXISTS accounts (id TEXT PRIMARY KEY, balance INTEGER NOT NULL CHECK (balance >= 0))',
@@ -17,7 +17,7 @@ export const sqlProfile: ApiProfile = {
   operations: {
     read: {
       ...sql,
-      // One row in any case: a key that is not there is null.
+      // Always returns one row, with null for a missing key.
       body: { sql: 'SELECT (SELECT value FROM registers WHERE key = ?)', params: ['{key}'] },
       result: 'rows.0.0',
     },
@@ -63,7 +63,7 @@ export const sqlProfile: ApiProfile = {
     transfer: {
       ...sql,
       body: {
-        // The constraint on balances refuses the second statement, and with it the first one.
+        // On an overdraft, the balance constraint rejects the second statement and rolls back the first.
         statements: [
           {
             sql: 'UPDATE accounts SET balance = balance + ? WHERE id = ?',
@@ -80,7 +80,7 @@ export const sqlProfile: ApiProfile = {
     },
     balances: {
       ...sql,
-      // One row in any case: accounts that are not there have no balance.
+      // Always returns at least one row. Missing accounts have no balance.
       body: { sql: "SELECT id, balance FROM accounts UNION ALL SELECT 'nobody', 0" },
       result: 'rows',
     },
