@@ -1,10 +1,10 @@
-/** How long one message travels: a draw from a distribution, by inversion, the same on every engine. */
+/** Samples a message's delay by inverse transform sampling, with identical results on every JavaScript engine. */
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import { assertNever } from '../../nodes/kernel/assert.ts';
 import type { Distribution } from '../contract/latency.ts';
 import { exp, ln } from './elementary.ts';
 
-/** In whole microseconds, at least one: nothing crosses a wire in no time. */
+/** A random delay in whole microseconds, at least 1: delivery is never instantaneous. */
 export function drawUs(distribution: Distribution, prng: Prng): number {
   return Math.max(1, Math.round(drawMs(distribution, prng) * 1000));
 }
@@ -28,7 +28,7 @@ function drawMs(distribution: Distribution, prng: Prng): number {
   }
 }
 
-/** The probability that a draw is longer than the one to be made: uniform in (0, 1], as a logarithm needs it. */
+/** A random survival probability, uniform in (0, 1] so that its logarithm is finite. */
 function survival(prng: Prng): number {
   return 1 - prng.next();
 }

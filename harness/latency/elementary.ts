@@ -1,11 +1,11 @@
 /**
- * Logarithm and exponential out of + − × ÷ alone. IEEE 754 fixes these four to the last bit; those of the mathematical
- * library differ between engines, and a seed must mean the same run everywhere.
+ * Logarithm and exponential using only + − × ÷. IEEE 754 specifies these four exactly, whereas `Math.log` and
+ * `Math.exp` differ between engines, and a seed must produce the same run everywhere.
  */
 
 const ln2 = 0.6931471805599453;
 
-/** The natural logarithm of a positive finite number, to within a few units of the last place. */
+/** The natural logarithm of a positive finite number, accurate to a few ulps. */
 export function ln(x: number): number {
   // x = m · 2^k with m in [1/√2, √2): scaling by two is exact.
   let m = x;
@@ -20,7 +20,7 @@ export function ln(x: number): number {
   return 2 * s * sum + k * ln2;
 }
 
-/** e^x for a moderate x: an overflow is Infinity. */
+/** e^x for moderate x. Returns Infinity on overflow. */
 export function exp(x: number): number {
   const k = Math.round(x / ln2);
   const r = x - k * ln2;

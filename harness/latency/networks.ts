@@ -1,18 +1,18 @@
-/** The networks that have names, and which distributions of one hold between two nodes. */
+/** Named network profiles, and the latency distributions between two nodes. */
 import { nodeNumber, type NodeId } from '../../nodes/kernel/ids.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Distribution, Legs, NetworkLatency } from '../contract/latency.ts';
 import { oneWayMs, regions, type Region } from './regions.ts';
 
-/** Half a millisecond there and back, as within a data centre. */
+/** A mean round trip of 0.5 ms, as within a data centre. */
 const lan: Distribution = { kind: 'exponential', minMs: 0.15, meanMs: 0.1 };
 
-/** Measured at LinkedIn, on solid state disks: P. Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012. */
+/** Measured at LinkedIn, on SSDs: P. Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012. */
 const linkedInSsd = paretoExponential(0.9122, 0.235, 10, 1.66);
 
 /**
- * Everywhere the same. The fits of the same paper include what the receiver does; where it writes to a slow disk, writes
- * have a distribution of their own. YMMR is a cluster of Yammer.
+ * Networks with the same latency between all nodes. The fits from that paper include the receiver's processing time,
+ * so with slow disks writes have their own distribution. YMMR is a Yammer cluster.
  */
 const everywhere: ReadonlyMap<string, Legs> = new Map([
   ['lan', alike(lan)],
@@ -27,15 +27,15 @@ const everywhere: ReadonlyMap<string, Legs> = new Map([
   ],
 ]);
 
-/** Where the nodes of `wan` are when nobody says. */
+/** Default regions for `wan`. */
 const usualRegions = regions.slice(0, 5);
 
 const longestMs = 10_000;
 
-/** What may be asked for, for texts of help. */
+/** The accepted network names, for help text. */
 export const networkForms = `a constant delay (5ms, 0.5ms), a distribution with its mean (uniform:5ms, exponential:5ms), ${[...everywhere.keys()].join(', ')}, wan, or wan: with a list of regions (wan:virginia,ireland,tokyo)`;
 
-/** The network of this name, in any case of letters. Throws a `UsageError` that lists what there is. */
+/** Looks up a network by name, ignoring case. Throws a `UsageError` that lists the valid names. */
 export function networkNamed(text: string): NetworkLatency {
   const name = text.toLowerCase().replace(/\s+/g, '');
   const legs = everywhere.get(name) ?? ofMean(name);
@@ -45,7 +45,7 @@ export function networkNamed(text: string): NetworkLatency {
   throw new UsageError(`unknown network "${text}". Use ${networkForms}`);
 }
 
-/** The distributions of messages from one node to another. */
+/** The latency distributions for messages from one node to another. */
 export function legsBetween(network: NetworkLatency, from: NodeId, to: NodeId): Legs {
   const legs = network.between[placeOf(network, from)]?.[placeOf(network, to)];
   if (legs === undefined) throw new RangeError(`network ${network.name} has no route from ${from} to ${to}`);
@@ -73,7 +73,7 @@ function regionNamed(name: string): Region {
   throw new UsageError(`unknown region "${name}". Choose from ${regions.join(', ')}`);
 }
 
-/** Several nodes may be in one region: between these it is a local network. */
+/** Nodes in the same region have LAN latency between them. */
 function wideArea(name: string, places: readonly Region[]): NetworkLatency {
   const legsFrom = (from: Region): readonly (readonly [Region, Legs])[] =>
     places.map((to) => [to, alike(from === to ? lan : longWay(oneWayMs(from, to)))]);
@@ -84,7 +84,7 @@ function wideArea(name: string, places: readonly Region[]): NetworkLatency {
   };
 }
 
-/** Of this mean, a fiftieth of which varies: on long lines the distance is nearly all. */
+/** A delay with mean `ms`, of which only 2% is random: on long links, propagation delay dominates. */
 function longWay(ms: number): Distribution {
   return { kind: 'exponential', minMs: ms * 0.98, meanMs: ms * 0.02 };
 }

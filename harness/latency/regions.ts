@@ -1,6 +1,7 @@
 /**
- * How far the regions of a cloud are from each other: average round trips between regions of AWS in ms, as of 2017.
- * Source: the table "Latency Between AWS Global Regions" in https://acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html
+ * Average round-trip times between AWS regions, in ms, as of 2017.
+ * Source: the table "Latency Between AWS Global Regions" in
+ * https://acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html
  */
 
 export const regions = [
@@ -17,7 +18,7 @@ export const regions = [
 ] as const;
 export type Region = (typeof regions)[number];
 
-/** A row has one entry for each region before its own. */
+/** Lower triangular matrix: each row has one entry per preceding region. */
 const roundTripsMs: Readonly<Record<Region, readonly number[]>> = {
   virginia: [],
   ireland: [80.55],
