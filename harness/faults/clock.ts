@@ -1,7 +1,7 @@
 /**
- * Wall clocks are wrong: they jump by milliseconds to minutes, forwards or back, or drift away in small steps, and jump
- * back when the fault ends, as after a synchronisation. Monotonic clocks are left alone: no machine moves those. Aimed at
- * all nodes, each clock is wrong in its own way, since clocks that are wrong together order everything as before.
+ * Clock skew. Wall clocks jump forwards or backwards by milliseconds to minutes, or drift in small steps, and jump
+ * back when the fault ends, as after a resync. Monotonic clocks are left alone, since real machines never step them.
+ * When all nodes are targeted, each gets its own offset, because a common offset would not change any ordering.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
@@ -16,19 +16,19 @@ import {
   type Target,
 } from './targets.ts';
 
-/** Clocks of a majority that are wrong together leave few that are right: the others are the odd ones out. */
+/** Skewing a majority by the same amount is like skewing the remaining minority, so it has a low weight. */
 const weights: Readonly<Record<Target, number>> = { one: 3, minority: 2, majority: 1, all: 2, leader: 2 };
 
-/** From what a busy machine does to what a wrong time zone does. */
+/** From the lag of a busy machine to a gross misconfiguration. */
 const jumpsMs = [20, 100, 500, 2_000, 10_000, 60_000] as const;
 /**
- * Where replicas exchange what they have less often than this, clocks jump further, and do not drift: what is wrong by less
- * than an exchange takes orders the versions that meet as before.
+ * If replicas sync less often than this, jumps are scaled up and drift is disabled: skew below the sync interval does
+ * not reorder the versions that meet.
  */
 const exchangeUsualMs = 500;
 const offsetMsMax = 1e9;
 
-/** How often the clock of a drifting node moves, and how far: 2 to 50 % of the time that goes by. */
+/** The interval and size of drift steps: 2% to 50% of elapsed time. */
 const driftEveryMs = 250;
 const driftStepsMs = [5, 25, 125] as const;
 
@@ -63,12 +63,12 @@ export const clock: Fault = {
   },
 };
 
-/** Between −1 and 1, and not so near to 0 that nothing would move. */
+/** A random factor between −1 and 1, with a magnitude of at least 0.1. */
 function shareOf(prng: Prng): number {
   return (prng.chance(0.5) ? 1 : -1) * (0.1 + 0.9 * prng.next());
 }
 
-/** Whole milliseconds, away from zero. */
+/** Rounds away from zero to whole milliseconds. */
 function scaled(ms: number, share: number): number {
   if (ms === 0) return 0;
   return Math.sign(ms * share) * Math.ceil(Math.abs(ms * share));
@@ -91,7 +91,7 @@ function signed(ms: number): string {
   return `${ms < 0 ? '−' : '+'}${Math.abs(ms)} ms`;
 }
 
-/** The effect as it is so long after its start: drifting clocks have moved on. */
+/** The effect `elapsedMs` after its start, with drift applied. */
 export function drifted(effect: FaultEffect, elapsedMs: number): FaultEffect {
   if (effect.clocks === undefined) return effect;
   const steps = Math.floor(elapsedMs / driftEveryMs) + 1;
@@ -103,7 +103,7 @@ export function drifted(effect: FaultEffect, elapsedMs: number): FaultEffect {
   return { ...effect, clocks };
 }
 
-/** When, so long after its start, the effect changes next by itself; infinite if it never does. */
+/** The time of the next drift step, relative to the effect's start; Infinity if no clock drifts. */
 export function nextDriftMs(effect: FaultEffect, elapsedMs: number): number {
   if (effect.clocks?.some(({ driftMs }) => driftMs !== 0) !== true) return Infinity;
   return (Math.floor(elapsedMs / driftEveryMs) + 1) * driftEveryMs;

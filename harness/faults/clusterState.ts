@@ -1,7 +1,7 @@
 /**
- * What the faults want of a cluster, as a state: which nodes are down or paused, which clocks are wrong, which links have which rule. The
- * wanted state is the union of the effects of all active entries, so the end of one entry takes back only its own
- * effect; actions are the difference between two states.
+ * The fault state of a cluster: which nodes are down or paused, which clocks are skewed, and the rule on each link.
+ * The desired state is the union of the effects of all active entries, so ending one entry undoes only its own
+ * effect. Actions are the difference between two states.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Downing, FaultEffect } from './fault.ts';
@@ -9,11 +9,11 @@ import { openLink, type ClusterAction, type LinkRule } from '../contract/world.t
 
 export interface ClusterState {
   readonly down: ReadonlyMap<NodeId, Downing>;
-  /** May name nodes that are down: they are paused again when they are back. */
+  /** May include nodes that are down: they are paused again after they restart. */
   readonly paused: ReadonlySet<NodeId>;
-  /** Wall clocks that are wrong, by how much. A node keeps it while it is down. */
+  /** Wall clock offsets. A node keeps its offset while it is down. */
   readonly clocks: ReadonlyMap<NodeId, number>;
-  /** Rules other than the open one, by link. */
+  /** Rules by link. Open links are omitted. */
   readonly links: ReadonlyMap<string, LinkRule>;
   /** The active faults of a user's test; absent if there are none. */
   readonly custom?: NonNullable<FaultEffect['custom']>;
@@ -26,12 +26,12 @@ export const healthy: ClusterState = {
   links: new Map(),
 };
 
-/** The name of a directed link. Node names hold no `>`. */
+/** The name of a directed link. Node names never contain `>`. */
 function linkName(from: NodeId, to: NodeId): string {
   return `${from}>${to}`;
 }
 
-/** The state that all these effects want together. O(size of the effects). */
+/** The combined state of these effects. O(size of the effects). */
 export function unionOf(effects: readonly FaultEffect[]): ClusterState {
   const down = new Map<NodeId, Downing>();
   const paused = new Set<NodeId>();
@@ -55,7 +55,7 @@ export function unionOf(effects: readonly FaultEffect[]): ClusterState {
   return { down, paused, clocks, links, ...(custom.length > 0 && { custom }) };
 }
 
-/** From the orderly end to the one that leaves least. */
+/** From least to most destructive. */
 const hardness: readonly Downing[] = ['stop', 'kill', 'flip', 'tear', 'cut'];
 
 function harder(a: Downing, b: Downing): Downing {
@@ -64,7 +64,9 @@ function harder(a: Downing, b: Downing): Downing {
 
 const strictness: readonly LinkRule['mode'][] = ['pass', 'hold', 'drop', 'reset', 'refuse'];
 
-/** Two rules on one link: the strictest mode, delays added, mishaps independent, the narrower bandwidth. */
+/**
+ * Combines two rules on one link: the stricter mode, summed delays, independent probabilities, the lower bandwidth.
+ */
 export function combined(a: LinkRule, b: LinkRule): LinkRule {
   return {
     mode: strictness.indexOf(a.mode) >= strictness.indexOf(b.mode) ? a.mode : b.mode,
@@ -99,7 +101,7 @@ function sameRule(a: LinkRule, b: LinkRule): boolean {
   );
 }
 
-/** The state, once some nodes are no more. */
+/** The state without the nodes that `moves` discard. */
 export function without(state: ClusterState, moves: readonly ClusterAction[]): ClusterState {
   const down = new Map(state.down);
   const paused = new Set(state.paused);
@@ -120,12 +122,13 @@ export interface Transition {
 }
 
 /**
- * One step from a state towards a wanted one. Ask again with `next` until there is nothing to do: a node that has to
- * be up before it is paused, or awake before it is asked to stop, takes two steps.
+ * One step from the current state towards the desired one. Call again with `next` until there are no actions:
+ * starting and then pausing a node, or resuming and then stopping it, takes two steps.
  *
- * - SIGKILL ends a paused process, and with it the pause; SIGTERM would wait, so a paused node is resumed before `stop`.
- * - A node that is down is not paused; when it is back and some entry still says so, it is paused then.
- * - A clock moves whatever its node does, but not in one batch with another action on that node.
+ * - SIGKILL ends a paused process, and the pause with it. SIGTERM would stay pending, so a node is resumed before
+ *   `stop`.
+ * - A node that is down is not paused. It is paused after it restarts, if an entry still requires that.
+ * - A clock is set in any node state, but never in the same batch as another action on that node.
  */
 export function transition(
   current: ClusterState,
@@ -175,7 +178,7 @@ function downing(node: NodeId, by: Downing): ClusterAction {
   return by === 'kill' || by === 'stop' ? { kind: by, node } : { kind: 'kill', node, damage: by };
 }
 
-/** Adds the actions that move clocks, for nodes that have no other one yet; returns the clocks after them. */
+/** Appends clock actions for the nodes that have no other action in this batch. Returns the resulting offsets. */
 function moveClocks(
   current: ClusterState['clocks'],
   wanted: ClusterState['clocks'],
@@ -212,7 +215,10 @@ function linkActions(
   return actions;
 }
 
-/** Whether an effect reaches the leader: down, paused, its clock wrong, without a majority that it hears and that hears it, or with bad links. */
+/**
+ * Whether an effect hits the leader: it is removed, down, paused or skewed, lacks two-way links to a majority, or has
+ * degraded links.
+ */
 export function hitsLeader(effect: FaultEffect, nodes: readonly NodeId[], leader: NodeId | null): boolean {
   if (leader === null) return false;
   if (effect.members?.leaves === leader) return true;
@@ -230,7 +236,7 @@ function isCut({ rule }: { readonly rule: Partial<LinkRule> }): boolean {
   return (rule.mode ?? 'pass') !== 'pass';
 }
 
-/** What makes a cluster healthy of whose state nothing is known. */
+/** Actions that restore a cluster to health from an unknown state. */
 export function putRight(nodes: readonly NodeId[]): readonly ClusterAction[] {
   return nodes.flatMap((node): ClusterAction[] => [
     { kind: 'start', node },

@@ -1,6 +1,6 @@
 /**
- * A fault that a user's test defines. Its code stays with the target, and the schedule holds only its name and, in the
- * parameter `among`, the nodes that it may hit. So nothing else needs to know the definition.
+ * A fault defined by a user's test. Its code stays in the target; the schedule holds only its name and, in the
+ * parameter `among`, its candidate nodes. No other module needs the definition.
  */
 import type { Fault } from './fault.ts';
 import { namedNodes } from './targets.ts';

@@ -1,8 +1,8 @@
 /**
- * Nodes lose power: they die as by a kill, and what no sync had covered is damaged before they start again: cut off,
- * torn (some of it never got to the disk, what came later did), or with bits flipped. Nothing is touched that a node had
- * been told to be durable, so a system that syncs before it answers survives that. A kill alone never shows a missing
- * sync, because the operating system keeps what was written.
+ * Power loss. Nodes are killed, and their unsynced writes are damaged before they restart: truncated, torn (later
+ * data reached the disk but earlier data did not), or bit-flipped. Synced data is never touched, so a system that
+ * syncs before it responds survives. A kill alone cannot reveal a missing sync, because the operating system keeps
+ * the written data.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Fault, FaultEffect } from './fault.ts';

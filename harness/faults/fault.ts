@@ -1,10 +1,10 @@
 /**
- * A fault is one file: how its entries of a schedule are drawn, what an entry does to the cluster while it is active,
- * and how it looks in a plot. All of it is pure. The schedule is data drawn up front from the seed; symbolic targets
- * ("the leader now") are resolved when an entry starts.
+ * The fault interface. Each fault is one file of pure code that defines how its schedule entries are generated, what
+ * an active entry does to the cluster, and how it is plotted. The schedule is generated up front from the seed;
+ * symbolic targets such as "the current leader" are resolved when an entry starts.
  *
- * Effects are states, not actions: a link is cut, a node paused or down, while any active entry says so
- * (harness/faults/nemesis.ts takes the union), so the end of one entry takes back only its own effect.
+ * Effects are states, not actions: a link is cut, or a node paused or down, as long as any active entry requires it
+ * (harness/faults/nemesis.ts takes the union). Ending one entry therefore undoes only its own effect.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { FaultKind } from '../../nodes/kernel/model.ts';
@@ -13,45 +13,45 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Damage, LinkRule } from '../contract/world.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 
-/** What a fault may look at when an entry starts. */
+/** The cluster state that a fault sees when an entry starts. */
 export interface ClusterView {
   readonly nodes: readonly NodeId[];
-  /** The node that leads, by the highest term that any node reported; null when unknown. */
+  /** The leader of the highest term that any node reported; null if unknown. */
   readonly leader: NodeId | null;
-  /** Absent where nobody can change who belongs to the cluster. */
+  /** Absent if the membership is fixed. */
   readonly membership?: MembershipView;
 }
 
-/** What a fault may know of a cluster whose members can be changed. */
+/** The state that a fault sees of a cluster that supports membership changes. */
 export interface MembershipView {
-  /** The name that a new node would have; null when the cluster has used all its node names. */
+  /** The name for the next new node; null if the cluster has used all its node names. */
   readonly fresh: NodeId | null;
-  /** The members that no other entry adds, takes out, or has lost. */
+  /** The members that no other entry is adding or removing, and whose disks are not lost. */
   readonly free: readonly NodeId[];
-  /** Whether a majority of the first members is left when one more is taken out. */
+  /** Whether a majority of the initial cluster size would remain after one more removal. */
   readonly mayShrink: boolean;
-  /** Whether a majority that knows everything is left when one more disk is lost. */
+  /** Whether a majority with complete data would remain after losing one more disk. */
   readonly mayLose: boolean;
 }
 
-/** Who leaves the cluster, and who joins it. */
+/** The nodes that leave and join the cluster. */
 export interface MemberEffect {
   readonly leaves: NodeId | null;
   readonly joins: NodeId | null;
-  /** For good; else only while the entry is active. */
+  /** True if the change is permanent; otherwise it is undone when the entry ends. */
   readonly isLasting: boolean;
-  /** The one that leaves is gone with its disk at once; it is replaced when the entry ends. */
+  /** The leaving node and its disk are destroyed immediately. It is replaced when the entry ends. */
   readonly isLost: boolean;
 }
 
-/** How a node goes down: SIGKILL, SIGTERM, or a loss of power that damages what was not synced. */
+/** How a node goes down: SIGKILL, SIGTERM, or a power loss that damages unsynced writes. */
 export type Downing = 'kill' | 'stop' | Damage;
 
-/** What an active entry wants of the cluster. */
+/** The state that an active entry imposes on the cluster. */
 export interface FaultEffect {
   readonly down?: readonly { readonly node: NodeId; readonly by: Downing }[];
   readonly paused?: readonly NodeId[];
-  /** Wall clocks that are wrong by so much, and by so much more with every step of a drift. */
+  /** Wall clock skew: an initial offset, plus `driftMs` per drift step. */
   readonly clocks?: readonly { readonly node: NodeId; readonly offsetMs: number; readonly driftMs: number }[];
   readonly links?: readonly {
     readonly from: NodeId;
@@ -59,7 +59,7 @@ export interface FaultEffect {
     readonly rule: Partial<LinkRule>;
   }[];
   readonly members?: MemberEffect;
-  /** Faults of a user's test. */
+  /** Faults defined by a user's test. */
   readonly custom?: readonly { readonly fault: string; readonly node: NodeId }[];
   /** The symbolic target and what it resolved to, for the history: `{target: "leader", nodes: ["n3"]}`. */
   readonly resolved: { readonly [name: string]: Json };
@@ -75,18 +75,18 @@ export interface Unavailable {
 
 export const noLeaderKnown: Unavailable = { unavailable: 'no leader is known', isWorthAWait: true };
 
-/** What an entry's parameters are drawn for. */
+/** Inputs for generating an entry's parameters. */
 export interface DrawOptions {
   readonly nodes: readonly NodeId[];
-  /** Forces the target: the default schedule aims at the leader at least once. */
+  /** Forces the target, so that the default schedule hits the leader at least once. */
   readonly aim?: 'leader';
-  /** Whether requests may be delivered twice; only to reference models, since TCP never does it. */
+  /** Whether requests may be delivered twice. Only for reference models, since TCP never duplicates. */
   readonly duplicates?: boolean;
-  /** How often replicas exchange what they have, if they do. */
+  /** The interval at which replicas sync with each other, if they do. */
   readonly exchangeMs?: number | undefined;
 }
 
-/** Parameters that no draw can have made; a schedule was edited by hand. */
+/** An entry has invalid parameters, which can only happen in a hand-edited schedule. */
 export class MalformedEntry extends Error {
   override name = 'MalformedEntry';
 }
@@ -94,15 +94,15 @@ export class MalformedEntry extends Error {
 export interface Fault {
   readonly name: string;
   readonly meaning: string;
-  /** Models say which kinds they survive. */
+  /** Models declare which kinds they tolerate. */
   readonly kind: FaultKind;
-  /** How often a simulated run draws it if nobody says which faults it is to have. */
+  /** How often simulated runs include this fault by default. */
   readonly simulated: 'often' | 'seldom' | 'never';
   /** Colour and label of its band in plots. */
   readonly plot: { readonly color: string; readonly label: string };
-  /** How long an entry lasts, as a range of shares of the mean interval between faults. */
+  /** The range of an entry's duration, as fractions of the mean interval between faults. */
   readonly lasts: { readonly min: number; readonly max: number };
   draw(prng: Prng, options: DrawOptions): ScheduleEntry['params'];
-  /** The effect of an entry, resolved when it starts. `params` may come from an edited schedule: they are checked. */
+  /** The effect of an entry, resolved when it starts. Validates `params`, which may come from an edited schedule. */
   effect(params: ScheduleEntry['params'], view: ClusterView, prng: Prng): FaultEffect | Unavailable;
 }

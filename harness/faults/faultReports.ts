@@ -1,7 +1,7 @@
 /**
- * What each fault did in a run, told by the history alone. A fault was effective when some entry of it changed the
- * cluster, and clients asked for something while it was active, or waited for an answer all that time: a run whose faults
- * did not bite proves little. What a node had in memory stays lost: there it is enough that somebody asks later.
+ * Reports what each fault did in a run, using only the history. A run whose faults had no effect proves little. A
+ * fault is effective if one of its entries changed the cluster, and a client invoked an operation while the entry was
+ * active or was blocked throughout. Lost memory stays lost, so after a crash any later invocation counts too.
  */
 import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
@@ -14,17 +14,17 @@ interface Tally {
   unavailable: number;
   leaderHit: number;
   effective: boolean;
-  /** Nodes that it took down have lost their memory. */
+  /** The fault has taken nodes down, and they lost their memory. */
   hasLasted: boolean;
-  /** Of entries that are over: while at least one of this fault was active. */
+  /** Total time with at least one active entry, excluding the current period. */
   activeNs: number;
   /** The active entries, and whether they changed the cluster. */
   readonly open: Map<number, boolean>;
-  /** Since when at least one entry is active. */
+  /** The start of the current active period. */
   sinceNs: number;
 }
 
-/** The report of every fault that was asked for. O(events · faults). */
+/** A report for each requested fault. O(events · faults). */
 export function faultReports(
   history: readonly Op[],
   config: Pick<RunConfig, 'faults'>,
@@ -50,7 +50,7 @@ export function faultReports(
   );
 }
 
-/** What deserves a look: faults that were asked for and did nothing, a leader that was never hit, nodes that ended. */
+/** Warnings about requested faults that had no effect, a leader that was never hit, and nodes that exited. */
 export function faultWarnings(
   history: readonly Op[],
   reports: Readonly<Record<string, FaultReport>>,
@@ -85,7 +85,7 @@ function whyUnavailable(history: readonly Op[], fault: string): string {
   return (first && attemptOf(first)?.failure) ?? noTargets;
 }
 
-/** Why a run in which faults were due tested none of them; undefined if one was injected, or none was due. */
+/** Explains why none of the scheduled faults was injected; undefined if one was, or if none was scheduled. */
 export function whyFaultless(nemesisEvents: readonly Op[]): string | undefined {
   const attempts = nemesisEvents.flatMap((op) => attemptOf(op) ?? []);
   if (attempts.length === 0 || attempts.some(({ failure }) => failure === undefined)) return undefined;
@@ -96,7 +96,7 @@ export function whyFaultless(nemesisEvents: readonly Op[]): string | undefined {
 const noTargets = 'its targets did not exist';
 const reasonsMax = 3;
 
-/** The attempt to start a fault that an event records. It failed if it had no target or all its actions failed. */
+/** The fault injection attempt that an event records. It failed if it had no target or all its actions failed. */
 function attemptOf({
   process,
   f,
@@ -110,12 +110,12 @@ function attemptOf({
   return { fault, failure: textOf((problems as readonly Json[])[0]).replace(`${fault}: `, '') };
 }
 
-/** A node ended, and nobody had killed it. */
+/** The warning for a node that exited without being killed. */
 export function exitWarning(node: string, why: string): string {
   return `node ${node} exited on its own: ${why}`;
 }
 
-/** An action of a fault failed. */
+/** The warning for a fault action that failed. */
 export function problemWarning(problem: string): string {
   return `a fault could not be injected: ${problem}`;
 }
@@ -156,7 +156,7 @@ function onNemesis(tallies: ReadonlyMap<string, Tally>, op: Op, isWaiting: boole
     if (tally.open.size === 0) tally.sinceNs = op.timeNs;
     tally.open.set(entry, fields['changed'] === true);
   } else {
-    // Nothing was asked while it was active: whoever waits has waited since before, because it blocks all clients.
+    // A fault that blocks all clients sees no invocations while active, so a pending operation counts too.
     if (tally.open.get(entry) === true) {
       if (isWaiting) tally.effective = true;
       if (losesMemory(fault)) tally.hasLasted = true;
@@ -165,7 +165,7 @@ function onNemesis(tallies: ReadonlyMap<string, Tally>, op: Op, isWaiting: boole
   }
 }
 
-/** An entry whose actions alone change nothing has changed something. */
+/** Marks an entry as having changed the cluster, for faults whose actions alone do not show that. */
 function onTold(tallies: ReadonlyMap<string, Tally>, op: Op): void {
   const { fault, entry } = fieldsOf(op.value);
   const tally = tallies.get(textOf(fault));
@@ -177,14 +177,14 @@ function losesMemory(fault: string | undefined): boolean {
   return kind === 'crashes' || kind === 'disks';
 }
 
-/** An operation was invoked: what is active now bites. */
+/** An operation was invoked, so active entries that changed the cluster count as effective. */
 function onTraffic(tally: Tally): void {
   if (tally.hasLasted) tally.effective = true;
   if (tally.effective) return;
   for (const changed of tally.open.values()) if (changed) tally.effective = true;
 }
 
-/** A fault in a few words: `partition isolate-leader n3 (hold)`, `kill minority n1 n4`. */
+/** A short description of a fault: `partition isolate-leader n3 (hold)`, `kill minority n1 n4`. */
 export function describeFault(fault: string, resolved: { readonly [name: string]: Json }): string {
   const { shape, target, nodes, mode } = resolved;
   const aim = typeof shape === 'string' ? shape : target;

@@ -1,4 +1,6 @@
-/** Links become unreliable: connections are reset at random; for reference models requests are also delivered twice. */
+/**
+ * Unreliable links: connections are reset at random, and for reference models requests may also be delivered twice.
+ */
 import type { Fault } from './fault.ts';
 import { drawTarget, linkEffect } from './linkFault.ts';
 import { numberOf } from './targets.ts';

@@ -1,4 +1,4 @@
-/** The registry of faults: one file and one line each. */
+/** The fault registry. Each fault has its own file and one entry here. */
 import type { FaultKind, System, OptionValues } from '../../nodes/kernel/model.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type Fault } from './fault.ts';
@@ -30,13 +30,13 @@ export const faults: readonly Fault[] = [
 ];
 
 /**
- * What is injected unless the command line says otherwise, as far as the model survives it. A default run has time for
- * half a dozen faults: these are the ones that concern every model, each comes more than once, and the other ones would
- * only take their place. `--faults all` injects everything that the model survives.
+ * The faults injected by default, if the model tolerates them. A default run has time for about six faults. These
+ * three apply to every model and each occurs more than once; adding others would only displace them. `--faults all`
+ * injects every fault that the model tolerates.
  */
 export const faultsDefault: readonly string[] = ['partition', 'kill', 'pause'];
 
-/** The names of the faults of these kinds, kind by kind. */
+/** The names of the faults of these kinds, grouped by kind. */
 export function faultsOf(...kinds: readonly FaultKind[]): readonly string[] {
   return kinds.flatMap((kind) => faults.filter((fault) => fault.kind === kind)).map(({ name }) => name);
 }
@@ -55,7 +55,7 @@ export function faultNamed(name: string): Fault | undefined {
   return byName.get(name);
 }
 
-/** The fault of an entry. Throws MalformedEntry for one that there is not. */
+/** The fault of an entry. Throws MalformedEntry if it is unknown. */
 export function faultOf(entry: Pick<ScheduleEntry, 'fault'> & Partial<ScheduleEntry>): Fault {
   if (entry.params?.['among'] !== undefined) return faultNamed(entry.fault) ?? customFault(entry.fault);
   const fault = faultNamed(entry.fault);

@@ -1,6 +1,6 @@
 /**
- * Nodes die without a word (SIGKILL) and come back on the data that they had written. Also all at once: what was
- * acknowledged is on disk, so a durable system survives that too.
+ * Kills nodes with SIGKILL and restarts them on their existing data. It may kill all nodes at once: acknowledged
+ * writes are on disk, so a durable system survives that too.
  */
 import { nodeFault } from './nodeFault.ts';
 

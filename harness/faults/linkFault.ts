@@ -1,4 +1,4 @@
-/** What `slow` and `flaky` share: one rule for every link to and from the nodes of a target. */
+/** Code shared by `slow` and `flaky`, which apply one rule to every link to and from the target nodes. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { LinkRule } from '../contract/world.ts';
 import type { ClusterView, FaultEffect, Unavailable } from './fault.ts';
@@ -6,7 +6,7 @@ import type { Prng } from '../../nodes/kernel/prng.ts';
 import { choiceOf, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 
-/** Mostly few nodes: when all links are bad, little happens that could go wrong. */
+/** Favours small targets: when all links are degraded, the system does too little for bugs to show. */
 const weights: Readonly<Record<Target, number>> = { one: 2, minority: 2, majority: 1, all: 2, leader: 3 };
 
 export function drawTarget(prng: Prng, aim: 'leader' | undefined): Target {
@@ -14,7 +14,7 @@ export function drawTarget(prng: Prng, aim: 'leader' | undefined): Target {
   return aim ?? drawn;
 }
 
-/** The rule on every link that begins or ends at a node of the target. */
+/** Applies the rule to every link that starts or ends at a target node. */
 export function linkEffect(
   params: ScheduleEntry['params'],
   view: ClusterView,

@@ -1,4 +1,4 @@
-/** What `membership` and `rejoin-empty` share: the one member that they take out. */
+/** Code shared by `membership` and `rejoin-empty`: choosing the member to remove. */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import {
@@ -13,7 +13,7 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 
 const targets = ['one', 'leader'] as const;
 
-/** A member to be taken out, and by which target it was found. */
+/** A member to remove, and the symbolic target that selected it. */
 export interface TakenOut {
   readonly target: string;
   readonly node: NodeId;
@@ -30,7 +30,7 @@ export function drawMember(prng: Prng, aim: 'leader' | undefined): (typeof targe
   return aim ?? drawn;
 }
 
-/** The target now, unless another entry concerns it: nobody is taken out twice. */
+/** Resolves the target. A member that another entry involves is unavailable, so that no node is removed twice. */
 export function memberOf(
   params: ScheduleEntry['params'],
   view: ClusterView,

@@ -1,6 +1,6 @@
 /**
- * Members come and go while everything else goes on: a new node joins for a while, a member is out for a while, or one
- * takes the place of another for good. Removing the leader is the change that asks most of a cluster.
+ * Membership changes under load: a node is added temporarily, removed temporarily, or replaced permanently. Removing
+ * the leader is the most demanding change.
  */
 import type { ClusterView, Fault, FaultEffect, Unavailable } from './fault.ts';
 import { drawMember, memberOf, membersAreFixed, noNameLeft, type TakenOut } from './memberTargets.ts';
@@ -17,7 +17,7 @@ export const membership: Fault = {
   plot: { color: '#2a9d8f', label: 'membership' },
   lasts: { min: 0.4, max: 0.9 },
   draw: (prng, { aim }) => {
-    // A new node is no leader: what is aimed at the leader takes it out.
+    // Adding a node cannot hit the leader, so an entry aimed at the leader removes or replaces it.
     const mode = pickWeighted(prng, { add: aim === undefined ? 2 : 0, remove: 3, replace: 2 });
     return { mode, target: mode === 'add' ? 'new' : drawMember(prng, aim) };
   },

@@ -1,11 +1,11 @@
 /**
- * The nemesis carries a schedule out: entries start and end, their effects make up the state that is wanted of the
- * cluster, and the difference to the present state becomes actions. It is pure: times and reports in, actions and
- * history events out. One batch of actions is under way at a time; events are handed out when all of it has taken effect.
+ * Executes a fault schedule. The active entries define the desired cluster state, and its difference from the current
+ * state becomes actions. The nemesis is pure: it takes times and reports, and returns actions and history events. One
+ * batch of actions is in flight at a time, and its events are emitted once it has taken effect.
  *
- * Events: `start-FAULT` and `stop-FAULT` with the entry's id and what its target resolved to, `unavailable-FAULT` when
- * the target did not exist, `members-changed` when the cluster has confirmed a change of its members, `disk-damaged`
- * when a loss of power found something unsynced, `node-exited`, and `heal`. (`no-answer` comes from recovery.)
+ * Events: `start-FAULT` and `stop-FAULT`, with the entry's id and resolved target; `unavailable-FAULT` if the target
+ * did not exist; `members-changed` when the cluster confirms a membership change; `disk-damaged` when a power loss
+ * damaged unsynced data; `node-exited`; and `heal`. (Recovery emits `no-answer`.)
  */
 import { assert } from '../../nodes/kernel/assert.ts';
 import type { NodeId } from '../../nodes/kernel/ids.ts';
@@ -30,7 +30,7 @@ import type { ClusterAction } from '../contract/world.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { NemesisEvent } from '../contract/event.ts';
 
-/** What follows from a report: actions to perform (report back with `performed`), and events to record now. */
+/** The result of a step: actions to perform (call `performed` afterwards), and events to record now. */
 export interface NemesisStep {
   readonly actions: readonly ClusterAction[];
   readonly events: readonly NemesisEvent[];
@@ -39,16 +39,16 @@ export interface NemesisStep {
 export interface NemesisOptions {
   readonly nodes: readonly NodeId[];
   readonly schedule: readonly ScheduleEntry[];
-  /** Whether the cluster can be asked to change its members. */
+  /** Whether the cluster supports membership changes. */
   readonly changesMembers?: boolean;
 }
 
 interface PendingEvent extends NemesisEvent {
-  /** Its actions alone change nothing: `members-changed` or `disk-damaged` tells later whether anything was. */
+  /** The actions alone change nothing; a later `members-changed` or `disk-damaged` event reports any change. */
   readonly isToldLater?: boolean;
 }
 
-/** An entry at work. */
+/** An active schedule entry. */
 interface Active {
   readonly entry: ScheduleEntry;
   readonly effect: FaultEffect;
@@ -56,28 +56,28 @@ interface Active {
   readonly endMs: number;
 }
 
-/** An entry waits this long for its target (a leader, members that are settled) before it counts as unavailable. */
+/** How long an entry waits for its target (a leader, or a stable membership) before it is skipped as unavailable. */
 const aimPatienceMs = 1500;
 
 export class Nemesis {
-  /** The nodes that there are, once what is under way has taken effect. */
+  /** The nodes that will exist once the batch in flight has taken effect. */
   private nodes: readonly NodeId[];
   private isThere: readonly NodeId[];
   private readonly population: Population;
   private hasGivenUp = false;
-  /** Entries that have not started, by time; the next one last. */
+  /** Entries that have not started, in reverse order of time. */
   private readonly waiting: ScheduleEntry[];
   private readonly actives: Active[] = [];
-  /** Nodes that ended by themselves: they stay down until everything is healed. */
+  /** Nodes that exited on their own. They stay down until `heal`. */
   private readonly exitedNodes = new Set<NodeId>();
-  /** The state of the cluster once what is under way has taken effect. */
+  /** The cluster state once the batch in flight has taken effect. */
   private state: ClusterState = healthy;
-  /** What all that is active wants; null when that has to be worked out anew. */
+  /** The cached desired state; null if it must be recomputed. */
   private wanted: ClusterState | null = healthy;
   private performing = false;
   private healing = false;
   private isHealed = false;
-  /** What the batch under way consists of, recorded when it is done. */
+  /** The events of the batch in flight, recorded when it completes. */
   private pending: PendingEvent[] = [];
   private problems: string[] = [];
   private actionCount = 0;
@@ -97,7 +97,7 @@ export class Nemesis {
   /** When to call `advance` next; null when only a report can change anything. */
   get nextMs(): number | null {
     if (this.performing || this.healing) return null;
-    // An entry that was due and still waits, waits for its target.
+    // An overdue entry is waiting for its target.
     const starts = this.waiting.map(({ atMs }) => (atMs > this.lastAdvanceMs ? atMs : atMs + aimPatienceMs));
     const changes = this.actives.map(({ effect, startMs, endMs }) =>
       Math.min(endMs, startMs + nextDriftMs(effect, this.lastAdvanceMs - startMs)),
@@ -106,22 +106,22 @@ export class Nemesis {
     return next === Infinity ? null : next;
   }
 
-  /** When the next entry wants to start: in the past if it waits for its target, infinite if none is left. */
+  /** The next entry's scheduled start: in the past if it is waiting for its target, Infinity if none is left. */
   get nextStartMs(): number {
     return this.waiting.at(-1)?.atMs ?? Infinity;
   }
 
-  /** Whether `heal` was asked for and has taken effect. */
+  /** Whether `heal` was called and has taken effect. */
   get healed(): boolean {
     return this.isHealed;
   }
 
-  /** All nodes that can be asked, whether they are up or not. The same array until it changes. */
+  /** All existing nodes, up or down. Returns the same array until the set changes. */
   get known(): readonly NodeId[] {
     return this.isThere;
   }
 
-  /** What the cluster should be asked to change; a new node has to be there first. */
+  /** The membership changes to request. A new node is added only once it has been created. */
   get dueChanges(): readonly DueChange[] {
     if (this.hasGivenUp) return [];
     return this.population.dueChanges.filter(
@@ -129,12 +129,12 @@ export class Nemesis {
     );
   }
 
-  /** Whether the node is down or gone, by a fault or by itself: it cannot lead. */
+  /** Whether the node is down or discarded, for any reason, and so cannot be the leader. */
   isDown(node: NodeId): boolean {
     return this.state.down.has(node) || !this.nodes.includes(node);
   }
 
-  /** The active entries, for people. */
+  /** The active entries, for display. */
   get active(): readonly ActiveFault[] {
     return this.actives.map(({ entry, effect, startMs }) => ({
       entry: entry.id,
@@ -144,7 +144,7 @@ export class Nemesis {
     }));
   }
 
-  /** Starts and ends what is due. */
+  /** Starts and ends the entries that are due. */
   advance(nowMs: number, leader: NodeId | null): NemesisStep {
     if (this.performing) return { actions: [], events: [] };
     if (!this.healing) {
@@ -155,7 +155,7 @@ export class Nemesis {
     return this.approach();
   }
 
-  /** Starts an entry that is in no schedule; it lasts until `stop`. Nothing may be under way. */
+  /** Starts an unscheduled entry, which lasts until `stop`. No batch may be in flight. */
   begin(fault: string, params: ScheduleEntry['params'], nowMs: number, leader: NodeId | null): NemesisStep {
     assert(!this.performing, 'faults must start in order');
     const id = this.begunCount++;
@@ -163,14 +163,14 @@ export class Nemesis {
     return this.advance(nowMs, leader);
   }
 
-  /** Ends the active entries of a fault before their time, or only the first of them. Nothing may be under way. */
+  /** Ends a fault's active entries early, or only the first of them. No batch may be in flight. */
   stop(fault: string, isFirst: boolean = false): NemesisStep {
     const those = this.actives.filter(({ entry }) => entry.fault === fault);
     this.endThose((active) => (isFirst ? active === those[0] : those.includes(active)));
     return this.approach();
   }
 
-  /** The actions of the last step have taken effect, or are given up. */
+  /** Reports that the actions of the last step have completed or failed. */
   performed(problems: readonly string[]): NemesisStep {
     assert(this.performing, 'the report lists actions that were not requested');
     this.performing = false;
@@ -180,12 +180,12 @@ export class Nemesis {
     return this.approach();
   }
 
-  /** The cluster is being asked for a change of this node. */
+  /** Reports that a membership change for this node has been requested. */
   asked(node: NodeId): void {
     this.population.asked(node);
   }
 
-  /** The cluster confirmed a change of its members, left it open, or refused it (null). */
+  /** Reports the outcome of a membership change: confirmed, indeterminate, or rejected (null). */
   changed(node: NodeId, standing: Standing | null): NemesisStep {
     const entry = this.population.heard(node, standing);
     if (standing === 'member' || standing === 'outside') {
@@ -197,7 +197,7 @@ export class Nemesis {
     return this.performing ? { actions: [], events: [] } : this.approach();
   }
 
-  /** Heals without waiting any longer for the cluster to have its members back. */
+  /** Finishes healing without waiting for the membership to be restored. */
   giveUp(): NemesisStep {
     this.hasGivenUp = true;
     if (!this.population.isSettled)
@@ -205,14 +205,14 @@ export class Nemesis {
     return this.performing ? { actions: [], events: [] } : this.approach();
   }
 
-  /** A loss of power found something unsynced on the disk of this node, and damaged it. */
+  /** Reports that a power loss damaged unsynced data on this node. */
   damaged(node: NodeId, what: string): void {
     const entry = this.actives.find(({ effect }) => damagedBy(effect).includes(node))?.entry;
     const value = { node, what, fault: entry?.fault ?? null, entry: entry?.id ?? null };
     this.pending.push({ f: 'disk-damaged', value });
   }
 
-  /** A node ended by itself. */
+  /** Reports that a node exited on its own. */
   exited(node: NodeId, why: string): NemesisEvent {
     this.exitedNodes.add(node);
     this.wanted = null;
@@ -223,7 +223,7 @@ export class Nemesis {
     return { f: 'node-exited', value: { node, why } };
   }
 
-  /** Ends everything and forgets the rest of the schedule. Healed once `healed` says so. */
+  /** Ends all entries and drops the rest of the schedule. Healing is complete when `healed` is true. */
   heal(): NemesisStep {
     this.healing = true;
     this.isHealed = false;
@@ -270,7 +270,8 @@ export class Nemesis {
       });
       return 'done';
     }
-    // Whole milliseconds survive the way to nanoseconds and back; a fraction could come due for ever, a hair too early.
+    // Whole milliseconds round-trip through nanoseconds exactly. With a fraction, the timer could fire slightly early
+    // forever.
     const endMs = Math.round(nowMs + entry.durationMs);
     this.actives.push({ entry, effect, startMs: Math.floor(nowMs), endMs });
     const leaderHit = hitsLeader(effect, nodes, leader);
@@ -284,7 +285,7 @@ export class Nemesis {
     return 'done';
   }
 
-  /** The next actions towards the wanted state; without any, the batch is done and its events are due. */
+  /** The next actions towards the desired state. If there are none, the batch is done and its events are emitted. */
   private approach(): NemesisStep {
     const moves = this.populate();
     const { actions, next } =
@@ -302,7 +303,7 @@ export class Nemesis {
     return { actions: [], events: this.release() };
   }
 
-  /** New nodes are made, and those that are gone for good taken away, before anything else happens to them. */
+  /** Creates new nodes and discards permanently removed ones, before any other action on them. */
   private populate(): readonly ClusterAction[] {
     const due = this.population.nodes;
     const fresh = due.filter((node) => !this.nodes.includes(node));
@@ -323,8 +324,8 @@ export class Nemesis {
   }
 
   /**
-   * Some action failed, so the cluster may differ from what we think. Once, after everything else: every node is started
-   * (which is nothing to one that is up) and woken, its clock put right, and every link opened.
+   * After a failed action the cluster may differ from the tracked state. So, once, at the end of healing: start every
+   * node (a no-op if it is up), resume it, reset its clock and open all links.
    */
   private repairs(): readonly ClusterAction[] {
     if (!this.healing || !this.sawProblems || this.repaired) return [];

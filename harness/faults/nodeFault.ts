@@ -1,9 +1,9 @@
-/** What `kill`, `stop` and `pause` share: they take whole nodes, and differ in what becomes of them. */
+/** Code shared by `kill`, `stop` and `pause`, which target whole nodes and differ only in what they do to them. */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Fault, FaultEffect } from './fault.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
 
-/** A fault of whole nodes: its targets are drawn with these weights. */
+/** Defines a node fault. Targets are chosen at random with the given weights. */
 export function nodeFault(
   description: Pick<Fault, 'name' | 'meaning' | 'kind' | 'simulated' | 'plot' | 'lasts'> & {
     readonly weights: Readonly<Record<Target, number>>;

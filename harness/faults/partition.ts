@@ -1,7 +1,7 @@
 /**
- * Links are cut between groups of nodes (clients still reach every node). Held messages arrive late, after healing;
- * dropped ones never; reset connections tell the node at once. A one-way cut of `from` → `to` concerns all messages of
- * `from` to `to`, answers to the other direction's requests included.
+ * Cuts the links between groups of nodes; clients still reach every node. Held messages arrive after healing, dropped
+ * messages never arrive, and a reset fails the connection immediately. A one-way cut `from` → `to` affects every
+ * message in that direction, including responses to requests from `to`.
  */
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { ClusterView, Fault, FaultEffect } from './fault.ts';
@@ -10,7 +10,7 @@ import { choiceOf, namedNodes, pickWeighted } from './targets.ts';
 
 const modes = ['hold', 'drop', 'reset'] as const;
 
-/** The leader is where most mistakes show: the shape that isolates it comes most often. */
+/** Most bugs involve the leader, so isolating it has the highest weight. */
 const weights: Readonly<Record<Shape, number>> = {
   'isolate-leader': 4,
   halves: 2,
@@ -57,7 +57,9 @@ function effectOf(
   };
 }
 
-/** What names nodes: `nodes` are cut off from all others; or what `from` says is not heard by `to`. */
+/**
+ * A cut between explicitly named nodes: `nodes` are isolated from the rest, or messages from `from` to `to` are cut.
+ */
 function namedCut(params: ScheduleEntry['params'], view: ClusterView): Cut | null {
   const nodes = namedNodes(params, view);
   if (nodes !== null) return cutOff(view.nodes, nodes);

@@ -1,6 +1,6 @@
 /**
- * Nodes freeze (SIGSTOP) and go on as if nothing had happened: what long garbage collections and suspended machines do.
- * A leader that wakes up late may still think that it leads.
+ * Freezes nodes with SIGSTOP and later resumes them, like a long GC pause or a suspended machine. A resumed leader
+ * may still act as leader after it has been replaced.
  */
 import { nodeFault } from './nodeFault.ts';
 

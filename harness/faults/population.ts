@@ -1,50 +1,50 @@
 /**
- * Who belongs to a cluster while faults change that: whom they want in it, who is a member as far as the cluster has
- * confirmed it, and which nodes have to run meanwhile. Pure bookkeeping; harness/run/memberChanges.ts asks the cluster.
+ * Tracks cluster membership under faults: the desired members, the confirmed members, and the nodes that must be
+ * running. Pure bookkeeping; harness/run/memberChanges.ts sends the requests.
  *
- *   new node ──runs──▶ outside ──add──▶ member ──remove──▶ outside ──for good──▶ gone
+ *   new node ──runs──▶ outside ──add──▶ member ──remove──▶ outside ──retire──▶ gone
  *
- * Invariants: a node has a name of its own for ever, so an empty disk never comes back under the name of a full one. One
- * disk may be lost at a time, and until that member is replaced nobody else leaves: a majority of those who know
- * everything is always left.
+ * Invariants: node names are never reused, so an empty disk never returns under the name of a node that had data. At
+ * most one disk is lost at a time, and no other member leaves until that one is replaced, so a majority with complete
+ * data always remains.
  */
 import { nodeId, nodeNumber, type NodeId } from '../../nodes/kernel/ids.ts';
 import type { MemberEffect, MembershipView } from './fault.ts';
 
-/** What is known of a node. `unclear`: a change is being asked for, or nobody knows whether it happened. */
+/** A node's membership status. `unclear`: a change is in flight, or its outcome is unknown. */
 export type Standing = 'member' | 'outside' | 'unclear';
 
-/** A change that the cluster has still to be asked for. */
+/** A membership change that has yet to be requested. */
 export interface DueChange {
   readonly kind: 'add' | 'remove';
   readonly node: NodeId;
 }
 
-/** Links connect every pair: a long run must not grow without bound. */
+/** Every pair of nodes has a link, so the node count of a long run must be bounded. */
 const nodesMax = 25;
 
 export class Population {
   private readonly isFixed: boolean;
   private readonly sizeAtFirst: number;
-  /** Whom the faults want in the cluster. */
+  /** The desired members. */
   private readonly wanted: Set<NodeId>;
-  /** All nodes that there ever were or are to be. */
+  /** The status of every node, including former and pending members. */
   private readonly standings: Map<NodeId, Standing>;
-  /** What was known of a node before the attempt to change it that is under way. */
+  /** A node's status before the change that is in flight. */
   private readonly before = new Map<NodeId, Standing>();
-  /** Their disks are gone, and so are they. */
+  /** Nodes that were destroyed along with their disks. */
   private readonly lost = new Set<NodeId>();
-  /** They leave, and do not come back. */
+  /** Nodes that are leaving permanently. */
   private readonly retiring = new Set<NodeId>();
-  /** What the active entries do, by entry. */
+  /** The effects of the active entries, by entry id. */
   private readonly effects = new Map<number, MemberEffect>();
-  /** The entry that last concerned a node. */
+  /** The entry that last affected each node. */
   private readonly causes = new Map<NodeId, number>();
   private lastNumber: number;
-  /** What `nodes` answered last; null when something has happened since. */
+  /** The cached result of `nodes`; null if stale. */
   private running: readonly NodeId[] | null;
 
-  /** `nodes` in the order of their numbers. `isFixed`: nobody can change who belongs to this cluster. */
+  /** `nodes` must be in numeric order. `isFixed`: the cluster does not support membership changes. */
   constructor(nodes: readonly NodeId[], isFixed: boolean) {
     this.isFixed = isFixed;
     this.sizeAtFirst = nodes.length;
@@ -54,35 +54,35 @@ export class Population {
     this.running = nodes;
   }
 
-  /** The nodes that have to run (faults may take them down for a while), in the order of their numbers. */
+  /** The nodes that must be running, unless a fault has taken them down, in numeric order. */
   get nodes(): readonly NodeId[] {
     if (this.running !== null) return this.running;
     const running = [...this.standings].filter(([node, standing]) => this.runs(node, standing));
     return (this.running = inOrder(running.map(([node]) => node)));
   }
 
-  /** Those that belong to the cluster, once it has done all that it was asked. */
+  /** The members once all requested changes have been applied. */
   get members(): readonly NodeId[] {
     return inOrder(this.wanted);
   }
 
-  /** Those that belong to it as far as it has confirmed. */
+  /** The members that the cluster has confirmed. */
   get confirmed(): readonly NodeId[] {
     return inOrder([...this.standings.keys()].filter((node) => this.lastKnown(node) === 'member'));
   }
 
-  /** Whether the cluster has done all that it was asked. */
+  /** Whether all requested changes have been applied. */
   get isSettled(): boolean {
     return this.unsettled.length === 0;
   }
 
-  /** What the faults may look at; undefined where the members are fixed. */
+  /** The view for faults; undefined if the membership is fixed. */
   get view(): MembershipView | undefined {
     if (this.isFixed) return undefined;
     const effects = [...this.effects.values()];
     const concerned = new Set(effects.flatMap(({ leaves, joins }) => [leaves, joins]));
     const size = this.wanted.size;
-    // Those that are there for a while do not count: they may leave before anybody comes back.
+    // Temporary members do not count: they may leave before a removed member returns.
     const guests = effects.filter(({ leaves, isLasting }) => leaves === null && !isLasting).length;
     const majority = (of: number): number => Math.floor(of / 2) + 1;
     return {
@@ -93,7 +93,7 @@ export class Population {
     };
   }
 
-  /** An entry begins. A lost disk is replaced when its entry ends; all else happens now. */
+  /** Starts an entry. Changes apply immediately, except that a lost node is replaced when its entry ends. */
   begin(entry: number, effect: MemberEffect): void {
     this.running = null;
     this.effects.set(entry, effect);
@@ -103,7 +103,7 @@ export class Population {
     else this.exchange(entry, effect);
   }
 
-  /** An entry is over: what it did only for a while is undone. */
+  /** Ends an entry, and undoes its change if that was temporary. */
   end(entry: number): void {
     const effect = this.effects.get(entry);
     if (effect === undefined) return;
@@ -116,7 +116,7 @@ export class Population {
     if (gone !== null) this.retiring.add(gone);
   }
 
-  /** What the cluster should be asked for now. Several changes at a time: it has to do them one by one. */
+  /** The changes to request now. There may be several at once; the cluster must serialise them. */
   get dueChanges(): readonly DueChange[] {
     const due = this.unsettled.map((node): DueChange => ({
       kind: this.wanted.has(node) ? 'add' : 'remove',
@@ -125,13 +125,15 @@ export class Population {
     return this.hasLostMember ? due.filter(({ kind, node }) => kind === 'add' || this.lost.has(node)) : due;
   }
 
-  /** The cluster is being asked for a change of this node: until it answers, nobody knows. */
+  /** Records that a change for this node was requested. Its status is unknown until the cluster responds. */
   asked(node: NodeId): void {
     this.before.set(node, this.lastKnown(node));
     this.stand(node, 'unclear');
   }
 
-  /** The cluster confirmed a change, left it open, or refused it (null). The entry that wanted it, if any. */
+  /**
+   * Records the outcome of a change: confirmed, indeterminate, or rejected (null). Returns the entry that caused it.
+   */
   heard(node: NodeId, standing: Standing | null): number | undefined {
     this.stand(node, standing ?? this.lastKnown(node));
     this.before.delete(node);
@@ -172,6 +174,6 @@ export class Population {
 }
 
 function inOrder(nodes: Iterable<NodeId>): readonly NodeId[] {
-  // Of two names the longer one has the higher number.
+  // A longer name has a higher number.
   return [...nodes].sort((left, right) => left.length - right.length || (left < right ? -1 : 1));
 }

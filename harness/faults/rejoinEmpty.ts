@@ -1,6 +1,6 @@
 /**
- * A node dies with its disk. What it had promised is forgotten, so it must never come back under its name: at the end of
- * the fault it is replaced by a new member with an empty disk, as an operator would do it.
+ * Destroys a node and its disk. The node has forgotten its promises, so it must never rejoin under the same name.
+ * When the fault ends, a new member with an empty disk replaces it, as an operator would arrange.
  */
 import type { Fault } from './fault.ts';
 import { drawMember, memberOf, noNameLeft } from './memberTargets.ts';

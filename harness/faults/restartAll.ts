@@ -1,6 +1,6 @@
 /**
- * All nodes end at once and come back: a power cut, or an upgrade that took everybody down. Nobody is left who remembers
- * what was not written, so the cluster has to go on from its disks alone.
+ * Restarts all nodes at once, as in a power cut or a full-cluster upgrade. No node retains its memory, so the cluster
+ * must recover from disk alone.
  */
 import type { Fault } from './fault.ts';
 import { choiceOf, pickWeighted } from './targets.ts';
@@ -14,7 +14,7 @@ export const restartAll: Fault = {
   simulated: 'never',
   plot: { color: '#8f2d56', label: 'restart-all' },
   lasts: { min: 0.05, max: 0.25 },
-  // Whoever leads is hit anyway: there is nothing to aim at.
+  // Ignores `aim`: the leader is always hit.
   draw: (prng) => ({ target: 'all', by: pickWeighted(prng, { kill: 2, stop: 1 }) }),
   effect: (params, { nodes }) => {
     const target = choiceOf(params, 'target', ['all']);

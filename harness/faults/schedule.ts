@@ -1,12 +1,12 @@
 /**
- * The schedule of a run: which fault starts when, drawn up front from the seed. Entries start after a warm-up, one
- * mean interval apart on average, overlap freely, and end before the time limit.
+ * Generates a run's fault schedule up front from the seed. Entries start after a warm-up, one fault interval apart on
+ * average, may overlap, and end before the time limit.
  *
  *   |--warm-up--|=F0=====|   |=F1=|..|=F2======|  |calm|   (then heal, recovery, final reads)
  *               ^ aimed at the leader, and long enough for another one to be elected
  *
- * Every fault comes once before any comes twice (closer together in a short run), and is then aimed at the leader, since
- * that is where most mistakes show. The partition comes first, so that even a run of a few seconds isolates a leader.
+ * In the first round, every fault occurs once (closer together in a short run) and targets the leader, where most
+ * bugs show. The partition comes first, so that even a run of a few seconds isolates a leader.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
@@ -17,15 +17,15 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 
 export interface ScheduleOptions {
   readonly nodes: readonly NodeId[];
-  /** Names of faults; unknown ones are a mistake of the caller. */
+  /** Fault names. An unknown name is a bug in the caller. */
   readonly faults: readonly string[];
-  /** The names that a user's test defines. */
+  /** Names of the faults that a user's test defines. */
   readonly customFaults?: readonly string[] | undefined;
   readonly faultIntervalSeconds: number;
   readonly timeLimitSeconds: number;
   /** Whether links may deliver requests twice (only to reference models). */
   readonly duplicates?: boolean;
-  /** How often replicas exchange what they have, if they do. */
+  /** The interval at which replicas sync with each other, if they do. */
   readonly exchangeMs?: number | undefined;
 }
 
@@ -35,16 +35,16 @@ export interface FaultyPhase {
   readonly endMs: number;
 }
 
-/** The first fault on the leader lasts at least so long that another one is elected, and clients notice. */
+/** Minimum duration of the first fault: enough for a new leader to be elected and for clients to notice. */
 const firstLastsMs = 2500;
-/** The first one of every other fault lasts longer than an election. */
+/** Minimum duration of the other first-round faults: longer than an election. */
 const aimedLastsMs = 1000;
-/** However short the run: entries do not follow each other faster. */
+/** Limits how far a short run compresses the gaps between first-round entries. */
 const firstRoundMinMs = 500;
-/** A remainder shorter than this is not worth a fault. */
+/** No fault starts with less time than this remaining. */
 const lastsMinMs = 100;
 
-/** A tenth of the run is warm-up (0.5 to 2 s), and a twentieth is calm at its end. */
+/** The first tenth of a run is warm-up (0.5 to 2 s), and the last twentieth (at most 1 s) is free of faults. */
 export function faultyPhase(timeLimitSeconds: number): FaultyPhase {
   const limitMs = timeLimitSeconds * 1000;
   const startMs = Math.min(Math.max(0.1 * limitMs, 500), 2000, limitMs / 2);
@@ -87,7 +87,7 @@ export function drawSchedule(prng: Prng, options: ScheduleOptions): ScheduleEntr
   return entries;
 }
 
-/** Where nobody ever leads, what is aimed at the leader is aimed at any node. */
+/** For leaderless systems: retargets entries from the leader to a random node. */
 export function withoutLeader(entries: readonly ScheduleEntry[]): readonly ScheduleEntry[] {
   return entries.map((entry) => {
     const { target, shape } = entry.params;
@@ -109,7 +109,9 @@ function leastLastsMs(aim: Fault | undefined, index: number): number {
   return index === 0 ? firstLastsMs : aimedLastsMs;
 }
 
-/** Uniform around the mean interval; but `mostMs` at most, if that is not absurdly short. */
+/**
+ * A gap that is uniform around the mean interval, capped at about `mostMs`. The cap is at least `firstRoundMinMs`.
+ */
 function gapMs(prng: Prng, intervalMs: number, mostMs: number): number {
   const drawnMs = intervalMs * (0.4 + 1.2 * prng.next());
   const shortMs = Math.max(firstRoundMinMs, mostMs * (0.7 + 0.3 * prng.next()));

@@ -1,14 +1,14 @@
 /**
- * The shapes of a network partition, as the directed links that are cut. Groups are drawn at random; the nodes of a
- * group hear each other.
+ * Network partition shapes, as sets of cut directed links. Groups are chosen at random, and links within a group stay
+ * open.
  *
  *   halves            ●●|●●●   a majority and a minority
- *   one               ●|●●●●   any single node alone
- *   minority-third    ●|●●●●   a random third alone
- *   majorities-ring            every node hears a majority, each another one (n ≥ 4)
+ *   one               ●|●●●●   one random node is isolated
+ *   minority-third    ●|●●●●   a random third is isolated
+ *   majorities-ring            every node sees a different majority (n ≥ 4)
  *   bridge            ●●(●)●●  two halves that share one node (n ≥ 3)
- *   isolate-leader    ◉|●●●●   the node that leads now alone
- *   one-way           ●●→|●●●  one side is not heard by the other, but hears it
+ *   isolate-leader    ◉|●●●●   the current leader is isolated
+ *   one-way           ●●→|●●●  one side can receive from the other, but not send to it
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
@@ -29,13 +29,13 @@ export type Shape = (typeof shapes)[number];
 
 export type DirectedLink = readonly [from: NodeId, to: NodeId];
 
-/** The links that a shape cuts, and how it came out, for the history. */
+/** The links that a shape cuts, and the chosen groups, for the history. */
 export interface Cut {
   readonly links: readonly DirectedLink[];
   readonly resolved: { readonly [name: string]: Json };
 }
 
-/** Shapes that exist in a cluster of this size. */
+/** The shapes that are possible in a cluster of this size. */
 export function shapesFor(nodeCount: number): readonly Shape[] {
   if (nodeCount < 2) return [];
   return shapes.filter(
@@ -43,7 +43,7 @@ export function shapesFor(nodeCount: number): readonly Shape[] {
   );
 }
 
-/** Draws the groups of a shape among the nodes of now. */
+/** Chooses random groups for a shape among the current nodes. */
 export function cutOf(shape: Shape, view: ClusterView, prng: Prng): Cut | Unavailable {
   const { nodes, leader } = view;
   if (!shapesFor(nodes.length).includes(shape))
@@ -66,7 +66,7 @@ export function cutOf(shape: Shape, view: ClusterView, prng: Prng): Cut | Unavai
   }
 }
 
-/** `group` and the others do not hear each other. */
+/** Cuts both directions between `group` and the other nodes. */
 export function cutOff(nodes: readonly NodeId[], group: readonly NodeId[]): Cut {
   const others = nodes.filter((node) => !group.includes(node));
   return {
@@ -75,7 +75,7 @@ export function cutOff(nodes: readonly NodeId[], group: readonly NodeId[]): Cut 
   };
 }
 
-/** Each node hears as many neighbours on both sides of a ring as make a majority with itself. */
+/** Each node stays connected to just enough neighbours on both sides of a ring to form a majority with itself. */
 function ring(order: readonly NodeId[]): Cut {
   const reach = Math.floor((Math.floor(order.length / 2) + 1) / 2);
   const links = order.flatMap((from, at) =>
@@ -104,7 +104,7 @@ function oneWay(nodes: readonly NodeId[], prng: Prng): Cut {
   );
 }
 
-/** Nothing that `from` says is heard by `to`. */
+/** Cuts the links from `from` to `to`, in that direction only. */
 export function cutOneWay(from: readonly NodeId[], to: readonly NodeId[]): Cut {
   return { links: between(from, to), resolved: { nodes: from, from, to } };
 }

@@ -1,4 +1,4 @@
-/** Links become slow: latency, jitter, and sometimes a narrow bandwidth. Messages stay in order. */
+/** Slow links: added latency and jitter, and sometimes limited bandwidth. Messages stay in order. */
 import type { Fault } from './fault.ts';
 import { drawTarget, linkEffect } from './linkFault.ts';
 import { numberOf } from './targets.ts';
@@ -12,10 +12,10 @@ export const slow: Fault = {
   lasts: { min: 0.4, max: 0.9 },
   draw: (prng, { aim }) => ({
     target: drawTarget(prng, aim),
-    // Two slow links and back stay below an election timeout, mostly.
+    // A round trip over slow links usually stays below an election timeout.
     delayMs: prng.int(5, 80),
     jitterMs: prng.int(0, 80),
-    // Wide enough for heartbeats, too narrow for a busy log.
+    // Enough for heartbeats, but not for replicating a busy log.
     bytesPerSecond: prng.chance(1 / 3) ? prng.int(32, 512) * 1024 : null,
   }),
   effect: (params, view, prng) =>

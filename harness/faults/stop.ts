@@ -1,4 +1,4 @@
-/** Nodes are asked to end (SIGTERM) and started again: the orderly restart of every upgrade. */
+/** Stops nodes with SIGTERM and restarts them: a graceful restart, as in an upgrade. */
 import { nodeFault } from './nodeFault.ts';
 
 export const stop = nodeFault({

@@ -1,6 +1,6 @@
 /**
- * Symbolic targets: which nodes a fault is aimed at, resolved when its entry starts. A target that does not exist then
- * (nobody leads, a minority of two nodes) is unavailable, which the history shows.
+ * Symbolic fault targets, resolved to nodes when an entry starts. A target that does not exist at that time (no
+ * leader, or a minority of two nodes) is recorded in the history as unavailable.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
@@ -8,11 +8,11 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 import { type ClusterView, MalformedEntry, noLeaderKnown, type Unavailable } from './fault.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 
-/** `one`: any node. `minority`, `majority`: a random set of fewer, or just more, than half of the nodes. */
+/** `one`: a random node. `minority`: a random set of less than half the nodes. `majority`: a random bare majority. */
 export const targets = ['one', 'minority', 'majority', 'all', 'leader'] as const;
 export type Target = (typeof targets)[number];
 
-/** The nodes of a target now, in the order of the cluster. */
+/** Resolves a target to nodes, in cluster order. */
 export function resolveTarget(
   target: Target,
   view: ClusterView,
@@ -37,7 +37,7 @@ export function resolveTarget(
   }
 }
 
-/** The nodes that a schedule written by hand names, in the order of the cluster; null when it names none. */
+/** The nodes that a hand-written schedule names, in cluster order; null if it names none. */
 export function namedNodes(
   params: ScheduleEntry['params'],
   { nodes }: ClusterView,
@@ -60,7 +60,7 @@ export function someOf(nodes: readonly NodeId[], size: number, prng: Prng): read
   return nodes.filter((node) => chosen.has(node));
 }
 
-/** One of the named choices, each with its weight. */
+/** A weighted random choice. */
 export function pickWeighted<T extends string>(prng: Prng, weights: Readonly<Record<T, number>>): T {
   const names = Object.keys(weights) as T[];
   let left = prng.next() * names.reduce((sum, name) => sum + weights[name], 0);
@@ -71,7 +71,7 @@ export function pickWeighted<T extends string>(prng: Prng, weights: Readonly<Rec
   return prng.pick(names);
 }
 
-/** The parameter of this name, which must be one of `choices`. */
+/** Reads a parameter that must be one of `choices`. */
 export function choiceOf<T extends string>(
   params: ScheduleEntry['params'],
   name: string,
@@ -86,7 +86,7 @@ export function choiceOf<T extends string>(
   return found;
 }
 
-/** The numeric parameter of this name within [min, max]. */
+/** Reads a numeric parameter that must be in [min, max]. */
 export function numberOf(params: ScheduleEntry['params'], name: string, min: number, max: number): number {
   const value: Json | undefined = params[name];
   if (typeof value !== 'number' || !(value >= min && value <= max))
