@@ -1,11 +1,11 @@
-/** Generators that say when others begin and end. */
+/** Combinators that control when other generators start and end. */
 import { assigned } from './context.ts';
 import { followedBy, pending, type Generator } from './generator.ts';
 import { exhausted } from './leaves.ts';
 
 /**
- * One generator after the other. There is no barrier: the next one begins as soon as the one before has nothing left,
- * while its last operations may still be in flight.
+ * Runs generators in sequence. There is no barrier: each starts as soon as the previous one is exhausted, even if its
+ * last operations are still in flight.
  */
 export function concat(generators: readonly Generator[]): Generator {
   const [current, ...others] = generators;
@@ -39,7 +39,7 @@ export function limit(count: number, generator: Generator): Generator {
   };
 }
 
-/** Ends once one of its own operations succeeded. */
+/** Ends once one of its own operations has succeeded. */
 export function untilOk(generator: Generator): Generator {
   return waiting(generator, []);
 }

@@ -1,15 +1,15 @@
-/** Narrowing a context to some of its threads. */
+/** Restricts a context to a subset of its threads. */
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { GeneratorContext, Invocation } from './generator.ts';
 
-/** Some threads, prepared so that contexts can be narrowed to them again and again. */
+/** A set of threads with a fast membership test, for restricting contexts repeatedly. */
 export interface ThreadSet {
   /** Ascending. */
   readonly threads: readonly number[];
   readonly includes: (thread: number) => boolean;
 }
 
-/** Deals threads out: each set holds neighbours, and sizes differ by at most one. */
+/** Splits threads into contiguous sets whose sizes differ by at most one. */
 export function dealOut(threads: readonly number[], sets: number): readonly ThreadSet[] {
   const owner: number[] = [];
   for (const [position, thread] of threads.entries())
@@ -20,17 +20,17 @@ export function dealOut(threads: readonly number[], sets: number): readonly Thre
   }));
 }
 
-/** The context as a generator sees it that may only use these threads. */
+/** The context, restricted to these threads. */
 export function within(context: GeneratorContext, set: ThreadSet): GeneratorContext {
   return new Narrowed(context, set);
 }
 
-/** The operation with a thread of this context: the one it names, or any free one. */
+/** Assigns the operation to a random free thread, unless it already names one. */
 export function assigned(op: Invocation, context: GeneratorContext): Invocation {
   return op.thread === undefined ? { thread: context.prng.pick(context.free), ...op } : op;
 }
 
-/** Made for every step and every event, so it does nothing before it is asked. */
+/** Created for every step and every event, so it computes `free` lazily. */
 class Narrowed implements GeneratorContext {
   readonly timeNs: number;
   readonly prng: Prng;

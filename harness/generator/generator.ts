@@ -1,18 +1,18 @@
 /**
- * A generator is a pure value that says which operation comes next. Asking it changes nothing: it answers with the
- * operation and with the generator that follows. All randomness comes from the context.
+ * A generator is an immutable value that produces the next operation. `next` has no side effects: it returns the
+ * operation together with the successor generator. All randomness comes from the context.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { Op } from '../contract/event.ts';
 
-/** What a generator may look at. */
+/** The state that is visible to a generator. */
 export interface GeneratorContext {
   readonly timeNs: number;
-  /** Every client thread. A thread is a slot; the process in it is replaced when one of its operations ends in info. */
+  /** All client threads. A thread is a slot whose process is replaced when an operation completes with `info`. */
   readonly threads: readonly number[];
-  /** The threads that wait for work, a subset of `threads`, in ascending order. */
+  /** The idle threads: a subset of `threads`, in ascending order. */
   readonly free: readonly number[];
   processOf(thread: number): number;
   /** The thread of a client process, retired ones included. */
@@ -27,37 +27,40 @@ export interface Invocation {
   readonly value: Json;
   /** The thread that must invoke it; any free one when absent. */
   readonly thread?: number;
-  /** The only node that may be asked; the client chooses when absent. */
+  /** The only node to which the request may go. By default the client chooses. */
   readonly node?: NodeId;
-  /** The node that is asked first; it may send the client to another one. The client chooses when absent. */
+  /** The node to try first, which may redirect the client. By default the client chooses. */
   readonly entry?: NodeId;
-  /** The process acts no more afterwards, whatever comes of it: the next operation of its thread begins a session. */
+  /**
+   * Retires the process after this operation, whatever its outcome. The thread's next operation starts a new session.
+   */
   readonly endsSession?: boolean;
 }
 
 /**
- * What comes next. An operation is always for now: one that must wait is `pending` until its time. So no answer is ever
- * set aside, and what a generator learned by being asked (when it was first asked, say) is never lost.
+ * The result of `next`. An operation is always due immediately; a generator that must wait returns `pending`. Steps
+ * are therefore never discarded, and state that a generator acquires in `next` (such as the time of the first call)
+ * is never lost.
  */
 export type Step =
   | { readonly kind: 'op'; readonly op: Invocation; readonly rest: Generator }
-  /** Nothing now: ask again when a thread was freed, or at `untilNs` if given. */
+  /** No operation yet: call again when a thread becomes free, or at `untilNs` if given. */
   | { readonly kind: 'pending'; readonly rest: Generator; readonly untilNs?: number }
   | { readonly kind: 'exhausted' };
 
 export interface Generator {
-  /** The next step, assuming that an answered operation is really dispatched. */
+  /** The next step. If it is an operation, the caller must dispatch it. */
   next(context: GeneratorContext): Step;
-  /** The generator after an event of the history (an invocation or a completion) was seen. */
+  /** The generator after it has observed an invocation or a completion. */
   update(context: GeneratorContext, event: Op): Generator;
 }
 
-/** Nothing now; ask `rest` again, at `untilNs` at the latest if it is given. */
+/** A pending step: call `rest` later, no later than `untilNs` if given. */
 export function pending(rest: Generator, untilNs?: number): Step {
   return untilNs === undefined ? { kind: 'pending', rest } : { kind: 'pending', rest, untilNs };
 }
 
-/** The same step, with the generator that follows it wrapped. */
+/** The same step, with its successor generator wrapped. */
 export function followedBy(step: Step, wrap: (rest: Generator) => Generator): Step {
   switch (step.kind) {
     case 'op':

@@ -1,12 +1,12 @@
 /**
- * The interpreter turns a generator into a history. It has the shape of a protocol core: the time and completions go
- * in, dispatches come out, and there is no I/O. It owns what a history must get right: which threads are free, which
- * process acts in which thread, and the index of every event.
+ * The interpreter turns a generator into a history. It is a state machine without I/O: it takes times and
+ * completions, and returns dispatches. It maintains the history's invariants: which threads are free, which process
+ * runs on each thread, and the index of every event.
  *
- *   next(now)      → a dispatch (record its op, then send it), or how long to wait, or that all is done
+ *   next(now)      → a dispatch (record its op, then send it), a time to wait for, or done
  *   complete(…)    → the completion to record; the thread is free again
  *
- * A completion should be handed in before the next dispatch is asked for, so that generators decide on what is known.
+ * Report completions before calling `next`, so that generators see the latest state.
  */
 import { assert } from '../../nodes/kernel/assert.ts';
 import type { NodeId } from '../../nodes/kernel/ids.ts';
@@ -31,7 +31,7 @@ export interface Dispatch {
   readonly op: Op;
 }
 
-/** Nothing now: ask again after a completion, or at `untilNs` if given. */
+/** No operation yet: call `next` again after a completion, or at `untilNs` if given. */
 export interface Wait {
   readonly kind: 'wait';
   readonly untilNs?: number;
@@ -39,19 +39,19 @@ export interface Wait {
 
 export type Next = Dispatch | Wait | { readonly kind: 'done' };
 
-/** How the operation of a thread ended. */
+/** The outcome of a thread's operation. */
 export interface Completion {
   readonly type: 'ok' | 'fail' | 'info';
-  /** What the history shows: the read value of an `ok`; otherwise usually the value of the invocation. */
+  /** The value to record: the result for `ok`; otherwise usually the invocation's value. */
   readonly value: Json;
   readonly error?: string;
-  /** The node that was asked last. */
+  /** The node that received the last attempt. */
   readonly node?: NodeId;
-  /** The process acts no more, whatever came of this operation. */
+  /** Retires the process, whatever the operation's outcome. */
   readonly endsSession?: boolean;
 }
 
-/** A generator that answers nonsense, or that waits for something that cannot happen. */
+/** A generator returned an invalid operation, or is waiting for an event that cannot happen. */
 export class GeneratorError extends Error {
   override name = 'GeneratorError';
 }
@@ -62,19 +62,19 @@ export class Interpreter {
   private readonly prng: Prng;
   private readonly threadPrng: Prng;
   private readonly threads: readonly number[];
-  /** Ascending. Replaced, never changed in place: contexts hand it out. */
+  /** Ascending. Never mutated, because contexts share it. */
   private free: readonly number[];
   /** The process in each thread; process % concurrency is the thread. */
   private readonly processes: number[];
-  /** What each busy thread is doing. */
+  /** The operation in flight on each thread. */
   private readonly open: (Dispatch | undefined)[];
-  /** By key, in the order of their first invocation: how many operations ended in `info`. */
+  /** The number of `info` completions per key, in order of first invocation. */
   private readonly crashesByKey = new Map<string, number>();
-  /** What `next` answered last, if nothing has happened since that a generator could know of. */
+  /** The cached `wait` result of `next`, until an event occurs that generators can observe. */
   private waiting: Wait | null = null;
   private nextIndex = 0;
   private lastTimeNs = 0;
-  // Made once: every context hands them out.
+  // Bound once, and shared by all contexts.
   private readonly processOf = (thread: number): number => {
     const process = this.processes[thread];
     assert(process !== undefined, `there is no thread ${thread}`);
@@ -102,7 +102,7 @@ export class Interpreter {
     return this.concurrency - this.free.length;
   }
 
-  /** The keys of all invocations so far, in the order of their first one. */
+  /** All keys used so far, in order of first invocation. */
   get keys(): readonly string[] {
     return [...this.crashesByKey.keys()];
   }
@@ -112,7 +112,7 @@ export class Interpreter {
     return this.crashesByKey.get(key) ?? 0;
   }
 
-  /** The next thing to do at this time. Ask again after every dispatch, until it says `wait` or `done`. */
+  /** The next step at this time. Call again after every dispatch, until it returns `wait` or `done`. */
   next(nowNs: number): Next {
     this.advance(nowNs);
     if (this.waiting !== null && nowNs < (this.waiting.untilNs ?? Infinity)) return this.waiting;
@@ -139,7 +139,7 @@ export class Interpreter {
     }
   }
 
-  /** Ends the operation of a thread. A process whose operation ended in `info`, or its session, never acts again. */
+  /** Completes a thread's operation. The process is retired if the outcome is `info` or its session ends. */
   complete(thread: number, completion: Completion, nowNs: number): Op {
     this.advance(nowNs);
     const dispatch = this.open[thread];
@@ -157,7 +157,7 @@ export class Interpreter {
     this.open[thread] = undefined;
     this.free = this.threads.filter((other) => this.open[other] === undefined);
     this.waiting = null;
-    // The generator sees the completion while its process is still the thread's.
+    // Update the generator before the thread's process is replaced.
     this.generator = this.generator.update(this.context(), op);
     if (key !== undefined && completion.type === 'info') this.crashesByKey.set(key, this.crashes(key) + 1);
     const endsSession = completion.endsSession === true || dispatch.invocation.endsSession === true;
@@ -166,7 +166,7 @@ export class Interpreter {
     return op;
   }
 
-  /** An event of the nemesis, for the history. Generators do not see it. */
+  /** Records a nemesis event. Generators do not see it. */
   nemesis(event: { readonly f: string; readonly value: Json; readonly error?: string }, nowNs: number): Op {
     this.advance(nowNs);
     return this.record({
@@ -178,18 +178,18 @@ export class Interpreter {
     });
   }
 
-  /** Goes on with another generator (main phase → final reads). Operations in flight end as usual. */
+  /** Switches to another generator (main phase → final reads). Operations in flight complete normally. */
   swap(generator: Generator): void {
     this.generator = generator;
     this.waiting = null;
   }
 
-  /** No process acts any more: each thread goes on as another one. Nothing may be in flight. */
+  /** Replaces the process on every thread. No operation may be in flight. */
   renewProcesses(): void {
     for (const thread of this.threads) this.renewProcess(thread);
   }
 
-  /** A thread that has nothing in flight goes on as another process. */
+  /** Replaces the process on an idle thread. */
   renewProcess(thread: number): void {
     assert(this.free.includes(thread), 'a process can only be replaced between operations');
     this.processes[thread] = this.processOf(thread) + this.concurrency;
@@ -214,7 +214,9 @@ export class Interpreter {
     return dispatch;
   }
 
-  /** The event at the next index. Its properties stand in the order in which a line of a history shows them. */
+  /**
+   * Creates the event with the next index. Properties are added in the order in which they appear in a history file.
+   */
   private record(event: {
     readonly process: Op['process'];
     readonly type: Op['type'];
@@ -252,7 +254,7 @@ export class Interpreter {
   }
 }
 
-/** What is wrong with an operation that a generator answered in this context, all of it; empty when nothing is. */
+/** Validates an operation that a generator returned. Returns all problems found. */
 function invocationProblems(invocation: Invocation, context: GeneratorContext): string[] {
   const { f, key, value } = invocation as { [name in keyof Invocation]: unknown };
   const { thread } = invocation;

@@ -1,14 +1,14 @@
-/** Generators that make operations themselves, rather than combine others. */
+/** Leaf generators, which produce operations rather than combine other generators. */
 import type { Op } from '../contract/event.ts';
 import { pending, type Generator, type GeneratorContext, type Invocation, type Step } from './generator.ts';
 
-/** Nothing, for ever. */
+/** The empty generator. */
 export const exhausted: Generator = {
   next: () => ({ kind: 'exhausted' }),
   update: () => exhausted,
 };
 
-/** This operation, again and again. */
+/** Repeats this operation forever. */
 export function repeat(op: Invocation): Generator {
   return fromFunction(() => op);
 }
@@ -23,7 +23,7 @@ export function list(ops: readonly Invocation[]): Generator {
   });
 }
 
-/** Calls the function for every operation. It must be pure: all that it knows is the context. */
+/** Calls `make` for every operation. It must be a pure function of the context. */
 export function fromFunction(make: (context: GeneratorContext) => Invocation): Generator {
   return {
     next(context) {
@@ -35,22 +35,22 @@ export function fromFunction(make: (context: GeneratorContext) => Invocation): G
   };
 }
 
-/** A leaf with a memory. Both functions are pure; states are immutable values. */
+/** A stateful leaf. Both functions must be pure, and states must be immutable. */
 export interface Leaf<S> {
   next(
     state: S,
     context: GeneratorContext,
   ): { readonly op: Invocation; readonly state: S } | 'pending' | 'exhausted';
-  /** The state after an event of the history; the same one when it changes nothing. */
+  /** The state after a history event. Returns the same value if nothing changed. */
   update?(state: S, event: Op, context: GeneratorContext): S;
 }
 
-/** A leaf in this state. */
+/** Creates a generator from a leaf and its initial state. */
 export function fromState<S>(state: S, leaf: Leaf<S>): Generator {
   return new InState(state, leaf);
 }
 
-/** A class, since every event makes a new one: an object literal would make a function for each method as well. */
+/** A class, since every event creates an instance: an object literal would also allocate a closure per method. */
 class InState<S> implements Generator {
   private readonly state: S;
   private readonly leaf: Leaf<S>;

@@ -1,17 +1,17 @@
 /**
- * How fast operations follow each other, over all threads together.
+ * Limits the rate of operations, across all threads.
  *
- * The pace is a plan: the next start is reckoned from the planned start, not from the actual one. So late wake-ups of a
- * coarse timer do not slow a fast plan down. After a stall (all clients stuck in a partition) a stagger makes up for at
- * most `catchUpMs`: no flood follows, and the rate is not lost to every little delay.
+ * Each start time is computed from the previous planned start, not the actual one, so a coarse timer's late wake-ups
+ * do not reduce a high rate. After a stall (such as all clients stuck in a partition), `stagger` catches up by at
+ * most `catchUpMs`. This absorbs small delays without causing a burst after long ones.
  */
 import type { Op } from '../contract/event.ts';
 import { followedBy, pending, type Generator, type GeneratorContext, type Step } from './generator.ts';
 
-/** How much of a plan a stagger makes up for when it fell behind. */
+/** The maximum backlog that `stagger` catches up on. */
 export const catchUpMs = 100;
 
-/** Operations at random intervals, uniform in [0, 2 · meanMs). The first one comes at once. */
+/** Operations at random intervals, uniform in [0, 2 · meanMs). The first is immediate. */
 export function stagger(meanMs: number, generator: Generator): Generator {
   const pace: Pace = {
     intervalNs: (context) => context.prng.next() * 2e6 * meanMs,
@@ -20,20 +20,20 @@ export function stagger(meanMs: number, generator: Generator): Generator {
   return new Paced(pace, generator, -Infinity);
 }
 
-/** Operations exactly `intervalMs` apart; whatever was missed is made up for. The first one comes at once. */
+/** Operations exactly `intervalMs` apart, catching up on any backlog. The first is immediate. */
 export function delay(intervalMs: number, generator: Generator): Generator {
   return new Paced({ intervalNs: () => intervalMs * 1e6, behindNs: Infinity }, generator, -Infinity);
 }
 
 interface Pace {
   intervalNs(context: GeneratorContext): number;
-  /** How far the plan may lie behind the present. */
+  /** How far the planned time may lag behind the current time. */
   readonly behindNs: number;
 }
 
 /**
- * Asks the generator from `plannedNs` on. Before that it is not even asked, so it decides on fresh knowledge. A class, as
- * every event makes a new one (leaves.ts).
+ * Does not call the inner generator before `plannedNs`, so that it decides on the latest state. A class, because
+ * every event creates an instance (see leaves.ts).
  */
 class Paced implements Generator {
   private readonly pace: Pace;

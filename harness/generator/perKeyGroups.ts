@@ -1,15 +1,15 @@
 /**
- * Several keys at a time: the threads are dealt out into groups, each group works on one key, and goes on to the next
- * key when it is done with it (Jepsen's independent/concurrent-generator).
+ * Works on several keys concurrently, like Jepsen's independent/concurrent-generator. Threads are split into groups,
+ * and each group works on one key and then moves on to the next.
  *
  *   threads 0 1 2 3 │ k0 k0 k0 … │ k2 k2 …          keys are numbered in the order in which
  *   threads 4 5 6 7 │ k1 k1 k1 k1 k1 … │ k3 …       they are taken
  *
- * A key also ends after a number of operations or of crashed operations (`info`): checking a key's history costs
- * little while it is short, and is exponential in the operations that stay open for ever.
+ * A key is also retired after a maximum number of operations or of crashed (`info`) operations: short histories are
+ * cheap to check, and the cost is exponential in the number of operations that never complete.
  *
- * A key whose generator waits for a time can be laid aside meanwhile (`takesTurns`): its group goes on to another key,
- * and whichever group needs a key when the time has come takes it up again.
+ * With `takesTurns`, a key whose generator is waiting for a time is suspended. Its group moves on, and once the time
+ * has come, the next group that needs a key resumes it.
  */
 import { assert } from '../../nodes/kernel/assert.ts';
 import type { Op } from '../contract/event.ts';
@@ -18,23 +18,23 @@ import { pending, type Generator, type GeneratorContext, type Step } from './gen
 import { exhausted } from './leaves.ts';
 
 export interface KeyGroups {
-  /** How many keys are worked on at a time; at most one per thread. Sizes of groups differ by at most one thread. */
+  /** The number of concurrent keys, at most one per thread. Group sizes differ by at most one thread. */
   readonly groups: number;
   /** The name of key number `index`, from 0; null when there are no more keys. */
   key(index: number): string | null;
-  /** What is done to a key. Its operations get the key, and a thread of the group. */
+  /** The generator for one key. Its operations are assigned the key and one of the group's threads. */
   generator(key: string, index: number): Generator;
-  /** A key ends after so many operations, less up to a tenth (drawn), so that keys do not end all at once. */
+  /** Retires a key after this many operations, reduced at random by up to 10% so that keys do not all end at once. */
   readonly operationsMax?: number;
-  /** A key ends when so many of its operations ended in info. (Those still in flight then may add to it.) */
+  /** Retires a key after this many `info` completions. Operations still in flight may exceed the limit. */
   readonly crashesMax?: number;
-  /** Whether a group works on other keys while its own one waits for a time. */
+  /** Whether a group switches to other keys while its own is waiting for a time. */
   readonly takesTurns?: boolean;
 }
 
 export function perKeyGroups(options: KeyGroups): Generator {
   assert(options.groups > 0, 'at least one group of threads is required');
-  // The threads are known, and dealt out, when the first operation is asked for.
+  // The threads are not known until the first call of `next`, so the groups are formed then.
   const start: Generator = {
     next: (context) => new Keyed(options, startState(options, context)).next(context),
     update: () => start,
@@ -42,7 +42,7 @@ export function perKeyGroups(options: KeyGroups): Generator {
   return start;
 }
 
-/** So many keys in a row without any operation are a mistake, which would otherwise hang the run. */
+/** This many consecutive keys without an operation indicate a bug that would otherwise hang the run. */
 const emptyKeysMax = 10_000;
 
 /** A group's work on its key. */
@@ -53,16 +53,16 @@ interface Work {
   readonly crashesLeft: number;
 }
 
-/** Work on a key that nobody goes on with before its time. */
+/** Work on a key, suspended until `untilNs`. */
 interface LaidAside {
   readonly work: Work;
   readonly untilNs: number;
 }
 
 interface State {
-  /** The threads of each group: neighbours. */
+  /** The threads of each group, which are contiguous. */
   readonly groups: readonly ThreadSet[];
-  /** What each group does; `idle` before its next key, null when there was none. */
+  /** Each group's current work: `idle` between keys, null once the keys have run out. */
   readonly work: readonly (Work | 'idle' | null)[];
   readonly laidAside: readonly LaidAside[];
   readonly keysTaken: number;
@@ -82,7 +82,7 @@ function groupOf({ groups }: State, thread: number): number {
   return groups.findIndex((group) => group.includes(thread));
 }
 
-/** A class, as every event makes a new one (leaves.ts). */
+/** A class, because every event creates an instance (see leaves.ts). */
 class Keyed implements Generator {
   private readonly options: KeyGroups;
   private readonly state: State;
@@ -102,7 +102,9 @@ class Keyed implements Generator {
   }
 }
 
-/** Asks the groups that have a free thread, beginning with the group of a random one, until one has an operation. */
+/**
+ * Polls the groups that have a free thread until one yields an operation, starting at a random free thread's group.
+ */
 function nextStep(options: KeyGroups, start: State, context: GeneratorContext): Step {
   let state = start;
   let untilNs = Infinity;
@@ -120,7 +122,7 @@ function nextStep(options: KeyGroups, start: State, context: GeneratorContext): 
   return pending(new Keyed(options, state), untilNs === Infinity ? undefined : untilNs);
 }
 
-/** One group's step, after it took its next key if it had to. */
+/** The next step of one group, which first takes a new key if necessary. */
 function ask(
   options: KeyGroups,
   state: State,
@@ -165,7 +167,7 @@ function ask(
   }
 }
 
-/** The state in which the group goes on with a key whose time has come; undefined when there is none. */
+/** Assigns the group a suspended key that is due; undefined if there is none. */
 function resumed(state: State, group: number, { timeNs }: GeneratorContext): State | undefined {
   const at = state.laidAside.findIndex(({ untilNs }) => untilNs <= timeNs);
   const due = state.laidAside[at];
@@ -187,7 +189,7 @@ function takeKey(options: KeyGroups, state: State, group: number, { prng }: Gene
   return withWork({ ...state, keysTaken: index + 1 }, group, work);
 }
 
-/** What the work on a key learns from an event. Events on keys that have ended are late, and change nothing. */
+/** Passes an event to its key's generator. Late events for retired keys are ignored. */
 function learned(state: State, context: GeneratorContext, event: Op): State {
   if (event.process === 'nemesis') return state;
   const threads = state.groups[groupOf(state, context.threadOf(event.process))];
@@ -217,7 +219,7 @@ function isOn(work: State['work'][number] | undefined, key: string | undefined):
   return work !== null && work !== undefined && work !== 'idle' && work.key === key;
 }
 
-/** The work with the generator that follows, after so many more operations and crashes. */
+/** The work with its successor generator, and with operations and crashes deducted from its limits. */
 function goingOn(
   { key, operationsLeft, crashesLeft }: Work,
   generator: Generator,
@@ -235,7 +237,7 @@ function isSpent(work: Work): boolean {
   return work.operationsLeft <= 0 || work.crashesLeft <= 0;
 }
 
-/** Named one by one: this happens at every event, and to spread an object takes several times as long. */
+/** Lists the fields explicitly: this runs on every event, and object spread is several times slower. */
 function withWork(
   { groups, work: all, laidAside, keysTaken }: State,
   group: number,

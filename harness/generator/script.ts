@@ -9,7 +9,7 @@ export interface ScriptedOperation extends Invocation {
   readonly thread: number;
 }
 
-/** The same generator, which passes each operation to `record`. */
+/** Wraps a generator so that each operation is also passed to `record`. */
 export function recording(generator: Generator, record: (invocation: Invocation) => void): Generator {
   return {
     next(context) {

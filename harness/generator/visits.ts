@@ -1,13 +1,14 @@
 /**
- * Work on a key in visits, with rests between them, in which replicas may exchange what they have. What comes before an
- * exchange and what comes after it differ on purpose:
+ * Operates on a key in bursts ("visits"), separated by rests in which replicas can sync. There are two kinds of
+ * visit, so that the operations before and after a sync differ:
  *
- *   race   all threads work on the key: replicas get writes that do not know of each other
- *   solo   one thread does, alone: it replaces what it has just read. Now and then every thread looks afterwards
+ *   race   all threads work on the key, so replicas receive concurrent writes
+ *   solo   one thread overwrites what it has just read; sometimes every thread reads afterwards
  *
  *   ─ race ──── rest ── solo ─ rest ─ solo ──────── rest ─ race ─ …
  *
- * A replica that has forgotten where a value came from takes the last write for an old one, or an old one for the last.
+ * This exposes replicas that lose a value's causal metadata, and so mistake the latest write for an old one or vice
+ * versa.
  */
 import { assigned, within } from './context.ts';
 import {
@@ -20,20 +21,20 @@ import {
 } from './generator.ts';
 
 export interface Visits {
-  /** How often replicas exchange what they have. */
+  /** The interval at which replicas sync with each other. */
   readonly exchangeMs: number;
-  /** Changes nothing, and shows what there is. */
+  /** A read-only operation that returns the key's state. */
   readonly look: Invocation;
 }
 
 const soloRatio = 0.6;
 const lookRatio = 0.2;
-/** How many operations a visit has: from the first number up to the second, exclusive. */
+/** The range of operations per visit; the upper bound is exclusive. */
 const raceOperations = [4, 20] as const;
 const soloOperations = [2, 5] as const;
-/** Rests last up to so many exchanges: some writes meet before one, others only after it. */
+/** Maximum rest, in sync intervals: some writes meet before a sync, and others only after it. */
 const restExchanges = 1.4;
-/** After some visits a key is left for long, so that the end of the run shows what became of what was written then. */
+/** Some rests are long, so that the outcome of the preceding writes is still visible at the end of the run. */
 const longRestExchanges = 8;
 const longRestRatio = 0.25;
 
@@ -41,10 +42,10 @@ type Visit =
   | { readonly kind: 'rest'; readonly untilNs: number }
   | { readonly kind: 'race'; readonly left: number }
   | { readonly kind: 'solo'; readonly left: number; readonly thread: number }
-  /** These threads have yet to look. */
+  /** The threads that have yet to read. */
   | { readonly kind: 'look'; readonly threads: readonly number[] };
 
-/** The operations of a generator that has another one at any time, in visits. */
+/** Groups a generator's operations into visits. The generator must always have an operation available. */
 export function inVisits(options: Visits, generator: Generator): Generator {
   return visiting(options, generator, { kind: 'rest', untilNs: -Infinity });
 }
@@ -73,7 +74,7 @@ function visiting(options: Visits, generator: Generator, visit: Visit): Generato
   };
 }
 
-/** The visit, or what follows it when it is over. */
+/** The current visit, or its successor if it is over. */
 function visitNow({ exchangeMs }: Visits, visit: Visit, context: GeneratorContext): Visit {
   const { timeNs, prng, threads, free } = context;
   if (visit.kind === 'rest') {
@@ -88,7 +89,7 @@ function visitNow({ exchangeMs }: Visits, visit: Visit, context: GeneratorContex
   return { kind: 'rest', untilNs: timeNs + exchanges * exchangeMs * 1e6 };
 }
 
-/** A visit is over, too, when other threads have taken the key over. */
+/** A visit also ends when another group of threads takes over the key. */
 function isOver(visit: Exclude<Visit, { readonly kind: 'rest' }>, threads: readonly number[]): boolean {
   if (visit.kind === 'look') return !visit.threads.some((thread) => threads.includes(thread));
   return visit.left === 0 || (visit.kind === 'solo' && !threads.includes(visit.thread));

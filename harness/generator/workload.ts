@@ -1,6 +1,6 @@
 /**
- * A workload: which operations are generated, how each becomes a request and its answer a completion, and which
- * checkers judge the history. One file a workload, in workloads/.
+ * A workload defines which operations are generated, how they map to requests and their responses to completions, and
+ * which checkers analyse the history. Each workload is one file in workloads/.
  */
 import { nodeId, type NodeId } from '../../nodes/kernel/ids.ts';
 import type { Guarantee, OptionValues, Sessions, Settling } from '../../nodes/kernel/model.ts';
@@ -15,25 +15,25 @@ import type { Action, ActionKind, Service } from '../contract/action.ts';
 
 export interface WorkloadOptions {
   readonly nodes: number;
-  /** The nodes that there are, if they are not n1 to n<nodes> any more. */
+  /** The current nodes, if they are no longer n1 to n<nodes>. */
   readonly members?: readonly NodeId[];
   readonly concurrency: number;
-  /** How processes choose nodes (default: they roam). */
+  /** How processes choose nodes (default: roaming). */
   readonly sessions?: Sessions;
-  /** What the claim says of convergence: then the final reads ask every node until all agree. */
+  /** The system's convergence claim. If set, the final reads poll every node until all agree. */
   readonly converges?: Settling;
-  /** What the service can do (default: everything). */
+  /** The service's capabilities (default: all). */
   readonly service?: Service;
-  /** The options of the system, some of which may shape the workload. */
+  /** The system's options, some of which may affect the workload. */
   readonly options?: OptionValues;
 }
 
-/** The nodes that may be asked. */
+/** The nodes to which requests may be sent. */
 export function nodesOf({ nodes, members }: Pick<WorkloadOptions, 'nodes' | 'members'>): readonly NodeId[] {
   return members ?? Array.from({ length: nodes }, (_, index) => nodeId(index + 1));
 }
 
-/** What is known of a key when its final reads begin. */
+/** The state of a key when its final reads start. */
 export interface UsedKey {
   readonly key: string;
   /** How many operations on it ended in `info`: any of them may still take effect. */
@@ -48,44 +48,49 @@ export interface Workload {
   readonly precondition?: (invocation: Invocation, acknowledged: readonly Op[]) => boolean;
   /** Its operations are valid only in response to earlier outcomes, so a recorded list of them cannot be replayed. */
   readonly isAdaptive?: true;
-  /** The kinds of actions that it takes: one of these lists must be known to the service. */
+  /** Alternative sets of required actions. The service must support every action in at least one set. */
   readonly needs: readonly (readonly ActionKind[])[];
-  /** Why a service that can do this and claims that would look wrong though it is right; null, or absent, where none would. */
+  /**
+   * Explains why this workload would report false violations for a correct service with these capabilities and
+   * claims. Returns null, or is absent, if it would not.
+   */
   misjudges?(service: Service, claims: readonly Guarantee[]): string | null;
   /**
-   * Runs after everything is healed: final reads. `keys` are those that the main generator used, in the order of their
-   * first invocation.
+   * The final reads, which run after all faults are healed. `keys` are the keys that the main generator used, in
+   * order of first invocation.
    */
   finalGenerator(options: WorkloadOptions, keys: readonly UsedKey[]): Generator;
-  /** The action of an operation, or its first one. */
+  /** The action for an operation, or the first of several. */
   action(invocation: Invocation, service?: Service): Action;
   /**
-   * Where a service has no atomic way to do what an operation asks, it takes several actions: what follows the results so
-   * far (at least one), at the node that gave the last one; null when all is done.
+   * For an operation that takes several actions because the service cannot perform it atomically: the next action,
+   * given the results so far (at least one), or null when done. It is sent to the node that returned the last result.
    */
   following?(invocation: Invocation, results: readonly Json[], service?: Service): Action | null;
-  /** The value of the `ok` completion, from the result of its last action (a read value, the txn filled in …). */
+  /**
+   * The value of the `ok` completion (such as the value read, or the completed txn), from the last action's result.
+   */
   completed(invocation: Invocation, result: Json, results?: readonly Json[]): Json;
-  /** The keys that an operation concerns which has no `key`: a transaction. */
+  /** The keys of an operation that has no single `key`, such as a transaction. */
   keysOf?(invocation: Invocation): readonly string[];
-  /** The checker of a level, or null when this workload cannot judge it. */
+  /** The checker for a level, or null if this workload cannot check it. */
   checker(level: Guarantee): Checker | null;
-  /** The levels that stand for a claim which this workload cannot judge itself (default: the strongest that it can). */
+  /** The levels to check instead of a claim that this workload cannot check (default: the strongest that it can). */
   readonly standIns?: readonly Guarantee[];
-  /** Checkers that judge whatever the model claims (nothing invented, a term has one leader …). */
+  /** Checkers that run regardless of the model's claims (no invented values, one leader per term …). */
   readonly always: readonly Checker[];
   /**
-   * Checkers of what a level means for these objects in particular. They judge where that level, or one above, is judged;
-   * those of `own`, where nodes are claimed to show what they have acknowledged themselves; those of `siblings`, where
-   * values are claimed to stand side by side until somebody has seen them.
+   * Checkers for what a level implies for this data type. Each runs when its level, or a stronger one, is checked.
+   * Those under `own` run if nodes claim to reflect the writes that they acknowledged themselves; those under
+   * `siblings` run if concurrent values are claimed to coexist until a client has seen them.
    */
   readonly entails?: Readonly<Partial<Record<Guarantee | 'own' | 'siblings', readonly Checker[]>>>;
-  /** The name of the sequential spec that its operations follow. */
+  /** The name of the sequential spec for its operations. */
   readonly spec: string;
-  /** Set for the workload of a user's test, whose spec is in no registry, if it has one at all. */
+  /** Set for the workload of a user's test, whose spec, if any, is not in the registry. */
   readonly custom?: {
     readonly spec: SequentialSpec | undefined;
-    /** The operation with this index on a key, for benchmarks, which do their own pacing. */
+    /** Generates a key's operation at this index, for benchmarks, which do their own pacing. */
     readonly generate: (prng: Prng, index: number) => Invocation;
   };
 }
