@@ -1,6 +1,6 @@
 /**
- * Compiles the script of the reports. The result is committed, so that rendering stays a pure function that works under any
- * loader and in users' own bundles. A test fails if it is out of date; `npm run bundle` rewrites it.
+ * Bundles the reports' browser script. The output is committed, so that rendering stays a pure function that works
+ * under any loader and in users' own bundles. A test fails if it is out of date; `npm run bundle` regenerates it.
  */
 import { buildSync } from 'esbuild';
 import { writeFileSync } from 'node:fs';

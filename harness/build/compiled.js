@@ -1,31 +1,31 @@
 /**
- * Compiles sources: commands start several times faster than through a TypeScript loader, and run faster too, since the loader's
- * bookkeeping of function names is left out. Plain JavaScript, as kept.js.
+ * Compiles the sources ahead of time. Commands start several times faster than under a TypeScript loader, and also
+ * run faster without the loader's function-name bookkeeping. Plain JavaScript, for the same reason as kept.js.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { kept, ownRoot } from './kept.js';
 
-/** The names that stand for where a module lies. */
+/** The identifiers that replace `import.meta.url` and `import.meta.dirname`. */
 const ownPlace = { url: 'ownUrl', folder: 'ownFolder' };
 
-/** Packages that a program leaves where they are: few commands need them, and some read files beside them. */
+/** Packages that are not bundled: few commands need them, and some read files from their own directory. */
 const aloof = ['esbuild', 'autocannon', '@grpc/*', 'sql.js'];
 
-/** The folders of all that runs. */
+/** The folders that contain runtime code. */
 export const sourceFolders = ['nodes', 'harness', 'workloads', 'reports'];
 
 /**
  * @typedef {object} Sources
- * @property {readonly string[]} entries what shall be compiled, with all that it imports; paths from the root
- * @property {readonly string[]} folders where all of that lies
- * @property {'esm' | 'cjs'} [format] modules that share what they import, or programs that are one file each, packages included
- * @property {string} [root] this repository unless it is given
+ * @property {readonly string[]} entries entry points, relative to the root
+ * @property {readonly string[]} folders the folders that contain the entries and their imports
+ * @property {'esm' | 'cjs'} [format] modules with shared chunks, or single-file programs that include their packages
+ * @property {string} [root] defaults to this repository
  */
 
 /**
- * Answers with a folder in which the entries lie under their own paths, ending in `.mjs` or `.cjs`.
+ * Returns a folder that holds each compiled entry under its source path, with the extension `.mjs` or `.cjs`.
  * @param {Sources} sources
  * @returns {Promise<string>}
  */
@@ -38,10 +38,10 @@ export function compiled({ entries, folders, format = 'esm', root = ownRoot }) {
       entryPoints: [...entries],
       outdir,
       outbase: '.',
-      // Modules that several entries share exist once.
+      // Modules shared by several entries are emitted once.
       splitting: format === 'esm',
       ...(format === 'esm' ? { packages: 'external', alias: {} } : { external: aloof }),
-      // Stack traces name the sources.
+      // Stack traces point to the sources.
       sourcemap: true,
       sourcesContent: false,
       define: { 'import.meta.url': ownPlace.url, 'import.meta.dirname': ownPlace.folder },
@@ -52,8 +52,8 @@ export function compiled({ entries, folders, format = 'esm', root = ownRoot }) {
 }
 
 /**
- * Escapes all that is not ASCII in the programs of a folder. The compiler does so in texts and leaves it in regular expressions,
- * but whoever runs a program reads one byte a character.
+ * Escapes all non-ASCII characters in a folder's programs, because program.js reads them as Latin-1. esbuild escapes
+ * them in strings, but not in regular expressions.
  * @param {string} folder
  */
 export function escapeIn(folder) {
@@ -69,7 +69,7 @@ export function escapeIn(folder) {
 }
 
 /**
- * How everything is compiled that Node shall run.
+ * The esbuild settings for all code that runs on Node.
  * @param {'esm' | 'cjs'} format
  * @returns {import('esbuild').BuildOptions}
  */
@@ -80,7 +80,7 @@ export function settingsFor(format) {
     target: 'node20',
     format,
     outExtension: { '.js': format === 'esm' ? '.mjs' : '.cjs' },
-    // A script whose bytecode was kept cannot import: Node forgets for whom it would load.
+    // A script loaded from cached bytecode cannot use `import()`: Node loses track of the importing module.
     supported: { 'dynamic-import': format === 'esm' },
     // Its default build is UMD, whose `require` calls a bundler cannot follow.
     alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
@@ -89,7 +89,7 @@ export function settingsFor(format) {
 }
 
 /**
- * A module that asks where it lies means its source: that is where the files beside it are.
+ * Makes `import.meta` refer to a module's source file, so that the module can find neighbouring files.
  * @param {import('esbuild').PluginBuild} setup
  */
 function keepPlaces(setup) {
@@ -98,7 +98,7 @@ function keepPlaces(setup) {
     if (!text.includes('import.meta')) return undefined;
     const url = JSON.stringify(pathToFileURL(path).href);
     const folder = JSON.stringify(dirname(path));
-    // In the first line, so that the numbers of all others stay.
+    // Prepended to the first line, to preserve line numbers.
     const contents = `const ${ownPlace.url} = ${url}, ${ownPlace.folder} = ${folder};${text}`;
     return { contents, loader: 'default' };
   });

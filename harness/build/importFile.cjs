@@ -1,6 +1,6 @@
 /**
- * Imports a user's file. This is a file of its own, and is never bundled, because the compiled programs are cached scripts,
- * which cannot use `import()`.
+ * Imports a user's file. This module is never bundled, because the compiled programs are cached scripts, which cannot
+ * use `import()`.
  */
 const { register } = require('node:module');
 const { pathToFileURL } = require('node:url');

@@ -11,7 +11,7 @@ export function initialize(url) {
 
 /** @type {import('node:module').ResolveHook} */
 export async function resolve(specifier, context, nextResolve) {
-  // The copy that is running, which need not be installed in the user's project.
+  // Resolve to the running copy, which need not be installed in the user's project.
   if (specifier === 'ordeal') return { url: library, format: 'module', shortCircuit: true };
   const resolved = await nextResolve(specifier, context);
   // Without `"type": "module"` in package.json, tsx would compile TypeScript to CommonJS, which has no top-level await.

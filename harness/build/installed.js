@@ -1,7 +1,10 @@
-/** Turns the stack trace of a clone without `node_modules` into one line. Plain JavaScript, since no loader is installed yet. */
+/**
+ * In a clone without `node_modules`, prints a one-line error instead of a stack trace. Plain JavaScript, since no
+ * loader is installed yet.
+ */
 
 /**
- * Exits if the error is a missing package, and throws it again otherwise.
+ * Exits if the error is a missing package, and rethrows it otherwise.
  * @param {unknown} error
  * @returns {never}
  */

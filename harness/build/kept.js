@@ -1,6 +1,6 @@
 /**
- * What is made of the sources, once, and kept until one of them changes.
- * This file is plain JavaScript, because it runs before anything could load another language.
+ * A cache of build outputs, invalidated when any source changes. Plain JavaScript, because it runs before any
+ * TypeScript loader is available.
  */
 import {
   accessSync,
@@ -21,29 +21,29 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { crc32 } from 'node:zlib';
 
-/** This repository. */
+/** The root of this repository. */
 export const ownRoot = fileURLToPath(new URL('../../', import.meta.url));
 
-/** What nobody used for so long is removed when something is made anew; nothing runs that long. */
+/** Entries unused for this long are evicted on the next build. No run lasts that long. */
 const keptMs = 24 * 3600 * 1000;
 
 /**
  * @typedef {object} Made
- * @property {readonly string[]} what names it, among all that is made of the same sources
- * @property {readonly string[]} folders where the sources lie
- * @property {string} [root] this repository unless it is given
+ * @property {readonly string[]} what distinguishes this output from others built from the same sources
+ * @property {readonly string[]} folders the source folders
+ * @property {string} [root] defaults to this repository
  */
 
 /**
- * Answers with the folder that `make` has filled, now or earlier. Processes may ask at the same time; what is unfinished is
- * seen by nobody. Where nothing can be kept, because node_modules belongs to somebody else or is read-only, the folder is a
- * temporary one that goes with this process.
+ * Returns the folder that `make` has filled, now or earlier. Safe to call from concurrent processes: unfinished
+ * output is never visible. If the cache is unusable, because node_modules is read-only or owned by another user, the
+ * folder is temporary and is removed when this process exits.
  * @param {Made} made
  * @param {(folder: string) => Promise<void>} make
  * @returns {Promise<string>}
  */
 export async function kept({ what, folders, root = ownRoot }, make) {
-  // Inside of node_modules, so that an import of a package finds it from there.
+  // Inside node_modules, so that package imports resolve from there.
   const cache = join(root, 'node_modules', '.cache', 'ordeal', 'compiled');
   const folder = join(cache, fingerprint(what, folders, root));
   if (existsSync(folder)) return isReadable(folder) ? inUse(folder) : passing(root, make);
@@ -52,11 +52,11 @@ export async function kept({ what, folders, root = ownRoot }, make) {
     mkdirSync(cache, { recursive: true });
     removeOld(cache);
     making = mkdtempSync(join(cache, 'making-'));
-    // mkdtemp makes a private folder, but everyone who can read the checkout may run it.
+    // mkdtemp creates a private folder, but any user who can read the checkout must be able to run it.
     chmodSync(making, statSync(cache).mode);
   } catch (error) {
     const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
-    // ENOENT is what Node says when it cannot make folders in one that is read-only.
+    // Node reports ENOENT when it cannot create folders inside a read-only one.
     if (!['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'ENOENT'].includes(code)) throw error;
     return passing(root, make);
   }
@@ -64,7 +64,7 @@ export async function kept({ what, folders, root = ownRoot }, make) {
     await make(making);
     renameSync(making, folder);
   } catch (error) {
-    // Somebody else was faster: what they made is the same.
+    // Another process finished first, with identical output.
     if (!existsSync(folder)) throw error;
   } finally {
     rmSync(making, { recursive: true, force: true });
@@ -98,22 +98,22 @@ function isReadable(folder) {
 }
 
 /**
- * Nodes are started from it again and again as long as a run goes on.
+ * Protects the folder from eviction: nodes are restarted from it throughout a run.
  * @param {string} folder
  */
 function inUse(folder) {
   try {
     utimesSync(folder, new Date(), new Date());
   } catch {
-    // It belongs to somebody else, who will not remove it either.
+    // The folder is owned by another user. It is still usable.
   }
   return folder;
 }
 
 /**
- * Changes whenever a source does: sizes and times of files tell, as they do for make. The newest time and the size of all
- * stand beside the checksum, which alone could be the same by chance. A few ms for 600 files, since every command waits for it:
- * that is why it does without `node:crypto`, and without paths that are joined and split again.
+ * A fingerprint of the sources, based on file sizes and modification times, as in make. It includes the newest time
+ * and the total size, since the checksum alone could collide. Every command waits for it, so it avoids `node:crypto`
+ * and needless path manipulation: a few ms for 600 files.
  * @param {readonly string[]} what
  * @param {readonly string[]} folders
  * @param {string} root

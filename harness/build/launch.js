@@ -1,4 +1,4 @@
-/** Starts a compiled program: that of the package, or in a checkout one that is compiled from the sources. */
+/** Starts a compiled program: the prebuilt one in the package, or, in a checkout, one compiled from the sources. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

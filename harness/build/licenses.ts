@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * Packages that declare Apache-2.0 but ship no copy of it, each with a package that ships the unmodified text. That text names
- * no copyright holder, so any copy will do.
+ * Maps packages that declare Apache-2.0 but ship no copy of it to a package that ships the unmodified text. That text
+ * names no copyright holder, so any copy will do.
  */
 const borrowedFrom: Readonly<Record<string, string>> = { '@assemblyscript/loader': '@grpc/grpc-js' };
 
@@ -32,6 +32,6 @@ function licenseIn(folder: string): string | undefined {
       .join('\n\n');
   const license = read(/^(licen[cs]e|copying)/i);
   if (license !== '') return `${license}\n\n${read(/^notice/i)}`.trim();
-  // Some packages print the MIT license at the end of their README. A bare name of a license is not enough.
+  // Some packages include the MIT license at the end of their README. The license's name alone is not enough.
   return /^Copyright.*\s+Permission is hereby granted[^]*/m.exec(read(/^readme/i))?.[0];
 }

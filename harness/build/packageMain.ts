@@ -1,7 +1,7 @@
 /**
- * Builds `dist`. `npm run build` makes the library, as a package of its own. With the argument `programs`, which `npm pack`
- * passes, it also compiles the programs that the full package runs. The library has no dependencies, and the full
- * package only those that load users' TypeScript.
+ * Builds `dist`. `npm run build` builds the library as a standalone package. With the argument `programs`, which `npm
+ * pack` passes, it also compiles the programs of the full package. The library has no dependencies, and the full
+ * package depends only on what it needs to load users' TypeScript.
  */
 import { build, type Metafile } from 'esbuild';
 import { cd, fs } from 'zx';
@@ -31,8 +31,8 @@ async function bundleLibrary(): Promise<Metafile[]> {
     build({
       ...settingsFor(format),
       ...{ absWorkingDir: ownRoot, entryPoints: ['harness/index.ts'], outfile, outExtension: {} },
-      // Sources find the root of the package two folders up, as from dist/programs. The getter keeps `check` working for
-      // users who bundle the library into a format without `import.meta`.
+      // Sources expect the package root two folders up, as it is from dist/programs. The getter keeps `check` working
+      // for users who bundle the library into a format without `import.meta`.
       define: { 'import.meta.url': 'ownPlace.url' },
       banner: {
         js: `'use strict'; const ownPlace = { get url() { return new URL('programs/', ${url}); } };`,
@@ -51,7 +51,7 @@ async function emitTypes(): Promise<void> {
   await fs.outputJson('dist/types/commonjs/package.json', { type: 'commonjs' });
 }
 
-/** The manifest, license and README of the library package. */
+/** Writes the manifest, license and README of the library package. */
 async function describeLibrary(): Promise<void> {
   const text = (await fs.readFile('package.json', 'utf8')).replaceAll('"./dist/', '"./');
   const manifest = JSON.parse(text) as Readonly<Record<string, unknown>>;

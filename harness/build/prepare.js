@@ -1,9 +1,10 @@
 /**
- * Packs a clone that npm has made for somebody who installs from git. npm runs this after every install; in a checkout nothing
- * is to be done. It is a script of the workspace because npm warns everybody who installs a package with a script of this name.
+ * Runs `prepack` in the clone that npm creates for an install from git. npm runs this script after every install; in
+ * a normal checkout it does nothing. It belongs to the workspace because npm warns users who install a package that
+ * has a `prepare` script.
  */
 
-/** npm sets it while it installs what a clone needs to be packed, and then alone. */
+/** npm sets this only while it installs the dependencies of a clone that it is about to pack. */
 const isClone = process.env['_PACOTE_NO_PREPARE_'] !== undefined;
 if (isClone) {
   if (process.platform === 'win32')

@@ -1,6 +1,6 @@
 /**
- * Compiles the programs that a cluster consists of, so that each starts in well under 200 ms: a TypeScript loader alone
- * would take several times that. The schemas of all routes and messages are compiled here as well, and ajv itself stays out.
+ * Compiles the programs that make up a cluster, so that each starts in well under 200 ms; a TypeScript loader alone
+ * would take several times that. Route and message schemas are precompiled too, so ajv is not bundled.
  */
 import { Ajv } from 'ajv';
 import standaloneCode from 'ajv/dist/standalone/index.js';
@@ -15,27 +15,27 @@ import { HarnessError } from '../contract/exit.ts';
 import { settingsFor } from './compiled.js';
 
 export interface ProcessSettings {
-  /** The sources of the programs, by their names. */
+  /** Entry points by program name. */
   readonly entries: Readonly<Record<string, string>>;
-  /** The models whose nodes are started with them; all unless they are given. */
+  /** The models that these programs can run (default: all). */
   readonly models?: readonly Described[];
 }
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 
-/** The programs of every cluster. */
+/** The programs that every cluster needs. */
 export const processEntries = {
   node: pathOf('../../nodes/host/main.ts'),
   supervisor: pathOf('../runtime/process/supervisor.ts'),
 };
 
-/** The file that nodes read for gRPC; it stands beside what reads it. */
+/** The gRPC definition that nodes load. It is copied next to the bundle that reads it. */
 const grpcDefinition = pathOf('../../nodes/host/kv.proto');
-/** Packages ask for modules of Node as CommonJS does. */
+/** Bundled CommonJS packages need `require` to load Node's built-in modules. */
 const requireForPackages =
   "import * as forPackages from 'node:module'; const require = forPackages.createRequire(import.meta.url);";
 
-/** Writes `<name>.mjs` for each entry, with what they share and what only some nodes load in files of their own. */
+/** Writes `<name>.mjs` for each entry. Shared code, and code that only some nodes load, go into separate chunks. */
 export async function bundleProcesses(folder: string, settings: ProcessSettings): Promise<Metafile> {
   const { entries, models: described = [...models, ...frontModels] } = settings;
   try {
@@ -46,7 +46,7 @@ export async function bundleProcesses(folder: string, settings: ProcessSettings)
       entryPoints: { ...entries },
       outdir: folder,
       splitting: true,
-      // Names of classes and functions stay readable in stack traces.
+      // Keeps class and function names readable in stack traces.
       keepNames: true,
       plugins: [schemasBeside],
       banner: { js: requireForPackages },
@@ -61,7 +61,7 @@ export async function bundleProcesses(folder: string, settings: ProcessSettings)
   }
 }
 
-/** In place of nodes/host/compile.ts, which would load ajv: a node reads the functions of its own model alone. */
+/** Replaces nodes/host/compile.ts, which would load ajv. A node loads only its own model's precompiled validators. */
 const schemasBeside: Plugin = {
   name: 'schemas-beside',
   setup(setup) {
@@ -81,15 +81,15 @@ async function compileSchemas(outfile: string, model: Described): Promise<void> 
   await build({ ...settingsFor('cjs'), stdin, outfile, minify: true });
 }
 
-/** A module with the function of each schema, by its name. */
+/** The source of a module that exports each schema's validator by name. */
 function schemaModule(schemas: readonly NamedSchema[]): string {
   const ajv = new Ajv({ ...schemaSettings, code: { source: true, esm: true } });
-  // A schema that two models share would be compiled once, and written out twice under one name.
+  // Without the clone, a schema that two models share would be compiled once but emitted twice under the same name.
   for (const { name, schema } of schemas) ajv.addSchema(structuredClone(schema), name);
-  // Names that ajv gives to nothing of its own; it has a schema11, too.
+  // Export names must not clash with ajv's own identifiers, such as `schema11`.
   const exported = Object.fromEntries(schemas.map(({ name }, at) => [`route${at}`, name]));
   const entries = schemas.map(({ name }, at) => `[${JSON.stringify(name)}, route${at}]`);
-  // standaloneCode is a CommonJS export, which TypeScript and Node see in two different ways.
+  // standaloneCode is a CommonJS export, which TypeScript and Node interpret differently.
   const code = (standaloneCode as unknown as typeof standaloneCode.default)(ajv, exported);
   return `${code}\nexport const compiled = new Map([${entries.join(', ')}]);`;
 }

@@ -1,6 +1,6 @@
 /**
- * Where the programs are that commands start. The package brings them along, all in one folder with the compiled command line;
- * in a checkout each is compiled when a source has changed.
+ * Locates the programs that commands spawn. The package ships them in the same folder as the compiled CLI; a checkout
+ * recompiles them when a source has changed.
  */
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -8,11 +8,11 @@ import { fileURLToPath } from 'node:url';
 import { compiled, sourceFolders } from './compiled.js';
 import { kept } from './kept.js';
 
-/** The file of a program that clusters consist of. */
+/** The path of a cluster program. */
 export async function processProgram(name: 'node' | 'supervisor'): Promise<string> {
   const file = `${name}.mjs`;
   const make = async (folder: string): Promise<void> => {
-    // Loading what compiles takes longer than the rest of the start of a run.
+    // Imported lazily: loading the compiler takes longer than the rest of a run's startup.
     const { bundleProcesses, processEntries } = await import('./processBundle.ts');
     await bundleProcesses(folder, { entries: processEntries });
   };
@@ -20,8 +20,8 @@ export async function processProgram(name: 'node' | 'supervisor'): Promise<strin
 }
 
 /**
- * How V8 collects the garbage of such a job. Little outlives a simulated run, so it need not look often (32 MiB of new
- * objects at a time), and threads that help cost more than they take over.
+ * V8 GC flags for simulation jobs. Few objects outlive a simulated run, so a large young generation (32 MiB) makes
+ * collections rare, and GC helper threads cost more than they save.
  */
 export const jobFlags: readonly string[] = [
   '--single-threaded-gc',
@@ -29,12 +29,12 @@ export const jobFlags: readonly string[] = [
   '--max-semi-space-size=32',
 ];
 
-/** The file of a job of the simulator. Compiled by itself it is a tenth faster than as a part of the command line. */
+/** The path of a simulator job's program. Compiled on its own, it runs 10% faster than as part of the CLI. */
 export function simJobProgram(name: 'simMain' | 'programMain'): Promise<string> {
   return jobProgram(`harness/engine/sim/${name}`);
 }
 
-/** The file of a job that measures in virtual time. */
+/** The path of the program that benchmarks in virtual time. */
 export function benchJobProgram(): Promise<string> {
   return jobProgram('harness/bench/simulated/benchSimMain');
 }
@@ -45,7 +45,7 @@ async function jobProgram(entry: string): Promise<string> {
   return packed(`${basename(entry)}.cjs`) ?? join(await compile(), `${entry}.cjs`);
 }
 
-/** A file of the package; undefined in a checkout. */
+/** The path of a prebuilt file in the package; undefined in a checkout. */
 function packed(name: string): string | undefined {
   const file = fileURLToPath(new URL(name, import.meta.url));
   return existsSync(file) ? file : undefined;

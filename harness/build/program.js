@@ -1,7 +1,7 @@
 /**
- * Runs a program that is one CommonJS file, with the bytecode that V8 made of its functions in earlier runs: reading and
- * compiling them again would take longer than many a command does. V8 itself refuses bytecode of another V8 or for other
- * flags. Of the text it compares the length alone, and of the bytecode nothing: so two checksums go with what is kept.
+ * Runs a single-file CommonJS program with V8 bytecode cached from earlier runs, since parsing and compiling it would
+ * take longer than many commands do. V8 rejects bytecode from another version or with other flags. But it checks only
+ * the length of the source, and does not verify the bytecode, so the cache stores a checksum of each.
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import Module, { createRequire, SourceMap } from 'node:module';
@@ -11,34 +11,34 @@ import { Script } from 'node:vm';
 import { crc32 } from 'node:zlib';
 
 /**
- * Whoever worked so long has met many functions, perhaps new ones, and to keep them takes a small part of that. Processor
- * time counts: on a busy machine every run is long.
+ * A run this long may have compiled new functions, and updating the cache is cheap in comparison. Measured in CPU
+ * time, because on a busy machine every run is long.
  */
 const longWorkMs = 300;
 /**
- * How much bytecode a function runs before V8 thinks of optimising it: six times V8's own budget. A small check is over
- * before optimised code would pay, and to make it takes more time than the check; a long one has it 20 ms later.
- * The V8 of Node 22 and later counts calls instead, and waits longer by itself.
+ * How much bytecode a function executes before V8 considers optimising it: six times the default. A small check
+ * finishes before optimisation would pay off, and optimising would take longer than the check; a long check gets
+ * optimised code 20 ms later. From Node 22, V8 counts calls instead, and waits longer by default.
  */
 const bytesBeforeOptimising = 400_000;
-/** The map of a program whose sources nobody knows. */
+/** The fallback for a missing source map. */
 const noMap = '{"version":3,"sources":[],"names":[],"mappings":""}';
-/** Before the bytecode: the checksums of the text and of the bytecode. */
+/** The cache file's header: checksums of the source and of the bytecode. */
 const headBytes = 8;
 
 /**
- * Runs the program; `use` names what it is used for, since each use needs other functions.
+ * Runs the program. `use` selects the cache file, since each command needs different functions.
  * @param {string} file
  * @param {string} use
  */
 export function runProgram(file, use) {
-  // Before any bytecode is read: V8 takes only what was made under the same flags.
+  // Set before loading bytecode: V8 accepts only bytecode generated under the same flags.
   if (process.version.startsWith('v20.')) setFlagsFromString(`--interrupt-budget=${bytesBeforeOptimising}`);
   const codeFile = `${file}.${use.replace(/[^a-z-]/g, '')}.code`;
   const text = readFileSync(file);
   const textSum = crc32(text);
   const known = codeIn(contentOf(codeFile), textSum);
-  // All that is not ASCII was escaped (escapeIn in compiled.js): one byte a character is read fastest.
+  // The source is pure ASCII (see escapeIn in compiled.js), and Latin-1 is the fastest to decode.
   const script = new Script(Module.wrap(text.toString('latin1')), {
     filename: file,
     ...(known === undefined ? {} : { cachedData: known }),
@@ -48,7 +48,7 @@ export function runProgram(file, use) {
     const { user, system } = process.cpuUsage();
     if (knownBytes > 0 && user + system < 1000 * longWorkMs) return;
     const code = script.createCachedData();
-    // V8 drops what was not used for a while, so less is not better.
+    // V8 flushes unused bytecode, so never replace the cache with a smaller one.
     if (code.length > knownBytes) keep(codeFile, textSum, code);
   });
   Error.prepareStackTrace = (error, frames) => stackOf(file, error, frames);
@@ -67,7 +67,7 @@ function contentOf(file) {
 }
 
 /**
- * The bytecode that was kept, if it is that of this text, and whole.
+ * The cached bytecode, if it is intact and matches this source.
  * @param {Buffer | undefined} content
  * @param {number} textSum
  */
@@ -78,7 +78,7 @@ function codeIn(content, textSum) {
 }
 
 /**
- * Several processes may do so at once; each file is whole. Whoever cannot keep it goes without.
+ * Writes the cache atomically, since several processes may do so at once. Errors are ignored.
  * @param {string} file
  * @param {number} textSum
  * @param {Buffer} code
@@ -96,14 +96,14 @@ function keep(file, textSum, code) {
   }
 }
 
-/** @typedef {NodeJS.CallSite & { toString(): string }} Frame It prints itself as a line of a stack. */
+/** @typedef {NodeJS.CallSite & { toString(): string }} Frame `toString` returns a stack trace line. */
 
 /** @type {SourceMap | undefined} */
 let sourceMap;
 
 /**
- * The stack of an error, which names the sources. Node would read their map at every start; here it is read when somebody
- * asks for a stack, and does without if it is gone by then.
+ * Formats a source-mapped stack trace. Node would load the source map on every start; this loads it only when a stack
+ * is needed, and works without it if the file is gone by then.
  * @param {string} file
  * @param {Error} error
  * @param {readonly Frame[]} frames

@@ -1,6 +1,6 @@
 /**
- * The programs of the package, all in one folder, where they find each other and the files that they read. It lies as deep in
- * the package as their sources do in a checkout, so that paths to files elsewhere are the same.
+ * Bundles the package's programs into one folder, together with the files that they read. The folder is at the same
+ * depth in the package as the sources are in a checkout, so relative paths to other files work in both.
  */
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { copyFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { bundleProcesses, processEntries } from './processBundle.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
-/** Packages that few commands need, and what the files are called that hold them. */
+/** Packages that few commands need, and the names of their separate bundles. */
 const seldomNeeded: Readonly<Record<string, string>> = {
   autocannon: 'autocannon',
   '@grpc/grpc-js': 'grpc',
@@ -19,10 +19,10 @@ const seldomNeeded: Readonly<Record<string, string>> = {
   'sql.js/dist/sql-wasm-inline.js': 'sqlite',
 };
 
-/** What sources ask for beside them, by `import.meta.url`. */
+/** Files that the sources locate through `import.meta.url`. */
 const filesBeside = ['harness/runtime/process/monotonic.c', 'harness/bench/self/maelstromNode.mjs'];
 
-/** Fills the folder, which lies in the root of the package or one deeper. Returns what went into each build. */
+/** Fills `folder`, which must be in the package root or one level deeper. Returns each build's metafile. */
 export async function bundlePrograms(folder: string): Promise<Metafile[]> {
   const common = { ...settingsFor('cjs'), absWorkingDir: root, outdir: folder, metafile: true as const };
   const commands = await build({
@@ -36,7 +36,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
       'bench/simulated/benchSimMain',
     ].map((name) => `harness/${name}.ts`),
     entryNames: '[name]',
-    // Nothing is compiled any more.
+    // The package never compiles at run time.
     external: ['esbuild', './processBundle.ts'],
     define: { 'import.meta.url': 'ownUrl' },
     banner: { js: "const ownUrl = require('node:url').pathToFileURL(__filename).href;" },

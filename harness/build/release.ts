@@ -1,4 +1,4 @@
-/** The release of Ordeal, as its package.json says. */
+/** Ordeal's version, from its package.json. */
 import { readFileSync } from 'node:fs';
 
 export function release(): string {

@@ -1,4 +1,4 @@
-/** The entry of the process that executes one run (engine/worker.ts starts it). */
+/** Entry point of the process that executes one run, spawned by engine/worker.ts. */
 import { launchWorker } from './launch.js';
 
 await launchWorker();
