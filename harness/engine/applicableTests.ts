@@ -7,7 +7,10 @@ import { testsFor } from '../directed/suited.ts';
 import { openTarget } from '../targets/index.ts';
 import { planRun } from './plan.ts';
 
-/** They follow from its claim, options, operations and size, and use only faults that it claims to survive. Throws UsageError. */
+/**
+ * Selects tests by the system's claim, options, operations and size. Tests that use a fault that the system does not
+ * claim to survive are excluded. Throws UsageError.
+ */
 export async function applicableTests(settings: RunSettings): Promise<readonly string[]> {
   const target = await openTarget(settings);
   const { model, profile, config } = planRun(target);

@@ -11,7 +11,7 @@ import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { implies } from '../verdict/levels.ts';
 import { planRun, type Plan } from './plan.ts';
 
-/** Far longer than any test takes. It only ends one that hangs. */
+/** Far longer than any test takes. It only stops a test that hangs. */
 const timeLimitSeconds = 120;
 /** The seed has almost no effect on a directed test. */
 const defaultSeed = 1;

@@ -1,4 +1,4 @@
-/** Facts about the machine that a report shows, because figures are worth little without them. */
+/** Describes the machine for the report, since measurements mean little without that context. */
 import { availableParallelism, cpus, loadavg, platform, release, totalmem } from 'node:os';
 
 export function environment(): Readonly<Record<string, string | number>> {

@@ -31,7 +31,7 @@ export interface Execution {
   /** Why the history could not be written, such as a full disk. The run ended at that point. */
   readonly writeError: Error | undefined;
   readonly output: NodeOutput;
-  /** Counts of what the links did to messages. */
+  /** Counts of the links' effects on messages. */
   readonly linkProbes: Readonly<Record<string, number>>;
 }
 

@@ -63,7 +63,7 @@ function buildCommand(text: string): readonly string[] {
   return Object.keys(env).length === 0 ? command : ['sh', '-c', text];
 }
 
-/** Writes the manifest into the folder and tries it. Resolves to the last trial, and leaves the file as that one used it. */
+/** Writes the manifest into the folder and tries it. Resolves to the last trial, whose manifest stays in the file. */
 export async function writeAndTry(
   folder: string,
   draft: Manifest,

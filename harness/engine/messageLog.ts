@@ -1,14 +1,14 @@
-/** Looks messages up in the messages.jsonl of a run. The file may be large: only lines that are wanted are read as JSON. */
+/** Looks up messages in a run's messages.jsonl. The file may be large, so only matching lines are parsed. */
 import { readFileSync } from 'node:fs';
 import type { CarriedMessage } from '../contract/carriedMessage.ts';
 import type { FindMessages } from '../../reports/messages/transit.ts';
 import { orElse } from '../contract/orElse.ts';
 
-/** A picture of more is none. */
+/** A diagram with more messages than this would be unreadable. */
 const foundMax = 20_000;
 const timeAt = '{"timeNs":'.length;
 
-/** Undefined where nothing was written down. */
+/** Returns undefined if no messages were logged. */
 export function messagesIn(file: string): FindMessages | undefined {
   const text = orElse(() => readFileSync(file, 'utf8'), undefined);
   if (text === undefined) return undefined;
@@ -16,7 +16,7 @@ export function messagesIn(file: string): FindMessages | undefined {
     const found: CarriedMessage[] = [];
     for (let start = firstLineFrom(text, fromNs), end = 0; found.length < foundMax; start = end + 1) {
       end = text.indexOf('\n', start);
-      // The last line may lack its end.
+      // The last line may be incomplete.
       if (end < 0) break;
       if (timeIn(text, start) > toNs) break;
       const line = text.slice(start, end);
@@ -26,7 +26,7 @@ export function messagesIn(file: string): FindMessages | undefined {
   };
 }
 
-/** Where the first line of this time or a later one begins: lines are in the order of their times. */
+/** Binary search for the offset of the first line at or after `fromNs`. Lines are sorted by time. */
 function firstLineFrom(text: string, fromNs: number): number {
   let [low, high] = [0, text.length];
   while (low < high) {

@@ -1,6 +1,6 @@
 /**
- * What nodes had printed by a moment of the run. Their output has no times, so this notes now and then how long the files
- * are. A line may be noted late by the time that it takes to be written, some milliseconds.
+ * Finds the output that a node had printed by a given time. Output has no timestamps, so the sizes of the log files
+ * are sampled periodically. A line may be dated late by the few milliseconds that it takes to be written.
  */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,9 +9,9 @@ import { orElse } from '../contract/orElse.ts';
 import { textBefore } from '../runtime/process/tailOf.ts';
 
 const streams = ['stdout', 'stderr'] as const;
-/** What follows so soon belongs to the moment. */
+/** Output up to this long after the requested time is included. */
 const afterNs = 250e6;
-/** Of the lines before a moment so many are shown, and so many bytes are read for them. */
+/** Limits on the lines shown, and on the bytes read to find them. */
 const linesMax = 20;
 const bytesMax = 8 * 1024;
 
@@ -24,12 +24,12 @@ export class NodeOutput {
   private readonly folder: string;
   private readonly lengths = new Map<string, Length[]>();
 
-  /** `folder` holds a folder for each node. */
+  /** `folder` has one subfolder per node. */
   constructor(folder: string) {
     this.folder = folder;
   }
 
-  /** Notes how long the files are now. An aid, not a result: where they cannot be looked at, nothing is noted. */
+  /** Samples the file sizes. Best effort: unreadable files are skipped. */
   note(timeNs: number): void {
     for (const node of foldersIn(this.folder))
       for (const stream of streams) {
@@ -42,7 +42,7 @@ export class NodeOutput {
       }
   }
 
-  /** The last lines until then; undefined if there were none. */
+  /** The node's last lines up to that time; undefined if there are none. */
   readonly by = (node: string, timeNs: number): PrintedLines | undefined => {
     const [stdout, stderr] = streams.map((stream) => this.lastLines(this.fileOf(node, stream), timeNs));
     return stdout?.length || stderr?.length ? { stdout: stdout ?? [], stderr: stderr ?? [] } : undefined;
@@ -55,7 +55,7 @@ export class NodeOutput {
   private lastLines(file: string, timeNs: number): readonly string[] {
     const end = this.lengths.get(file)?.findLast((length) => length.timeNs <= timeNs + afterNs)?.bytes ?? 0;
     const lines = textBefore(file, end, bytesMax).split('\n');
-    // The first one may lack its beginning, and after the last there is nothing.
+    // Drop the first line if it may be partial, and the empty string after the final newline.
     return lines.slice(end <= bytesMax ? 0 : 1, lines.at(-1) === '' ? -1 : undefined).slice(-linesMax);
   }
 }

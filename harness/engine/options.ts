@@ -1,4 +1,7 @@
-/** Validates the options of `runTest`, which may come from untyped JavaScript. Names of models and such are checked in planning. */
+/**
+ * Validates the options of `runTest`, which may come from untyped JavaScript. Names, such as the model's, are checked
+ * later, during planning.
+ */
 import { unknownName } from '../contract/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import {
@@ -10,7 +13,7 @@ import {
 
 interface Rule {
   readonly expected: string;
-  /** The value as `RunSettings` has it, or undefined if it is invalid. */
+  /** The value converted for `RunSettings`, or undefined if it is invalid. */
   readonly parse: (value: unknown) => unknown;
 }
 

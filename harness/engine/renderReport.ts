@@ -6,7 +6,7 @@ import { CheckError, evidence, type CheckResult } from '../verdict/check.ts';
 import { linearizeBudgetMs } from '../verdict/linearizations.ts';
 
 export interface ReportOptions {
-  /** The name of the history on the page. */
+  /** The title of the report. */
   readonly title?: string;
 }
 

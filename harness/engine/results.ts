@@ -50,7 +50,7 @@ function check({ target, config, model, workload, profile }: Plan, run: Executio
   return target.extendResults?.(results, { config, interrupted }) ?? results;
 }
 
-/** If the program did not understand its requests, the responses say nothing about its consistency. */
+/** If the program did not understand the requests, its responses are no evidence about its consistency. */
 function uncheckedResults(
   { config, model, workload }: Plan,
   { history, problem }: RunFailure,
@@ -91,7 +91,7 @@ export async function writeResults(
   );
 }
 
-/** What the history explorer needs. A malformed history has no order, and its report says why. */
+/** The input for the history explorer. A malformed history has no linearization; its report explains why. */
 function explored(events: readonly Op[], workload: Workload, { guarantee }: Results): Partial<ReportInput> {
   const spec = specOfWorkload(workload);
   if (spec === undefined) return {};

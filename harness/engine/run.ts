@@ -12,7 +12,7 @@ import { spellFor } from './spelling.ts';
 
 export interface RunContext extends Omit<StartContext, 'folder'> {
   readonly onProgress: (progress: RunProgress) => void;
-  /** How the user started Ordeal, which decides how the reproduce command is spelled. */
+  /** How the user started Ordeal, which determines the form of the command to reproduce the run. */
   readonly launcher: string;
 }
 

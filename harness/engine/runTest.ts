@@ -1,4 +1,4 @@
-/** The public entry of the engine. Everything that it imports is loaded with the library, so it must stay small. */
+/** The engine's public entry point. Everything that it imports is loaded with the library, so it must stay small. */
 import { runLimits, type RunProgress, type RunResult, type RunTestOptions } from '../contract/runOptions.ts';
 import { settingsOf } from './options.ts';
 import { runInWorker } from './worker.ts';

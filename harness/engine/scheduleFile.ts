@@ -1,6 +1,6 @@
 /**
- * A schedule that somebody wrote or kept (`--schedule FILE`): a JSON array of entries, or a file that has one under
- * `schedule`, as config.json of every run does. All that is wrong with it is said before anything starts.
+ * Loads a hand-written or saved schedule (`--schedule FILE`): a JSON array of entries, or an object with such an
+ * array under `schedule`, like a run's config.json. It is validated before anything starts.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import type { NodeId } from '../../nodes/kernel/ids.ts';
@@ -14,7 +14,7 @@ import { Population } from '../faults/population.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 
-/** What has to be written by hand; the rest has defaults. */
+/** The required fields of an entry. The others have defaults. */
 type WrittenEntry = Pick<ScheduleEntry, 'fault' | 'atMs' | 'durationMs'> & Partial<ScheduleEntry>;
 
 /** Reads a schedule for a cluster of these nodes. Throws UsageError. */
@@ -59,7 +59,7 @@ function repeatedIds(entries: readonly ScheduleEntry[]): string[] {
   return [...repeated].map((id) => `two entries have the id ${id}`);
 }
 
-/** Whether the fault could start, with any leader. */
+/** Checks that the fault could start, using an arbitrary leader. */
 function problemsOf(
   { id, fault: name, params, seed }: ScheduleEntry,
   nodes: readonly NodeId[],
@@ -70,7 +70,7 @@ function problemsOf(
     return [`entry ${id}: unknown fault '${name}'. Choose from: ${known.map((one) => one.name).join(', ')}`];
   }
   try {
-    // Which nodes there will be then, only the run can say.
+    // Assume the initial membership: later changes are known only at run time.
     const { view: membership } = new Population(nodes, false);
     const view = { nodes, leader: nodes[0] ?? null, ...(membership && { membership }) };
     const effect = fault.effect(params, view, createPrng(seed));

@@ -1,17 +1,17 @@
 /**
- * Messages name commands and files as they are typed in a checkout: `npm run check -- runs/latest`. This rewrites them for a
- * user who started Ordeal another way, such as `npx ordeal check`.
+ * Messages name commands and files as they are typed in a checkout: `npm run check -- runs/latest`. This module
+ * rewrites them for a user who started Ordeal another way, such as `npx ordeal check`.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Compiled code lies as deep in the package as this file does in a checkout. */
+/** Compiled code is at the same depth in the package as this file is in a checkout. */
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const isInstalled = !existsSync(join(root, 'harness/engine/spelling.ts'));
 
 /**
- * `program` is the script that the user ran: harness/cli/start.js, or the link to it that npm makes. pnpm makes no link, which
+ * `program` is the script that the user ran: harness/cli/start.js, or npm's link to it. pnpm creates no link, which
  * is why `isPackage` is needed too.
  */
 export function spellFor(

@@ -14,7 +14,7 @@ export interface WorkerOptions {
   readonly signal?: AbortSignal | undefined;
   /** If it throws, the run is aborted and fails with that error. */
   readonly onProgress?: ((progress: RunProgress) => void) | undefined;
-  /** Kills a worker that has not finished this long after `signal` aborted. By default it may take its time. */
+  /** Kills a worker that has not finished this long after `signal` aborted. By default there is no limit. */
   readonly killAfterMs?: number;
   /** Added to the worker's environment. */
   readonly env?: Readonly<Record<string, string>>;
@@ -51,7 +51,7 @@ export async function runInWorker(settings: RunSettings, options: WorkerOptions 
     if (message.kind === 'result') result = message.result;
     if (message.kind === 'error') failure ??= { error: deserializeError(message.error) };
     if (message.kind !== 'progress' || failure !== undefined) return;
-    // A worker that is busy checking would not notice that we are gone.
+    // A worker that is busy checking would not notice that its parent has exited.
     if (message.progress.kind === 'checking') process.once('exit', kill);
     try {
       onProgress?.(message.progress);
@@ -78,7 +78,7 @@ export async function runInWorker(settings: RunSettings, options: WorkerOptions 
 }
 
 async function spawnWorker({ env, isolation }: WorkerOptions): Promise<ChildProcess> {
-  // Compiled code lies as deep in the package as this file does in a checkout.
+  // Compiled code is at the same depth in the package as this file is in a checkout.
   const entry = fileURLToPath(new URL('../../harness/build/startWorker.js', import.meta.url));
   if (!existsSync(entry))
     throw new HarnessError('runTest needs the full ordeal package; this one contains only the checkers');
@@ -87,7 +87,7 @@ async function spawnWorker({ env, isolation }: WorkerOptions): Promise<ChildProc
   const command = [process.execPath, entry];
   const [program = '', ...args] = isolation?.wrap(command) ?? command;
   return spawn(program, args, {
-    // Out of the terminal's process group: the caller decides what Ctrl-C means.
+    // Leave the terminal's process group, so that the caller controls how Ctrl-C is handled.
     detached: true,
     // The engine prints nothing, but a user's system definition may.
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],

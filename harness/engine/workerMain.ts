@@ -12,7 +12,7 @@ import { serializeError, type FromWorker, type RunRequest, type ToWorker } from 
 
 const stop = new AbortController();
 
-/** A run in namespaces takes a second worker. This one stays on the host's network to run builds for it. */
+/** A run in namespaces needs a second worker. This one stays on the host's network to run builds for it. */
 async function serve({ settings: given, launcher, isIsolated }: RunRequest): Promise<RunResult> {
   const settings = { ...given, network: networkFor(given) };
   const context = { signal: stop.signal, onProgress, launcher };

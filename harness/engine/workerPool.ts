@@ -5,10 +5,10 @@ import { HarnessError } from '../contract/exit.ts';
 import { deserializeError, serializeError, type SerializedError } from './workerProtocol.ts';
 
 export interface PoolWork<Task, Result> {
-  /** The file of a program that calls `serveTasks`. */
+  /** The path of a program that calls `serveTasks`. */
   readonly program: string;
   readonly workers: number;
-  /** All workers take from this one iterator. */
+  /** Shared by all workers. */
   readonly tasks: IterableIterator<Task>;
   readonly onResult: (result: Result, task: Task) => void;
   /** The result of a task whose worker died, if that is an expected outcome. The worker is then replaced. */

@@ -28,7 +28,7 @@ export interface SerializedError extends Pick<
 export function serializeError(thrown: unknown): SerializedError {
   const error = thrown instanceof Error ? thrown : new Error(String(thrown));
   const { message, code, syscall } = error as NodeJS.ErrnoException;
-  // Subclasses that the receiver does not know arrive as their nearest public class.
+  // Internal subclasses are sent as their nearest public class.
   const name = Object.entries(publicErrors).find(([, type]) => error instanceof type)?.[0] ?? 'Error';
   // Formatting a stack loads the source map, which takes up to a second, and only a bug in Ordeal needs one.
   const stack = name === 'Error' ? (error.stack ?? message) : message;

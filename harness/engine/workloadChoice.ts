@@ -1,4 +1,4 @@
-/** Chooses the workload of a run, and rejects one that cannot run or could show nothing. Throws UsageError. */
+/** Chooses a run's workload, and rejects one that cannot run or cannot check the claim. Throws UsageError. */
 import { guarantees, type OptionValues } from '../../nodes/kernel/model.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import { serviceOf } from '../client/profile.ts';
@@ -30,8 +30,8 @@ function builtInWorkload(target: SystemUnderTest, { workload, set = [] }: RunSet
 }
 
 /**
- * The first one that can check a claimed guarantee with these options (a set cannot run the counter workload). Failing that,
- * the first one that can check a consequence of the claim, as for queues.
+ * The first workload that can check a claimed guarantee with these options (a set cannot run the counter workload).
+ * Failing that, the first that can check a consequence of the claim, as for queues.
  */
 function defaultWorkload(
   target: SystemUnderTest,

@@ -1,4 +1,4 @@
-/** Which model runs which workload, and what is judged there of what the model claims with its default options. */
+/** Which workloads each model runs, and which of its claims they check under its default options. */
 import type { System, OptionValues } from '../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../nodes/kernel/options.ts';
 import { aligned } from '../../reports/data/format.ts';
@@ -13,11 +13,11 @@ export interface WorkloadRow {
   readonly model: string;
   readonly workload: string;
   readonly claims: readonly string[];
-  /** The names of the checkers that decide: levels, and what they mean for these objects. */
+  /** The checkers that determine the verdict: the levels, and their consequences for this data type. */
   readonly judged: readonly string[];
 }
 
-/** The workloads that a model runs: those that it is made for, the default one first, and whatever else suits it. */
+/** A model's workloads: those that it lists, default first, followed by any others that apply. */
 export function workloadsOf(model: System, profileOf = usualProfileOf(model)): readonly Workload[] {
   const made = model.workloads.flatMap((name) => workloadNamed(name) ?? []);
   const others = workloads.filter((workload) => !made.includes(workload));
@@ -31,7 +31,10 @@ const usualProfileOf =
   (options) =>
     clientProfileOf(model, options);
 
-/** Why a model does not run a workload that it is not made for; null when it does. A program in its place may do more. */
+/**
+ * Explains why a model cannot run a workload that it does not list; null if it can. A submission that implements the
+ * model may support more operations.
+ */
 export function whyNot(
   model: System,
   workload: Workload,
@@ -48,13 +51,13 @@ export function whyNot(
   return workload.misjudges?.(serviceOf(profile), claim.guarantees) ?? null;
 }
 
-/** Whether a service with this profile can do what the workload asks of it. */
+/** Whether this profile supports the actions that the workload needs. */
 export function isServed({ needs }: Workload, profile: ApiProfile): boolean {
   const service = serviceOf(profile);
   return needs.some((kinds) => kinds.every((kind) => service.knows(kind)));
 }
 
-/** `read and write and delete`, `transfer and balances, or txn`. */
+/** The required actions as text: `read and write and delete`, `transfer and balances, or txn`. */
 export function needsOf({ needs }: Workload): string {
   return needs.map((kinds) => kinds.join(' and ')).join(', or ');
 }
@@ -64,7 +67,7 @@ function usualOptions(model: System, { name }: Workload): OptionValues {
   return model.sized?.(options, model.nodesDefault) ?? options;
 }
 
-/** A row for every workload of every model, in the order of the workloads' registry. */
+/** One row per model and workload, with workloads in registry order. */
 export function workloadTable(models: readonly System[]): readonly WorkloadRow[] {
   return models.flatMap((model) => {
     const served = workloadsOf(model);
@@ -86,7 +89,7 @@ function rowOf(model: System, workload: Workload): WorkloadRow {
   };
 }
 
-/** The rows as lines: models, workloads and checkers in columns. */
+/** Formats the rows in aligned columns: model, workload, checkers. */
 export function workloadLines(rows: readonly WorkloadRow[]): readonly string[] {
   return aligned(rows.map(({ model, workload, judged }) => [`  ${model}`, workload, judged.join(', ')]));
 }
