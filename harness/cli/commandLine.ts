@@ -1,5 +1,5 @@
 /**
- * What all commands have in common: results go to stdout, progress and errors to stderr, exit codes are those of
+ * Behaviour shared by all commands: results go to stdout, progress and errors go to stderr, and exit codes follow
  * harness/contract/exit.ts.
  */
 import type { Command } from 'commander';
@@ -11,8 +11,8 @@ import { release } from '../build/release.ts';
 import { spelled } from './spelling.ts';
 
 /**
- * What a person sees of an error: the message, never a stack trace, unless it is a defect of the harness. It may hold what
- * programs under test have printed.
+ * Prints an error and returns its exit code. Only bugs in the harness get a stack trace. Messages are sanitised,
+ * because they may contain output of the program under test.
  */
 function report(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.valid : exitCodes.usage;
@@ -30,7 +30,7 @@ function report(error: unknown): number {
   return exitCodes.harness;
 }
 
-/** No room left, no permission, no folder for temporary files: whatever was being written, the harness is not at fault. */
+/** Errors caused by the environment, not the harness: a full disk, missing permissions, no temporary folder. */
 function isOfMachine(error: unknown): error is Error {
   const codes = ['ENOSPC', 'EDQUOT', 'EFBIG', 'EROFS', 'EACCES', 'EPERM', 'EMFILE', 'ENFILE', 'EIO'];
   if (!(error instanceof Error)) return false;
@@ -47,12 +47,12 @@ function prepare(command: Command): void {
       outputError: (text, write) => write(spelled(withDashes(withExcess(text, command), command))),
     })
     .showHelpAfterError('(--help shows all options, with examples)');
-  // Before it is broken into lines.
+  // Rewrite descriptions before commander wraps them.
   for (const option of command.options) option.description = spelled(option.description);
   for (const child of command.commands) prepare(child);
 }
 
-/** Names the words that commander only counts. */
+/** Names the excess arguments, which commander only counts. */
 function withExcess(text: string, { args, registeredArguments }: Command): string {
   const excess = args.slice(registeredArguments.length).join(' ');
   return text.replace(
@@ -62,18 +62,18 @@ function withExcess(text: string, { args, registeredArguments }: Command): strin
   );
 }
 
-/** In other programs one dash is enough, as in `-model raft`. */
+/** Suggests `--model` for `-model`, since some other tools accept a single dash. */
 function withDashes(text: string, { options }: Command): string {
   const [, name = ''] = /unknown option '-(\w[\w-]+)/.exec(text) ?? [];
   const meant = options.find(({ long }) => long === `--${name}`);
   return meant === undefined ? text : `${text.trimEnd()}\n(Did you mean --${name}?)\n`;
 }
 
-/** The commands that a program has. */
+/** The commands of an entry point. */
 export interface Commands {
-  /** Throws UsageError for a name that is none. */
+  /** Throws UsageError for an unknown name. */
   readonly commandNamed: (name: string) => Promise<Command>;
-  /** What `--help` prints when no command is named. */
+  /** The output of `--help` without a command. */
   readonly overview: () => Promise<string>;
 }
 
@@ -103,11 +103,11 @@ async function run(
   await command.parseAsync(args, { from: 'user' });
 }
 
-/** Does what the arguments of this process ask. */
+/** Runs the command in this process's arguments. */
 export function runCommandLine(commands: Commands): void {
-  // Node itself would end with 1, which says that a violation was found.
+  // By default Node would exit with 1, which means that a violation was found.
   process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
-    // Whoever read the output has gone, as `head` does; there is nobody to tell.
+    // The reader closed the pipe, as `head` does, so there is no point in printing an error.
     process.exit(error.code === 'EPIPE' ? exitCodes.harness : report(error));
   });
   const [, , name, ...args] = process.argv;

@@ -1,8 +1,8 @@
-/** The commands by their names. */
+/** The command registry. */
 import type { Command } from 'commander';
 import { unknownName } from '../contract/choice.ts';
 
-/** Each command is loaded only when it is asked for: starting up fast matters more than one long list of imports. */
+/** Commands are loaded lazily, to keep startup fast. */
 const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   jepsen: async () => (await import('./jepsen/jepsen.ts')).jepsenCommand(),
   init: async () => (await import('./init.ts')).initCommand(),
@@ -19,12 +19,12 @@ const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   'bench-maelstrom': async () => (await import('./bench/self.ts')).benchMaelstromCommand(),
   'bench-porcupine': async () => (await import('./bench/self.ts')).benchPorcupineCommand(),
   'bench-sim': async () => (await import('./bench/self.ts')).benchSimCommand(),
-  // Only bench-checkers starts it.
+  // Internal: started only by bench-checkers.
   'bench-round': async () => (await import('./bench/self.ts')).benchRoundCommand(),
 };
 export const commandNames = Object.keys(loaders).filter((name) => name !== 'bench-round');
 
-/** The npm scripts of benchmarks have a colon, as in bench:harness. Throws UsageError for a name that is none. */
+/** Also accepts the names of npm scripts, such as bench:harness. Throws UsageError for an unknown name. */
 export async function commandNamed(name: string): Promise<Command> {
   const load = loaders[name.replace(':', '-')];
   if (load) return load();

@@ -1,11 +1,11 @@
 /**
- * `npm run jepsen --model raft` looks right and is not: without `--`, npm keeps the flags for itself and passes on only
- * `raft`. npm leaves a trace of the flags in the environment (their names, not their order, and seldom their values), so
- * the mistake can be named together with the right line.
+ * Detects a missing `--`, as in `npm run jepsen --model raft`, where npm consumes the flags and passes on only
+ * `raft`. npm records the flags in the environment (their names, but not their order and rarely their values), which
+ * is enough to report the mistake and suggest the correct command.
  */
 import type { Option } from 'commander';
 
-/** Flags that npm knows itself; in the environment they prove nothing. */
+/** npm's own flags, whose presence in the environment does not indicate a mistake. */
 const npmsOwn = new Set(['json', 'help', 'version', 'yes', 'force', 'silent', 'quiet', 'verbose', 'out']);
 
 type Flag = Pick<Option, 'long' | 'required' | 'parseArg' | 'flags'>;
@@ -14,8 +14,8 @@ const nameOf = (flag: Flag): string => flag.long?.slice(2) ?? '';
 const isNumeric = (flag: Flag): boolean => flag.parseArg !== undefined && !/=/.test(flag.flags);
 
 /**
- * The corrected line if flags of this command were swallowed by npm, else null. `rest` is what arrived. A value whose
- * flag cannot be told stands as a placeholder.
+ * The corrected command if npm swallowed any of these flags, otherwise null. `rest` holds the arguments that arrived.
+ * A value that cannot be matched to its flag is shown as a placeholder.
  */
 export function correctedLine(
   script: string,
@@ -34,7 +34,7 @@ export function correctedLine(
     if (!open.includes(flag)) return kept(flag) ?? '';
     const rivals = open.filter((other) => isNumeric(other) === isNumeric(flag));
     const values = isNumeric(flag) ? numbers : words;
-    // Only one flag can have got this value; of several, nobody knows which got which.
+    // A value can be matched only if there is exactly one candidate flag and one candidate value.
     return rivals.length === 1 && values.length === 1
       ? (values[0] ?? '')
       : (/<.*>/.exec(flag.flags)?.[0] ?? '');

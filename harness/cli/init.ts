@@ -72,7 +72,7 @@ function failureOf({ problem, valid, reasons, warnings }: RunResult): string | u
   return problem?.explanation ?? (valid === true ? undefined : [...reasons, ...warnings].join('\n  '));
 }
 
-/** Asks questions only if a required flag is missing. */
+/** Prompts only if a required flag is missing. */
 async function completed(flags: Flags): Promise<InitSettings> {
   const { model, run } = flags;
   if (model !== undefined && run !== undefined) return { ...flags, model, run };

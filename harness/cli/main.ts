@@ -1,13 +1,13 @@
 /**
- * The command line, and the only composition root: `npm run jepsen|sim|node|cluster -- …` and `npx ordeal …` come here;
- * `check` has a program of its own (checkMain.ts).
+ * The CLI's entry point and only composition root, for `npm run jepsen|sim|node|cluster -- …` and `npx ordeal …`.
+ * `check` has its own entry point (checkMain.ts).
  */
 import { relative } from 'node:path';
 import { projectFile } from '../build/projectFile.ts';
 import { runCommandLine } from './commandLine.ts';
 import { commandNamed, commandNames } from './commands.ts';
 
-/** What `--help` prints: each command in the words of its own help. */
+/** The top-level `--help`, which lists each command with its description. */
 async function overview(): Promise<string> {
   const names = commandNames.filter((name) => !name.startsWith('bench-'));
   const width = Math.max(...names.map((name) => name.length)) + 2;

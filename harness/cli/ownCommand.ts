@@ -1,7 +1,7 @@
-/** Ordeal's commands as processes of their own. */
+/** Builds the command line that runs an Ordeal command as a subprocess. */
 import { projectFile } from '../build/projectFile.ts';
 
-/** Program and arguments. */
+/** Returns the program and its arguments. */
 export function ownCommand(...words: readonly string[]): readonly [string, ...string[]] {
   return [process.execPath, projectFile('harness/cli/start.js'), ...words];
 }

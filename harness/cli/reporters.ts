@@ -1,4 +1,4 @@
-/** `--reporter junit=FILE`, `--reporter github`: verdicts for build servers, beside what a person gets. */
+/** `--reporter junit=FILE` and `--reporter github`: verdicts for CI systems, in addition to the normal output. */
 import { appendFileSync } from 'node:fs';
 import { InvalidArgumentError, Option } from 'commander';
 import { githubAnnotations, githubSummary } from '../../reports/ci/github.ts';
@@ -13,7 +13,7 @@ export interface Reporter {
 
 const forms = 'junit=FILE or github';
 
-/** `further`: kinds that a command knows beside these, each of which writes a file. */
+/** `further`: additional reporter kinds that a command supports, each of which writes a file. */
 export function reporterOption(...further: readonly string[]): Option {
   const known = [...further.map((kind) => `${kind}=FILE`), forms].join(', ');
   return new Option('--reporter <kind>', `also report to a CI system: ${known}; repeatable`)
@@ -29,7 +29,7 @@ function reporterIn(text: string, further: readonly string[]): Reporter {
   throw new InvalidArgumentError(`Expected ${[...further.map((name) => `${name}=FILE`), forms].join(', ')}.`);
 }
 
-/** Annotations are read from stderr as well, and stdout may have to be JSON. */
+/** Annotations go to stderr, which GitHub also reads, because stdout may have to be JSON. */
 export function reportTo(reporters: readonly Reporter[], name: string, suites: readonly Suite[]): void {
   for (const { kind, file } of reporters) {
     if (kind === 'junit' && file !== undefined) writeWhole(file, junitXml(name, suites));

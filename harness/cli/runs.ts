@@ -6,7 +6,7 @@ import { visible } from '../../reports/data/text.ts';
 import { timeLabel, verdictLabel, type RunSummary } from '../../reports/runIndex.tsx';
 import { listRuns, writeRunIndex } from '../engine/runIndex.ts';
 
-/** The page and `--json` have all runs. */
+/** The index page and `--json` list all runs. */
 const printedMax = 20;
 
 export function runsCommand(): Command {

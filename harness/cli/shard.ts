@@ -1,8 +1,8 @@
-/** `--shard i/n`: the part of some work that one of several machines does. */
+/** `--shard i/n`: selects one machine's share of the work. */
 import { InvalidArgumentError, Option } from 'commander';
 
 export interface Shard {
-  /** From 1. */
+  /** 1-based. */
   readonly number: number;
   readonly of: number;
 }

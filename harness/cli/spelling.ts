@@ -1,4 +1,4 @@
-/** Every text that a command prints passes through here. */
+/** Rewrites the commands and paths in CLI output to match how the user started Ordeal. */
 import { spellFor } from '../engine/spelling.ts';
 
 export function spelled(text: string): string {

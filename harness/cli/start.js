@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The entry of all commands, in a checkout and in the package. Any Node since version 10 can read this file, as a script or as
- * a module, so that one which is too old for the rest is told so.
+ * The entry point of all commands, in a checkout and in the package. Node 10 and later can parse this file, as a
+ * script or as a module, so a version that is too old for the rest gets a clear error.
  */
 
 /** As in package.json. */
@@ -22,7 +22,7 @@ if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
     );
 }
 
-/** As that of a run does that was removed from another terminal. */
+/** The working directory can vanish, for example if it is a run folder that was deleted from another terminal. */
 function isFolderGone() {
   try {
     process.cwd();

@@ -1,7 +1,10 @@
-/** Ctrl-C: the first signal ends the work early and in order; the second one at once (the supervisor then sweeps). */
+/**
+ * Ctrl-C handling. The first signal stops the work gracefully; the second exits at once, and the supervisor cleans
+ * up.
+ */
 import { exitCodes } from '../contract/exit.ts';
 
-/** One press may come twice: from the terminal, and from npm, which hands on what the terminal has told everybody. */
+/** One key press may arrive twice: from the terminal, and forwarded by npm. */
 const samePressMs = 500;
 
 export function stopOnSignals(onFirst: () => void): { readonly signal: AbortSignal; release(): void } {
@@ -19,7 +22,7 @@ export function stopOnSignals(onFirst: () => void): { readonly signal: AbortSign
   return {
     signal: controller.signal,
     release: () => {
-      // Who was told to stop still writes what there is, and the same press may yet come again.
+      // Keep the handlers after an abort: results are still being written, and the duplicate signal may yet arrive.
       if (controller.signal.aborted) return;
       for (const name of signals) process.off(name, onSignal);
     },

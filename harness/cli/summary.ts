@@ -10,7 +10,7 @@ import { legible, visible } from '../../reports/data/text.ts';
 import { en } from '../../reports/story/en.ts';
 import type { Validity } from '../contract/verdict.ts';
 
-/** Several lines, without a final newline. `explanation` is that of the run's first violation, if it has one. */
+/** Several lines, without a final newline. `explanation` describes the run's first violation, if any. */
 export function summary(results: Results, explanation?: Explanation): string {
   const lines = [
     ...(results.valid === false ? violationLines(results, explanation) : measurementLines(results)),
@@ -59,7 +59,7 @@ function violationLines(results: Results, explanation: Explanation | undefined):
   ];
 }
 
-/** Without a violation, what matters is how much was tested. */
+/** Without a violation, the summary shows how much was tested. */
 function measurementLines(results: Results): string[] {
   const { valid, reasons, workload, operations } = results;
   const unknown = valid === true ? [] : unknownLines(results);
@@ -95,7 +95,7 @@ function systemName({ submission, model, system }: Results): string {
   return submission === undefined ? model : `${visible(submission)} (${model})`;
 }
 
-/** The checks that passed, the guarantees that they stand in for, and the strongest guarantee if that is another one. */
+/** The checks that passed, the guarantees that they stand in for, and the strongest guarantee if it differs. */
 function heldLines(results: Results): string[] {
   const { valid, guarantee } = results;
   const { judged, instead = {}, strongestHeld } = guarantee;

@@ -1,6 +1,6 @@
 /**
- * How far long work is: one line that is repainted on a terminal, else a line for each step. On stderr. What is left is
- * reckoned from estimates of the steps, corrected by how long those took that are done.
+ * Shows the progress of long work on stderr: one repainted line on a terminal, otherwise one line per step. The
+ * remaining time comes from the steps' estimates, scaled by the actual pace of the completed steps.
  */
 
 const repaintMs = 250;
@@ -19,14 +19,14 @@ export class WorkProgress {
     this.timer = this.isTerminal ? setInterval(() => this.paint(), repaintMs) : null;
   }
 
-  /** What is being measured now. */
+  /** Starts a step with this label. */
   begin(doing: string): void {
     this.doing = doing;
     if (this.isTerminal) this.paint();
     else process.stderr.write(`${this.line()}\n`);
   }
 
-  /** A step that was estimated to take so long has ended. */
+  /** Completes a step that had this estimated duration. */
   end(estimatedSeconds: number): void {
     this.done += estimatedSeconds;
   }
@@ -54,7 +54,7 @@ export class WorkProgress {
   }
 }
 
-/** The first steps say little about the pace, so the estimate counts as much as a minute of experience. */
+/** The first steps are a poor guide to the pace, so the initial estimate is weighted as one minute of observation. */
 export function secondsLeft(spent: number, done: number, total: number): number {
   const trust = 60;
   const pace = (spent + trust) / (done + trust);

@@ -1,4 +1,4 @@
-/** What `check --list` prints from the registries, and the sample histories in the help. */
+/** The tables that `check --list` prints, and the sample histories in the help. */
 import { guarantees } from '../../../nodes/kernel/model.ts';
 import { checkerOf } from '../../verdict/levels.ts';
 import { historyFormats } from '../../history/formats/index.ts';

@@ -33,7 +33,7 @@ const shownMax = 5;
 const prefixShownMax = 4;
 /** How many operations are listed when there are too many to draw. */
 const listedMax = 12;
-/** How many of those come from the end, where the contradiction is. */
+/** How many of the listed operations come from the end, where the contradiction is. */
 const listedLast = 4;
 
 /** The line that `--brief` prints. Scripts match its three words. */

@@ -4,7 +4,7 @@ import { shellCommand } from '../../contract/shellQuote.ts';
 import type { CheckedFile } from '../../engine/check/evaluate.ts';
 import { spelled } from '../spelling.ts';
 
-/** What to do with the checked file once its verdict is printed. */
+/** Returns the function that writes the report, to be called after the verdict is printed. */
 export async function reportTo(target: string, histories: number): Promise<(checked: CheckedFile) => void> {
   if (histories !== 1) throw new UsageError(`--report takes one input file, not ${histories}`);
   const { reportWriter } = await import('../../engine/check/writeReport.ts');

@@ -1,6 +1,6 @@
 /**
- * Synchronous output, for work that Ctrl-C can stop at any point (interruptible.ts). A stream that is stopped in the
- * middle of a write waits for that write for ever, and never prints anything else.
+ * Synchronous output, for work that Ctrl-C can stop at any point (interruptible.ts). A stream that is interrupted in
+ * the middle of a write waits for that write forever, and never prints anything else.
  */
 import { writeSync } from 'node:fs';
 

@@ -1,4 +1,4 @@
-/** The `grade` command and its subcommands: flags in, a call to harness/grading, output out. */
+/** The `grade` command and its subcommands: flags and output. The work is done by harness/grading. */
 import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
@@ -175,7 +175,7 @@ function jobsOption(description: string): Option {
     .default(defaultJobs(), 'one per two cores');
 }
 
-/** In seconds. */
+/** Parses a duration such as `90m` into seconds. */
 function duration(text: string): number {
   const [, amount = '', unit = ''] = /^([\d.]+)\s*(s|m|min|h)$/.exec(text.trim()) ?? [];
   const seconds = Number(amount) * ({ s: 1, h: 3600 }[unit] ?? 60);

@@ -1,4 +1,4 @@
-/** Prints the progress of a grading or calibration on stderr, and stops it on Ctrl-C. */
+/** Prints the progress of grading or calibration on stderr, and stops it on Ctrl-C. */
 import { plural } from '../../../reports/data/format.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { GradingProgress, JobOptions } from '../../grading/jobs.ts';

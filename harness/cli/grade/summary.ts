@@ -1,4 +1,4 @@
-/** Prints the result of a grading, for the terminal, as JSON, or for a reporter. */
+/** Prints grades for the terminal, as JSON, or for a reporter. */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { headline, legible } from '../../../reports/data/text.ts';

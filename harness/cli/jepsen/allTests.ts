@@ -1,4 +1,4 @@
-/** `ordeal jepsen --test all`: one run for each directed test that applies, and one line for each that passes. */
+/** `ordeal jepsen --test all`: runs every applicable directed test. A test that passes prints a single line. */
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
 import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';

@@ -1,4 +1,4 @@
-/** `npm run jepsen -- doctor`: what this machine has, and what follows from it for runs and tests. */
+/** `npm run jepsen -- doctor`: checks this machine's capabilities, and explains their effect on runs and tests. */
 import { closeSync, fdatasyncSync, openSync, writeSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -15,21 +15,23 @@ import { installLine, versionOf } from '../../targets/database/installed.ts';
 import type { Database } from '../../targets/database/database.ts';
 import { HarnessError } from '../../contract/exit.ts';
 
-/** One line of the diagnosis. `note` costs something optional; `bad` makes runs fail or figures worthless. */
+/**
+ * One line of the diagnosis. `note` affects only optional features; `bad` breaks runs or invalidates measurements.
+ */
 interface Finding {
   readonly name: string;
   readonly value: string | number | null;
   readonly state: 'good' | 'note' | 'bad';
-  /** What follows from it. */
+  /** The consequence for the user. */
   readonly so: string;
 }
 
-/** As package.json says. */
+/** As in package.json. */
 const nodeMin = [20, 19] as const;
 const syncCount = 20;
 const slowSyncMs = 20;
 
-/** System programs that something optional needs. */
+/** System programs that optional features need. */
 const programs = [
   { name: 'chromium', package: 'chromium', so: 'needed only for the browser tests' },
   { name: 'cc', package: 'gcc', so: 'needed only for clock faults on submissions, and for submissions in C' },
@@ -40,7 +42,7 @@ export function doctorCommand(): Command {
     .description('Check which features this machine supports')
     .option('--json', 'print the findings as JSON')
     .action(async (_: unknown, command: Command) => {
-      // The command above has an option of the same name, and takes it first.
+      // The parent command has an option of the same name, and parses it first.
       const flags = command.optsWithGlobals<{ json?: boolean }>();
       const findings = await examine();
       process.stdout.write(flags.json === true ? `${JSON.stringify(findings)}\n` : `${asText(findings)}\n`);
@@ -99,7 +101,7 @@ function load(): Finding {
   return { name: 'load average', value, state: isHigh ? 'note' : 'good', so };
 }
 
-/** Median of some real ones: every acknowledged write of a node waits for one. */
+/** Measures the median fdatasync latency. Every write that a node acknowledges waits for one. */
 async function syncLatency(folder: string): Promise<Finding> {
   const name = `fdatasync in ${folder} (ms)`;
   try {

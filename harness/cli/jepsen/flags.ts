@@ -12,7 +12,7 @@ import { runDefaults } from '../../run/repro.ts';
 import { repeated, seconds, wholeNumber } from '../flagValues.ts';
 import { addModelFlags } from '../modelFlags.ts';
 
-/** Maelstrom's flags, and the settings that they stand for. */
+/** Maelstrom's flags, and their Ordeal equivalents. */
 const maelstromAliases: Readonly<Record<string, string>> = {
   '-w': 'workload',
   '--node-count': 'nodes',
@@ -21,9 +21,9 @@ const maelstromAliases: Readonly<Record<string, string>> = {
   '--consistency-models': 'guarantee',
   '--test-count': 'repeat',
 };
-/** These stand for `--set`, with the name of the flag in camel case. */
+/** Aliases for `--set`. The option name is the flag in camel case. */
 const maelstromOptions = ['--key-count', '--max-txn-length', '--max-writes-per-key'];
-/** Node output and messages are always logged. */
+/** Accepted and ignored: node output and messages are always logged. */
 const maelstromLogFlags = ['--log-stderr', '--log-net-send', '--log-net-recv'];
 /** Flags that are not settings themselves. */
 const otherFlags = new Set(['json', 'reporter', 'availability']);
@@ -74,7 +74,7 @@ export function addRunFlags(command: Command): Command {
   return addMaelstromAliases(command);
 }
 
-/** Only what the user typed, so that a challenge or a submission can supply the rest. */
+/** Returns only the flags that the user typed, so that a challenge or a submission can supply the rest. */
 export function settingsIn(command: Command): RunSettings {
   const aliases = [...Object.keys(maelstromAliases), ...maelstromOptions, ...maelstromLogFlags].map((flag) =>
     new Option(flag).attributeName(),

@@ -1,4 +1,4 @@
-/** `ordeal jepsen`: flags in, `runTest`, verdict out. */
+/** The `jepsen` command: parses flags, calls `runTest`, and prints the verdict. */
 import { Command } from 'commander';
 import { closest } from '../../../nodes/kernel/options.ts';
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
@@ -73,7 +73,7 @@ async function jepsen(flags: OutputFlags, command: Command): Promise<void> {
   } finally {
     live?.stop();
     stop.release();
-    // Also after an error, such as a full disk: a verdict that was reached is always reported.
+    // Report a verdict that was reached even after an error, such as a full disk.
     if (result !== undefined && flags.json === true) process.stdout.write(`${JSON.stringify(result)}\n`);
     if (result !== undefined) reportTo(flags.reporter, 'ordeal', suites);
   }

@@ -1,4 +1,6 @@
-/** `npm run jepsen -- list`: everything that has a name: models with options and bugs, workloads, faults, guarantees. */
+/**
+ * `npm run jepsen -- list`: lists the models with their options and bugs, and the workloads, faults and guarantees.
+ */
 import { Command } from 'commander';
 import { models } from '../../../nodes/index.ts';
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
@@ -55,7 +57,7 @@ function describeDatabase(database: Database): string[] {
   ];
 }
 
-/** Throws UsageError for a name that is none. */
+/** Throws UsageError for an unknown name. */
 function descriptionOf(name: string): string {
   const database = databases.find((one) => one.name === name);
   const lines =
@@ -102,7 +104,7 @@ function asText(): string {
   ].join('\n');
 }
 
-/** What a level demands, in the words of the first checker that decides it. */
+/** The description of a level, taken from the first checker that supports it. */
 function meaningOf(level: Guarantee): string {
   const [first] = specs.flatMap((spec) => {
     const checker = checkerOf(level, { spec });
@@ -144,7 +146,7 @@ export function listCommand(): Command {
     .argument('[name]', 'show only this model or database')
     .option('--json', 'print everything as JSON')
     .action((name: string | undefined, _: unknown, command: Command) => {
-      // `jepsen` has a --json of its own, which takes the flag before this command sees it.
+      // `jepsen` has its own --json, and parses the flag before this command sees it.
       const { json } = command.optsWithGlobals<{ json?: boolean }>();
       const text = name === undefined ? asText : () => descriptionOf(name);
       process.stdout.write(json ? `${JSON.stringify(asJson())}\n` : spelled(text()));

@@ -1,13 +1,13 @@
 /**
- * What the live view of a run says, as lines of text: pure, so that it can be tested without a terminal. Whatever came
- * from nodes is made visible first (a terminal obeys escape sequences wherever they come from).
+ * Renders the live view of a run as lines of text. Pure, so it can be tested without a terminal. Text from nodes is
+ * sanitised first, because it may contain terminal escapes.
  */
 import { count, listed, milliseconds } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { RunView } from '../../contract/runView.ts';
 
-/** Completed operations per second of the last moments, by outcome. */
+/** Recent completions per second, by outcome. */
 export interface Rates {
   readonly ok: number;
   readonly fail: number;
@@ -18,14 +18,14 @@ export interface LiveState {
   readonly config: Pick<RunConfig, 'model' | 'workload' | 'nodes' | 'seed' | 'timeLimitSeconds'>;
   readonly view: RunView;
   readonly rates: Rates;
-  /** What was reported last, oldest first. */
+  /** The most recent events, oldest first. */
   readonly events: readonly string[];
-  /** What goes on after the run: checking, writing. */
+  /** The current activity after the run, such as checking or writing. */
   readonly note: string | null;
 }
 
 export type Style = 'bold' | 'dim' | 'green' | 'yellow' | 'magenta' | 'red';
-/** Puts a style around a text; must not change what is read. */
+/** Applies a style to text. Must not change the visible characters. */
 export type Paint = (style: Style, text: string) => string;
 
 interface Span {
@@ -132,7 +132,7 @@ function clusterLine(view: RunView): Line {
   ];
 }
 
-/** The line up to this many characters; `…` shows that more was there. */
+/** Truncates a line to this many characters, marking the cut with `…`. */
 function cut(line: Line, charactersMax: number): Line {
   const kept: Span[] = [];
   let room = charactersMax;

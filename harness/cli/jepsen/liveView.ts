@@ -1,7 +1,7 @@
 /**
- * Shows a run on stderr while it goes on. In a terminal: a block of a few lines, repainted at most ten times a second.
- * Elsewhere (a file, a pipe, CI): one line for each change of phase, fault and leader, and a progress line now and then.
- * It is only a view: a closed pipe ends it silently, and the run goes on.
+ * Shows a run's progress on stderr. A terminal gets a block of a few lines, repainted at most ten times a second. A
+ * file, pipe or CI log gets one line per phase change, fault and leader change, plus periodic progress lines. If the
+ * pipe closes, the view stops silently and the run continues.
  */
 import { styleText } from 'node:util';
 import { breakpointEvent, type BreakpointHit } from '../../contract/breakpoint.ts';
@@ -22,7 +22,7 @@ import {
   type Rates,
 } from './liveLines.ts';
 
-/** What the view needs of a stream; `process.stderr` has it. */
+/** The part of `process.stderr` that the view uses. */
 export interface LiveStream {
   write(text: string): boolean;
   on(event: 'error', listener: (error: Error) => void): unknown;
@@ -54,7 +54,7 @@ export class LiveView {
   private lastNote: string | null = null;
   private readonly samples: { readonly elapsedMs: number; readonly operations: RunView['operations'] }[] = [];
   private running = false;
-  /** Nobody reads any more. */
+  /** The stream has failed, usually because its reader is gone. */
   private deaf = false;
   private paintedLines = 0;
   private paintedMs = -Infinity;
@@ -69,14 +69,14 @@ export class LiveView {
   start(): void {
     if (this.running) return;
     this.running = true;
-    // A pipe may break after the last write, so this listener stays.
+    // A pipe may break after the last write, so this listener is never removed.
     this.stream.on('error', () => (this.deaf = true));
     if (!this.isTerminal) return;
     this.write(hideCursor);
     process.on('exit', this.restore);
   }
 
-  /** Restores the terminal. The last block stays readable. May be called more than once. */
+  /** Restores the terminal, leaving the last block visible. May be called more than once. */
   stop(): void {
     if (!this.running) return;
     if (this.isTerminal) {
@@ -87,14 +87,14 @@ export class LiveView {
     this.running = false;
   }
 
-  /** What goes on now that no view will tell: `checking the history`. */
+  /** Shows an activity that the run's status does not cover, such as `checking the history`. */
   note(text: string): void {
     this.lastNote = text;
     if (this.isTerminal) this.paint();
     else this.writeLine(visible(text, 300));
   }
 
-  /** An event of the history as it is recorded: those of the nemesis are worth a line. */
+  /** Called for each history event as it is recorded. Only nemesis events are shown. */
   onRecord(op: Op): void {
     if (op.process === 'nemesis') this.event(op.timeNs / 1e6, describeNemesisEvent(op));
   }
@@ -127,7 +127,7 @@ export class LiveView {
     return { config, view, rates: this.rates(), events, note: this.lastNote };
   }
 
-  /** Keeps the counts of the last two seconds and the one before. */
+  /** Keeps the samples of the last two seconds, plus the one before them. */
   private sample({ elapsedMs, operations }: RunView): void {
     this.samples.push({ elapsedMs, operations });
     while ((this.samples[1]?.elapsedMs ?? Infinity) < elapsedMs - rateWindowMs) this.samples.shift();
@@ -141,7 +141,7 @@ export class LiveView {
     return { ok: perSecond('ok'), fail: perSecond('fail'), info: perSecond('info') };
   }
 
-  /** A terminal that does not know its width says 0. */
+  /** A terminal of unknown width reports 0. */
   private get columns(): number {
     const { columns = 0 } = this.stream;
     return columns > 0 ? columns : columnsDefault;
@@ -170,14 +170,14 @@ export class LiveView {
   }
 }
 
-/** Who waits should know for what. */
+/** Whether no operation has succeeded after `silentMs`, so the user should be told why the run looks stuck. */
 function isSilent({ operations, elapsedMs }: RunView): boolean {
   return elapsedMs >= silentMs && operations.ok === 0;
 }
 
 function paintIn(stream: LiveStream): Paint {
   const isColored = stream.hasColors?.() ?? false;
-  // The stream was asked already, and need not be a stream of Node's.
+  // Colour support was checked above, and the stream need not be a Node stream.
   return (style, text) => (isColored ? styleText(style, text, { validateStream: false }) : text);
 }
 

@@ -1,4 +1,4 @@
-/** What `jepsen` prints about a finished run. */
+/** The output of `jepsen` for a finished run. */
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { ProgramError } from '../../contract/exit.ts';
