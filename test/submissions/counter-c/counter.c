@@ -1,10 +1,10 @@
 /*
- * A counter that every node increments on its own: each has a component, a value is the sum of all, and what two nodes
- * know is joined by the greater of each component, in any order, however often. An example of a submission in C.
+ * A grow-only counter (G-Counter), as an example submission in C. Each node increments its own component, and the value
+ * is the sum of all components. Merging takes the maximum of each component, so it is commutative and idempotent.
  *
- * A component is on its file before anybody hears of it. A last argument of "forget" plants a mistake: there is no file.
+ * A component is saved to a file before it is acknowledged or sent. The argument "forget" plants a bug: nothing is saved.
  *
- *   counter <index> <nodes> <port> <folder> <peer ports, with commas> [forget]
+ *   counter <index> <nodes> <port> <folder> <comma-separated peer ports> [forget]
  */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -25,7 +25,7 @@ static long long components[NODES_MAX];
 static int self, nodes, forgets;
 static char file_name[4096], new_file_name[4104];
 
-/* ---- state; whoever calls these holds the lock ---- */
+/* ---- state; callers must hold the lock ---- */
 
 static long long value(void)
 {
@@ -42,7 +42,7 @@ static void list_components(char *text)
     sprintf(end, "]");
 }
 
-/* A file is there as a whole or not at all: it is written beside the old one, and renamed. */
+/* Replaces the file atomically, by writing a new one and renaming it. */
 static void save(void)
 {
     if (forgets) return;
@@ -60,7 +60,7 @@ static void load(void)
     fclose(file);
 }
 
-/* ---- what is asked ---- */
+/* ---- request handlers ---- */
 
 static int increment(const char *body, char *answer)
 {
@@ -95,7 +95,7 @@ static int join_with(const char *body, char *answer)
         char *end;
         long long theirs = strtoll(at, &end, 10);
         if (end == at) break;
-        /* Nobody knows more of this node's own component than the node itself. */
+        /* Each node is the authority on its own component. */
         if (i != self && theirs > components[i]) components[i] = theirs;
         at = *end == ',' ? end + 1 : end;
     }
@@ -143,7 +143,7 @@ static size_t length_of_body(const char *head)
     return found ? strtoul(found + 17, NULL, 10) : 0;
 }
 
-/* Requests of one connection, one after the other. */
+/* Serves the requests of one connection in order. */
 static void *serve(void *argument)
 {
     int connection = (int)(long)argument;
@@ -194,7 +194,7 @@ static int connect_to(int port)
     return -1;
 }
 
-/* Sends one peer all that this node knows, again and again; a peer that does not answer is tried again later. */
+/* Periodically sends all components to one peer. Failures are ignored, since the next round resends them. */
 static void *sync_with(void *argument)
 {
     int port = (int)(long)argument;

@@ -1,6 +1,6 @@
-"""A counter whose nodes tell each other their sums, and keep the larger one.
+"""A counter whose nodes exchange their totals and keep the larger one.
 
-Wrong: what two nodes have added without hearing each other is in neither sum, so the smaller addition is lost.
+Bug: when two nodes increment concurrently, neither total includes both increments, so the smaller one is lost.
 """
 
 import json
@@ -45,7 +45,7 @@ def tell_peers():
             try:
                 requests.post(f"{peer}/sync", json={"value": total}, timeout=1)
             except requests.RequestException:
-                pass  # It is told again.
+                pass  # The next round retries.
 
 
 threading.Thread(target=tell_peers, daemon=True).start()

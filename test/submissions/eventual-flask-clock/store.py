@@ -1,6 +1,6 @@
-"""A store whose nodes exchange all that they have, and keep what was written last.
+"""A last-write-wins store whose nodes periodically exchange their full state.
 
-Wrong: last by the time of day. A node whose clock is slow writes values that are older than those they replace, and lost.
+Bug: writes are ordered by wall clock. On a node with a slow clock, new writes look older than existing values and are lost.
 """
 
 import json
@@ -50,7 +50,7 @@ def tell_peers():
             try:
                 requests.post(f"{peer}/sync", json=known, timeout=1)
             except requests.RequestException:
-                pass  # It is told again.
+                pass  # The next round retries.
 
 
 threading.Thread(target=tell_peers, daemon=True).start()

@@ -1,7 +1,7 @@
-"""A store that counts the writes of each key; nodes exchange all that they have, and the higher count wins.
+"""A store with a version counter per key. Nodes exchange their full state, and the higher version wins.
 
-Wrong: a node takes the value of another one, and keeps its own count. What it writes next looks old to the others, who
-send back what it had replaced.
+Bug: a node adopts a peer's value but keeps its own version. Its next write looks stale to the peers, which send back the
+value that it overwrote.
 """
 
 import json
@@ -52,7 +52,7 @@ def tell_peers():
             try:
                 requests.post(f"{peer}/sync", json=known, timeout=1)
             except requests.RequestException:
-                pass  # It is told again.
+                pass  # The next round retries.
 
 
 threading.Thread(target=tell_peers, daemon=True).start()

@@ -1,10 +1,10 @@
 /**
- * A key–value store over gRPC that every node takes reads and writes for: what was written last wins, by a counter that
- * is above all that the writing node has seen, then by the number of the node. At every interval a node sends its peers
- * all that it has, by a service of its own. Values are JSON texts, kept as they come. An example of a submission with
- * the libraries that everybody uses: `npm install` fetches them, unless a folder above has them.
+ * A last-write-wins key–value store over gRPC. Every node accepts reads and writes. Writes are ordered by Lamport
+ * timestamp and then by node id. Each node periodically sends its full state to its peers, through a separate service.
+ * Values are JSON strings, stored unparsed. An example submission that uses the standard gRPC libraries: `npm install`
+ * fetches them, unless a parent folder has them.
  *
- * `--mistake arrival-order`: what arrives replaces what is there, so that replicas keep swapping their values.
+ * `--mistake arrival-order`: a received value always replaces the local one, so replicas keep swapping values.
  */
 const grpc = require('@grpc/grpc-js');
 const { loadSync } = require('@grpc/proto-loader');
@@ -12,7 +12,7 @@ const { closeSync, existsSync, ftruncateSync, openSync, readFileSync, writeSync 
 const path = require('node:path');
 const { parseArgs } = require('node:util');
 
-/** @typedef {{ key: string, value: string, counter: number, node: number }} Item Without a value: the key is deleted. */
+/** @typedef {{ key: string, value: string, counter: number, node: number }} Item An empty value is a tombstone. */
 /** @typedef {grpc.sendUnaryData<object>} Answer */
 
 const text = /** @type {const} */ ({ type: 'string' });
@@ -45,13 +45,13 @@ function isNewer(item, than) {
   return item.counter === than.counter && item.node > than.node;
 }
 
-/** The journal: a line for every change. What the kernel has taken survives the end of the process. */
+/** The journal has one line per change. Data written to the kernel survives a process crash. */
 const file = path.join(flags.data ?? '.', 'journal');
 const known = existsSync(file) ? readFileSync(file) : Buffer.alloc(0);
 const whole = known.subarray(0, known.lastIndexOf('\n') + 1);
 for (const line of whole.toString().split('\n').filter(Boolean)) keep(/** @type {Item} */ (JSON.parse(line)));
 const journal = openSync(file, 'a');
-// A process that was killed while it wrote leaves half a line, which nobody was told of.
+// A crash during a write can leave a partial line, which was never acknowledged.
 ftruncateSync(journal, whole.length);
 process.on('exit', () => closeSync(journal));
 
@@ -65,7 +65,7 @@ function change(item) {
 const refuse = (answer, code, details) => answer({ code, details });
 
 /**
- * "null" deletes.
+ * The value "null" deletes the key.
  * @type {(key: string, value: string, answer: Answer) => void}
  */
 function put(key, value, answer) {
@@ -107,13 +107,13 @@ server.bindAsync(`127.0.0.1:${flags.port}`, grpc.ServerCredentials.createInsecur
   if (error) throw error;
 });
 
-/** A connection that broke is tried again soon. */
+/** Reconnect quickly after a connection breaks. */
 const eager = { 'grpc.initial_reconnect_backoff_ms': 200, 'grpc.max_reconnect_backoff_ms': 500 };
 const others = (flags.peers ?? '')
   .split(',')
   .filter(Boolean)
   .map((port) => new Peers(`127.0.0.1:${port}`, grpc.credentials.createInsecure(), eager));
-/** One call to each peer at a time: one that hangs in a cut is given up. */
+/** At most one call per peer is in flight. A call that hangs during a partition times out. */
 /** @type {Set<Peer>} */
 const busy = new Set();
 setInterval(() => {

@@ -1,9 +1,9 @@
 /**
- * A key–value store that every node takes reads and writes for: what was written last wins, by a counter that is above
- * all that the writing node has seen, then by the number of the node. At every interval a node sends its peers all that
- * it has. An example of a submission in plain Node: nothing but its standard library.
+ * A last-write-wins key–value store. Every node accepts reads and writes. Writes are ordered by Lamport timestamp and
+ * then by node id. Each node periodically sends its full state to its peers. An example submission that uses only
+ * Node's standard library.
  *
- * `--mistake arrival-order`: what arrives replaces what is there, so that replicas keep swapping their values.
+ * `--mistake arrival-order`: a received value always replaces the local one, so replicas keep swapping values.
  */
 import { closeSync, existsSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { createServer, request } from 'node:http';
@@ -39,14 +39,14 @@ function isNewer(item, than) {
   return item.counter === than.counter && item.node > than.node;
 }
 
-/** The journal: a line for every change. What the kernel has taken survives the end of the process. */
+/** The journal has one line per change. Data written to the kernel survives a process crash. */
 const file = join(flags.data ?? '.', 'journal');
 const known = existsSync(file) ? readFileSync(file) : Buffer.alloc(0);
 const whole = known.subarray(0, known.lastIndexOf('\n') + 1);
 for (const line of whole.toString().split('\n').filter(Boolean))
   keep(.../** @type {[string, Item]} */ (JSON.parse(line)));
 const journal = openSync(file, 'a');
-// A process that was killed while it wrote leaves half a line, which nobody was told of.
+// A crash during a write can leave a partial line, which was never acknowledged.
 ftruncateSync(journal, whole.length);
 process.on('exit', () => closeSync(journal));
 
@@ -107,14 +107,14 @@ createServer((incoming, response) => {
       const [path = ''] = url.split('?');
       [status, body] = answer(method, path, Buffer.concat(chunks).toString());
     } catch {
-      // Answered as malformed.
+      // Respond with the 400 above.
     }
     response.writeHead(status, { 'Content-Type': 'application/json' });
     response.end(JSON.stringify(body));
   });
 }).listen(Number(flags.port), '127.0.0.1');
 
-/** One request to each peer at a time: one that hangs in a cut is given up. */
+/** At most one request per peer is in flight. A request that hangs during a partition times out. */
 /** @type {Set<string>} */
 const busy = new Set();
 setInterval(() => {

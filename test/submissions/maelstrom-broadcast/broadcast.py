@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Maelstrom's workload broadcast: what one node was told all of them know in the end.
+"""Maelstrom's broadcast workload: a message sent to one node eventually reaches all nodes.
 
-A node sends its neighbours what it learns, and sends it again until they say that they have it. Plain Python: nothing but its standard library.
+A node forwards new messages to its neighbours, and retransmits until they acknowledge. Uses only the standard library.
 
-`--mistake once`: nothing is sent again, so what meets a partition is lost.
+`--mistake once`: never retransmits, so messages sent during a partition are lost.
 """
 
 import json
@@ -21,7 +21,7 @@ def send(src, dest, body):
 
 
 class Neighbour:
-    """What another node has to be told."""
+    """The messages that a neighbour has yet to receive."""
 
     def __init__(self):
         self.new = set()
@@ -29,7 +29,7 @@ class Neighbour:
         self.retry_at = 0
 
     def due(self):
-        """What to send now: what is new, and after a while all that it has not confirmed."""
+        """The messages to send now: new ones, plus all unacknowledged ones if a retry is due."""
         now = time.monotonic()
         messages, self.new = self.new, set()
         if now >= self.retry_at:
@@ -54,7 +54,7 @@ class Node:
                 neighbour.new |= new
 
     def handle(self, src, body):
-        """What to answer; None for nothing."""
+        """Returns the reply, or None if there is none."""
         kind = body["type"]
         if kind == "init":
             self.name = body["node_id"]
@@ -80,7 +80,7 @@ class Node:
 
 
 def batches(seconds):
-    """The messages that are there, as often as there are some, and at least every so often."""
+    """Yields batches of messages as they arrive, or an empty batch after `seconds` without input."""
     rest = b""
     while True:
         lines = []

@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 /**
- * Maelstrom's workload g-counter, with its sequential store seq-kv: one key holds the sum. A node adds to it by `cas`, again and
- * again until nobody was faster. Nodes themselves keep nothing, so they may be killed.
+ * Maelstrom's g-counter workload, on the sequentially consistent store seq-kv. One key holds the sum, and a node adds to it
+ * in a `cas` retry loop. Nodes are stateless, so they survive being killed.
  *
- * A sequential store may answer reads from the past, but never from before what the reader has done itself. So a read first
- * writes something that was never written before.
+ * seq-kv may return stale reads, but never older than the reader's own last operation. So each read is preceded by a write
+ * of a unique value.
  *
- * `--mistake overwrite`: it reads the sum and writes a larger one. Who did the same in between is undone.
+ * `--mistake overwrite`: reads the sum and writes a new one without `cas`, so concurrent additions are lost.
  */
 import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
@@ -20,7 +20,7 @@ const preconditionFailed = 22;
 
 let self = '';
 let lastId = 0;
-/** Who waits for the answer to which message. @type {Map<number, (answer: Body) => void>} */
+/** Reply callbacks by message id. @type {Map<number, (answer: Body) => void>} */
 const waiting = new Map();
 
 /** @type {(dest: string, body: Body) => void} */
@@ -28,7 +28,7 @@ function send(dest, body) {
   process.stdout.write(`${JSON.stringify({ src: self, dest, body })}\n`);
 }
 
-/** Asks the store. No answer is an error like any other. @type {(body: Body) => Promise<Body>} */
+/** Calls the store. A timeout resolves to an error reply. @type {(body: Body) => Promise<Body>} */
 function ask(body) {
   const id = ++lastId;
   return new Promise((resolve) => {
@@ -41,7 +41,7 @@ function ask(body) {
   }).finally(() => waiting.delete(id));
 }
 
-/** The sum, no older than this call. @type {() => Promise<number>} */
+/** Reads an up-to-date sum. @type {() => Promise<number>} */
 async function currentSum() {
   await ask({ type: 'write', key: `seen-by-${self}`, value: randomUUID() });
   const { type, value, code, text } = await ask({ type: 'read', key: 'sum' });
@@ -61,7 +61,7 @@ async function add(delta) {
         : { type: 'cas', key: 'sum', from, to, create_if_not_exists: true },
     );
     if (type !== 'error') return;
-    // Without an answer it may have been done: to try again could count it twice.
+    // After a timeout the update may have been applied, so a retry could count it twice.
     if (code !== preconditionFailed) throw new Error(String(text));
   }
 }

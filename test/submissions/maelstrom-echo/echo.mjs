@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /**
- * Maelstrom's workload echo: what a node is told it says again. It keeps a log of its requests, and answers once that is written.
+ * Maelstrom's echo workload. A node appends each request to a log file, and then echoes it.
  *
- * `--mistake shared`: handlers share one variable. While one of them waits for the log, the next request comes in.
+ * `--mistake shared`: handlers share a variable, which the next request overwrites while a handler awaits the log.
  */
 import { appendFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';

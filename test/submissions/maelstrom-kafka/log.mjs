@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 /**
- * Maelstrom's workload kafka, with its linearizable store lin-kv: one key for each log, which holds its messages, and one for
- * its committed offset. A message's offset is its place in the list. Nodes themselves keep nothing, so they may be killed.
+ * Maelstrom's kafka workload, on the linearizable store lin-kv. Each log has one key for its list of messages and one for
+ * its committed offset. A message's offset is its index in the list. Nodes are stateless, so they survive being killed.
  *
- * `--mistake overwrite`: a log is read, and written with one message more. What others sent in between is gone.
- * `--mistake after`: a poll answers what comes after an offset, and not what stands there.
+ * `--mistake overwrite`: appends by reading and writing the log without `cas`, so concurrent appends are lost.
+ * `--mistake after`: a poll starts after the requested offset, and so skips the message at that offset.
  */
 import { createInterface } from 'node:readline';
 
@@ -18,7 +18,7 @@ const preconditionFailed = 22;
 
 let self = '';
 let lastId = 0;
-/** Who waits for the answer to which message. @type {Map<number, (answer: Body) => void>} */
+/** Reply callbacks by message id. @type {Map<number, (answer: Body) => void>} */
 const waiting = new Map();
 
 /** @type {(dest: string, body: Body) => void} */
@@ -26,7 +26,7 @@ function send(dest, body) {
   process.stdout.write(`${JSON.stringify({ src: self, dest, body })}\n`);
 }
 
-/** Asks the store. No answer is an error like any other. @type {(body: Body) => Promise<Body>} */
+/** Calls the store. A timeout resolves to an error reply. @type {(body: Body) => Promise<Body>} */
 function ask(body) {
   const id = ++lastId;
   return new Promise((resolve) => {
@@ -39,7 +39,7 @@ function ask(body) {
   }).finally(() => waiting.delete(id));
 }
 
-/** What a key holds; undefined if there is nothing yet. @type {(key: string) => Promise<unknown>} */
+/** A key's value, or undefined if it does not exist. @type {(key: string) => Promise<unknown>} */
 async function read(key) {
   const { type, value, code, text } = await ask({ type: 'read', key });
   if (type === 'read_ok') return value;
@@ -48,7 +48,7 @@ async function read(key) {
 }
 
 /**
- * Replaces what a key holds, and answers the new value.
+ * Updates a key in a `cas` retry loop, and returns the new value.
  *
  * @template T
  * @param {string} key
@@ -65,7 +65,7 @@ async function update(key, next) {
         : { type: 'cas', key, from, to, create_if_not_exists: true },
     );
     if (type !== 'error') return to;
-    // Without an answer it may have been done: to try again could send a message twice.
+    // After a timeout the update may have been applied, so a retry could append the message twice.
     if (code !== preconditionFailed) throw new Error(String(text));
   }
 }

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Raft for Maelstrom's workload lin-kv, as figure 2 of the paper has it: https://raft.github.io/raft.pdf
+"""Raft for Maelstrom's lin-kv workload, following figure 2 of the paper: https://raft.github.io/raft.pdf
 
-One thread: a node handles the messages that are there, and then looks at the clock. Each request of a client, reads too, is an
-entry of the log, and whoever leads when it is committed answers. Plain Python: nothing but its standard library.
+Single-threaded: a node handles the pending messages, and then checks its timers. Every client request, including reads,
+goes through the log, and the node that is leader when it commits responds. Uses only the standard library.
 
-`--data FOLDER`: term, vote and log are in a file there, so nodes may be killed.
-`--mistake local-reads`: a node answers reads at once from what it has. Others may have more, most of all once it is cut off.
+`--data FOLDER`: persists the term, vote and log in that folder, so that nodes survive being killed.
+`--mistake local-reads`: a node serves reads from local state, which may be stale, especially during a partition.
 """
 
 import argparse
@@ -31,11 +31,11 @@ def send(src, dest, body):
 
 
 class Store:
-    """The state machine: what all nodes do in the same order."""
+    """The replicated state machine. All nodes apply the same requests in the same order."""
 
     def __init__(self):
         self.values = {}
-        # A request may be in the log twice, since the network may repeat what a follower passes on.
+        # A request may be in the log twice, since the network may duplicate a forwarded request.
         self.answers = {}
 
     def apply(self, request):
@@ -60,18 +60,18 @@ class Store:
 
 
 class Disk:
-    """What a node must remember: its term, its vote, its log. A change is here before anybody hears of it."""
+    """Persistent state: term, vote and log. Each change is saved before any message that depends on it is sent."""
 
     def __init__(self, path):
         self.term, self.vote = 0, None
-        # All logs begin with the same entry, so that every other one has one before it.
+        # All logs start with the same sentinel, so that every real entry has a predecessor.
         self.log = [{"term": 0}]
         self.file = None
         if path is None:
             return
         if os.path.exists(path):
             with open(path) as file:
-                # A node that was killed while it wrote leaves half a line, which nobody was told of.
+                # A crash during a write can leave a partial line, which was never acknowledged.
                 for line in filter(lambda line: line.endswith("\n"), file):
                     self.take(*json.loads(line))
         self.file = open(path, "a", buffering=1)
@@ -81,7 +81,7 @@ class Disk:
         self.log[start:] = entries
 
     def save(self, term, vote, start=None, entries=()):
-        """Keeps the log up to `start`, and these entries behind it."""
+        """Saves the term and vote, truncates the log at `start`, and appends the entries."""
         change = [term, vote, len(self.log) if start is None else start, list(entries)]
         self.take(*change)
         if self.file:
@@ -117,7 +117,7 @@ class Raft:
         if len(self.votes) < self.majority:
             return
         self.role, self.leader = "leader", self.name
-        # What is known to be the same in the log of each, and what to send next.
+        # The paper's matchIndex and nextIndex, per peer.
         self.match = dict.fromkeys(self.peers, 0)
         self.next = dict.fromkeys(self.peers, len(self.disk.log))
         self.heartbeat_at = dict.fromkeys(self.peers, 0)
@@ -146,7 +146,7 @@ class Raft:
             entry = {"term": self.disk.term, "request": request}
             self.disk.save(self.disk.term, self.disk.vote, entries=[entry])
         elif self.leader:
-            # Should that one lead no more, it is silent: a copy of the request may be in its log.
+            # A deposed leader ignores this instead of rejecting it: a duplicate may already be in its log.
             self.tell(self.leader, "forward", request=request)
         else:
             self.answer(request, {"type": "error", "code": 11, "text": "there is no leader"})
@@ -172,7 +172,7 @@ class Raft:
         log, before, entries = self.disk.log, body["before"], body["entries"]
         if before >= len(log) or log[before]["term"] != body["before_term"]:
             return self.tell(src, "appended", match=None, next=min(before, len(log)))
-        # Only what differs is replaced: an old message must not take away what came after it.
+        # Truncate only on a conflict: a delayed message must not remove newer entries.
         for at, entry in enumerate(entries, before + 1):
             if at >= len(log) or log[at]["term"] != entry["term"]:
                 self.disk.save(self.disk.term, self.disk.vote, at, entries[at - before - 1 :])
@@ -190,7 +190,7 @@ class Raft:
             self.match[src] = max(self.match[src], body["match"])
             self.next[src] = max(self.match[src] + 1, self.next[src])
 
-    # What time and news bring
+    # Timers, replication and commit
 
     def look(self):
         now = time.monotonic()
@@ -216,12 +216,12 @@ class Raft:
                     entries=entries,
                     committed=self.committed,
                 )
-                # Should they be lost, the answer to the next heartbeat says so.
+                # Advance optimistically. If the entries are lost, the next heartbeat's response reveals it.
                 self.next[peer] += len(entries)
                 self.heartbeat_at[peer] = now + HEARTBEAT_SECONDS
 
     def commit(self):
-        """What a majority has is committed, if it is of this term; and with it all before it."""
+        """Commits an entry of the current term, and all earlier entries, once a majority has it."""
         matches = sorted([len(self.disk.log) - 1, *self.match.values()], reverse=True)
         index = matches[self.majority - 1]
         if index > self.committed and self.disk.log[index]["term"] == self.disk.term:
@@ -240,7 +240,7 @@ class Raft:
 
 
 def batches(seconds):
-    """The messages that are there, as often as there are some, and at least every so often."""
+    """Yields batches of messages as they arrive, or an empty batch after `seconds` without input."""
     rest = b""
     while True:
         lines = []

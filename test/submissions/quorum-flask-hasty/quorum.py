@@ -1,6 +1,6 @@
-"""Registers on three nodes: a read takes the newest value of two of them, and a write goes to all.
+"""Registers on three nodes: a read returns the newest value of two nodes, and a write is sent to all.
 
-Wrong: a write is confirmed before anybody else has it. Cut off from the others, a node confirms what they never hear of.
+Bug: writes are acknowledged before they are replicated. An isolated node acknowledges writes that its peers never receive.
 """
 
 import json

@@ -1,7 +1,7 @@
-"""Registers that a majority of nodes reads and writes, with Flask and requests, as courses on distributed systems use them.
+"""Majority-quorum registers, written with Flask and requests, as is common in distributed systems courses.
 
-Every value has a version: a counter, and the node that wrote it. Any two majorities have a node in common, so whoever
-asks one hears of the newest version that was ever confirmed.
+Every value has a version: a counter, and the id of the node that wrote it. Any two majorities intersect, so reading from
+a majority always finds the newest acknowledged version.
 """
 
 import argparse
@@ -26,13 +26,13 @@ others_needed = (len(given.peers) + 1) // 2
 
 
 class Replica:
-    """What this node holds. A change is in the file before anybody hears of it."""
+    """This node's data. Each change is written to the file before it is acknowledged."""
 
     def __init__(self, file):
         self.lock = threading.Lock()
         self.counter = 0
         self.database = sqlite3.connect(file, check_same_thread=False, isolation_level=None)
-        # What the kernel has taken survives the end of the process, so nobody waits for the disk.
+        # Data written to the kernel survives a process crash, so skip fsync.
         self.database.execute("PRAGMA synchronous = OFF")
         self.database.execute("CREATE TABLE IF NOT EXISTS items (key PRIMARY KEY, value, counter, node)")
 
@@ -43,7 +43,7 @@ class Replica:
         return {"key": key, "value": json.loads(value), "version": version}
 
     def store(self, item):
-        """Keeps the item, unless a newer one is here."""
+        """Stores the item, unless a newer version is already stored."""
         row = [item["key"], json.dumps(item["value"]), *item["version"]]
         with self.lock:
             self.database.execute(
@@ -54,7 +54,7 @@ class Replica:
             )
 
     def version_above(self, version):
-        """Newer than that one, and given to a single write."""
+        """Returns a new, unique version that is higher than the given one."""
         with self.lock:
             self.counter = max(self.counter, version[0]) + 1
             return [self.counter, given.id]
@@ -64,7 +64,7 @@ replica = Replica(given.data)
 
 
 def ask(peer, path, item):
-    """What a peer answers; None if it does not."""
+    """Returns the peer's response, or None if the request fails."""
     try:
         answer = requests.post(peer + path, json=item, timeout=0.5)
         return answer.json() if answer.ok else None
@@ -73,7 +73,7 @@ def ask(peer, path, item):
 
 
 def ask_majority(path, item):
-    """Asks all peers at once. Those that are slow or away are not waited for, once enough have answered."""
+    """Sends the request to all peers in parallel, and returns as soon as a majority has responded."""
     answers = []
     for asked in as_completed([workers.submit(ask, peer, path, item) for peer in given.peers]):
         if asked.result() is not None:
@@ -97,7 +97,7 @@ def client_read(key):
     item = newest(key)
     if item["version"] == [0, 0]:
         return {"error": "no such key"}, 404
-    # Perhaps only few have it yet: the next read must not miss what this one has shown.
+    # Write back: only a minority may have this value, and later reads must not miss it.
     spread(item)
     return item
 

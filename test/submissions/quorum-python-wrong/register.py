@@ -1,11 +1,11 @@
-"""Registers that are read and written by quorums, after Attiya, Bar-Noy and Dolev, with many writers.
+"""Multi-writer quorum registers, after Attiya, Bar-Noy and Dolev (ABD).
 
-A write asks R replicas for the highest timestamp and stores its value with a higher one at W of them; a read asks R
-replicas and answers when W hold what it returns. With R + W > N every two of these meet in a replica. An example of a
-submission in plain Python: nothing but its standard library.
+A write queries R replicas for the highest timestamp, and stores its value with a higher one on W replicas. A read queries
+R replicas, and writes the newest value back to W before returning it. With R + W > N, read and write quorums intersect.
+An example submission that uses only Python's standard library.
 
-`--mistake alone`: the node that is asked is quorum enough.
-`--mistake clock`: timestamps are the time of day, as if the clocks of all nodes were right.
+`--mistake alone`: uses a quorum of one, the node that received the request.
+`--mistake clock`: uses wall-clock timestamps, which assumes that all clocks are synchronised.
 """
 
 import argparse
@@ -23,7 +23,7 @@ NOTHING = {"value": None, "timestamp": [0, 0]}
 
 
 class Replica:
-    """What one node holds. A change is in its journal before anybody hears of it."""
+    """One node's data. Each change is written to the journal before it is acknowledged."""
 
     def __init__(self, folder):
         self.lock = threading.Lock()
@@ -33,7 +33,7 @@ class Replica:
         if os.path.exists(path):
             with open(path, "rb") as journal:
                 for line in journal:
-                    # A process that was killed while it wrote leaves half a line, which nobody was told of.
+                    # A crash during a write can leave a partial line, which was never acknowledged.
                     if not line.endswith(b"\n"):
                         break
                     key, item = json.loads(line)
@@ -51,7 +51,7 @@ class Replica:
             self._store(key, item)
 
     def store_above(self, key, value, counter, node):
-        """Stores the value with a timestamp above the counter and above what is here; answers the item."""
+        """Stores the value with a timestamp above both `counter` and the local one. Returns the item."""
         with self.lock:
             counter = max(counter, self.items.get(key, NOTHING)["timestamp"][0]) + 1
             item = {"value": value, "timestamp": [counter, node]}
@@ -65,7 +65,7 @@ class Replica:
 
 
 class Peers:
-    """Asks the other replicas, all at once, and waits for as many as are needed."""
+    """Sends requests to the other replicas in parallel, and waits for enough responses."""
 
     def __init__(self, urls):
         self.urls = urls
@@ -73,7 +73,7 @@ class Peers:
         self.kept = threading.local()
 
     def ask(self, needed, method, path, body=None):
-        """The first `needed` answers; fewer when no more come in time."""
+        """Returns once `needed` responses have arrived, or with fewer if the other requests fail."""
         text = None if body is None else json.dumps(body)
         open_requests = {self.pool.submit(self._ask, url, method, path, text) for url in self.urls}
         answers = []
@@ -83,7 +83,7 @@ class Peers:
         return answers
 
     def _ask(self, url, method, path, text):
-        """One request, on the connection that this thread has kept to that peer; None when nothing came of it."""
+        """Sends one request on this thread's persistent connection to the peer. Returns None on failure."""
         connections = self.kept.__dict__
         connection = connections.get(url) or HTTPConnection(urlsplit(url).netloc, timeout=PEER_SECONDS)
         connections[url] = connection
@@ -98,7 +98,7 @@ class Peers:
 
 
 class Coordinator:
-    """What a node does for clients."""
+    """Executes client reads and writes."""
 
     def __init__(self, node, replica, peers, read_quorum, write_quorum, trusts_clock):
         self.trusts_clock = trusts_clock
@@ -109,7 +109,7 @@ class Coordinator:
         self.write_quorum = write_quorum
 
     def newest(self, key):
-        """The newest of what R replicas hold; None when so many did not answer."""
+        """The newest item among R replicas, or None if fewer than R respond."""
         needed = self.read_quorum - 1
         path = f"/read_request/{quote(key, safe='')}"
         found = self.peers.ask(needed, "GET", path) if needed > 0 else []
@@ -118,7 +118,7 @@ class Coordinator:
         return max([self.replica.get(key), *found], key=lambda item: item["timestamp"])
 
     def spread(self, key, item):
-        """Whether W replicas hold the item, or a newer one. This one does already."""
+        """Replicates a locally stored item. Returns whether W replicas now have it, or a newer one."""
         needed = self.write_quorum - 1
         if needed == 0:
             return True
@@ -177,7 +177,7 @@ def handler_of(coordinator):
             return self.answer(404, {"error": "nothing here"})
 
         def answer(self, status, body):
-            # In one piece: two small ones would wait for each other (Nagle, delayed acknowledgements).
+            # A single write: two small ones would stall on Nagle's algorithm and delayed ACKs.
             text = json.dumps(body).encode()
             head = f"HTTP/1.1 {status} -\r\nContent-Type: application/json\r\nContent-Length: {len(text)}\r\n\r\n"
             self.wfile.write(head.encode() + text)
