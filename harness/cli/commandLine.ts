@@ -58,7 +58,7 @@ function withExcess(text: string, { args, registeredArguments }: Command): strin
   return text.replace(
     /too many arguments\..*/,
     () =>
-      `too many arguments: '${excess}' belongs to no flag. Values follow flags, and lists have no spaces: a,b`,
+      `too many arguments: '${excess}' is not the value of any flag. Write lists without spaces, as in a,b`,
   );
 }
 

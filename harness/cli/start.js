@@ -13,12 +13,12 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
   fail(`ordeal needs Node ${oldestMajor}.${oldestMinor} or newer, and this is Node ${process.versions.node}`);
 } else if (isFolderGone()) {
-  fail('the folder in which this was typed no longer exists: change to another one');
+  fail('the current directory no longer exists: change to another one');
 } else {
   import('../build/launch.js')
     .then((launch) => launch.launch())
     .catch((error) =>
-      fail(`the command line cannot be loaded: ${error instanceof Error ? error.stack : error}`),
+      fail(`cannot load Ordeal: ${error instanceof Error ? error.stack : error}`),
     );
 }
 

@@ -23,7 +23,7 @@ export function planDirected<Model extends System>(
 ): Plan<Model> {
   const { settings, baseModel } = target;
   if (name === 'all')
-    throw new UsageError('a run has one directed test: name it, or use `ordeal jepsen --test all`');
+    throw new UsageError('a run takes a single directed test: name one, or use `ordeal jepsen --test all`');
   const test = choose('directed test', directedTests, name);
   requireApplicable(test, baseModel.name);
   const level = test.level === 'none' ? undefined : test.level;

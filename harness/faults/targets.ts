@@ -48,7 +48,7 @@ export function namedNodes(
   const known: readonly Json[] = nodes;
   if (!Array.isArray(names) || names.length === 0 || !names.every((name: Json) => known.includes(name))) {
     throw new MalformedEntry(
-      `the parameter "${parameter}" of a fault must list some of ${nodes.join(', ')}, not ${JSON.stringify(names)}`,
+      `the parameter "${parameter}" of a fault must list one or more of ${nodes.join(', ')}, not ${JSON.stringify(names)}`,
     );
   }
   return nodes.filter((node) => names.includes(node));

@@ -54,7 +54,7 @@ export async function openTarget(settings: RunSettings): Promise<SystemUnderTest
   const [extra] = target.settings.args ?? [];
   if (extra !== undefined)
     throw new UsageError(
-      `too many arguments: '${extra}' belongs to no flag. Only Maelstrom programs take arguments`,
+      `too many arguments: '${extra}' is not the value of any flag. Only Maelstrom programs take arguments`,
     );
   return target;
 }

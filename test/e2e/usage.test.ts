@@ -53,7 +53,7 @@ describe('bad input', () => {
     ['an argument too many', ['jepsen', '--model', 'raft', 'now'], /too many arguments: 'now'/],
     ['a list with a space', ['bench', '--compare', 'raft,', 'quorum'], /too many arguments: 'quorum'.*a,b/],
     ['a misspelt command of jepsen', ['jepsen', 'lst'], /'lst'.*mean 'list'/],
-    ['a value without its flag', ['jepsen', 'raft'], /'raft' belongs to no flag.*--model raft/],
+    ['a value without its flag', ['jepsen', 'raft'], /'raft' is not the value of any flag.*--model raft/],
     ['an unknown model in the simulator', ['sim', '--model', 'rafft', '--seeds', '1'], /raft/],
     ['a file that is not there', ['check', 'no-such-file.jsonl'], /no-such-file\.jsonl/],
   ];
@@ -162,7 +162,7 @@ describe('bad input', () => {
       { status, stderr },
       {
         status: 255,
-        stderr: 'error: the folder in which this was typed no longer exists: change to another one\n',
+        stderr: 'error: the current directory no longer exists: change to another one\n',
       },
     );
   });

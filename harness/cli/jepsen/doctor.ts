@@ -158,7 +158,7 @@ function processFiles(): Finding {
   const so =
     value === null
       ? 'pauses cannot be confirmed, and processes that leave their group cannot be found'
-      : 'pauses are confirmed, and runaway processes are found';
+      : 'pauses can be confirmed, and runaway processes can be found';
   return { name: '/proc', value, state: value === null ? 'note' : 'good', so };
 }
 

@@ -38,8 +38,8 @@ export function addRunFlags(command: Command): Command {
     .option('--maelstrom <program>', 'a Maelstrom program; its arguments follow --')
     .option('--nodes <n>', 'cluster size', nodeCount)
     .optionsGroup('Workload:')
-    .option('--workload <name>', 'what clients do')
-    .option('--test <name>', 'run a directed test, or all that apply')
+    .option('--workload <name>', 'the operations that clients run')
+    .option('--test <name>', "run a directed test; 'all' runs all that apply")
     .option('--guarantee <level>', 'check this guarantee instead of the claimed one')
     .option('--concurrency <n>', `clients; 2n is two per node (default: ${concurrency})`, clients)
     .option(

@@ -107,7 +107,7 @@ function rejectArguments({ args: [word], commands }: Command): void {
   const nearest = closest(word, names);
   const hint = nearest === null ? '' : ` Did you mean '${nearest}'?`;
   throw new UsageError(
-    `too many arguments: '${word}' belongs to no flag.${hint} ` +
+    `too many arguments: '${word}' is not the value of any flag.${hint} ` +
       `The subcommands are ${names.join(' and ')}; values follow their flags, as in --model raft`,
   );
 }

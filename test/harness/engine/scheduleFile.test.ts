@@ -63,7 +63,7 @@ describe('a schedule in a file', () => {
     [
       'an unknown node',
       JSON.stringify([{ ...kill, params: { nodes: ['n9'] } }]),
-      /must list some of n1.*, not \["n9"\]/,
+      /must list one or more of n1.*, not \["n9"\]/,
     ],
     ['no target', JSON.stringify([{ ...kill, params: {} }]), /"target" of a fault must be .*, not null/],
     [
