@@ -1,4 +1,4 @@
-/** All that a history tells about its transactions, by itself and one to another; worked out once for all levels. */
+/** Anomalies and dependencies inferred from a history's transactions. Computed once and shared by all levels. */
 import type { History } from '../../history/columns/history.ts';
 import type { Budget } from '../checker.ts';
 import { type Graph, graphOf } from './edges.ts';
@@ -13,13 +13,13 @@ import { Writers } from './writers.ts';
 import type { Inference } from './inference.ts';
 
 export interface Analysis {
-  /** Without what had to be left out. */
+  /** Excludes micro-operations on ambiguous values. */
   readonly txns: Transactions;
-  /** Why something was left out: then what is left may hold a level that the whole does not. */
+  /** Why micro-operations were excluded, if any were. The rest may satisfy a level that the full history violates. */
   readonly doubt: string | undefined;
   /** How many writes repeat an earlier value of their key, or its initial value. */
   readonly repeatedValues: number;
-  /** Everything that is wrong without a cycle. */
+  /** Anomalies that do not involve a dependency cycle. */
   readonly findings: Findings;
   readonly graph: Graph;
   readonly order: Order;
@@ -27,10 +27,10 @@ export interface Analysis {
   readonly found: Inference;
 }
 
-/** Histories never change, and several levels ask the same of each. */
+/** Cached because histories are immutable and several levels need the same analysis. */
 const known = new WeakMap<History, Map<string, Analysis>>();
 
-/** O(size of the answers). Throws NotApplicable, also when the budget is used up. */
+/** O(size of the responses). Throws NotApplicable if the history is unsuitable or the budget runs out. */
 export function analysisOf(
   history: History,
   dialect: Dialect,
@@ -68,7 +68,7 @@ function analyse(history: History, dialect: Dialect, budget: Budget): Analysis {
   return { txns, doubt, repeatedValues, findings, graph, order: orderOf(txns), describer, found };
 }
 
-/** What more an assumption about keys tells: transactions and their reads are the same, and their writers. */
+/** Extends an analysis with an assumption about keys. The transactions, their reads and the writers are reused. */
 function assuming(keys: KeyAssumption, plain: Analysis, budget: Budget): Analysis {
   const { txns } = plain;
   const findings = plain.findings.copy();

@@ -1,4 +1,4 @@
-/** Findings and cycles as anomalies of a verdict. */
+/** Converts findings and cycles to the anomalies of a verdict. */
 import { readMicro } from '../../history/columns/microScanner.ts';
 import { eventsOfRows } from '../explain.ts';
 import type { Cycle } from './cycles.ts';
@@ -26,12 +26,13 @@ export function ofCycle(analysis: Analysis, { kind, steps }: Cycle): Anomaly {
   return { kind, ...provenBy(analysis, txns), explanation: explainCycle(analysis, steps) };
 }
 
-/** With more of them a sub-history explains nothing. */
+/** A sub-history with more transactions than this is too large to be a useful explanation. */
 const sourcesMax = 64;
 
 /**
- * The transactions that prove an anomaly. A minimal sub-history also has all that they read, and whatever that read; on
- * registers of long transactions that would soon be half of the history, and then they are shown alone.
+ * The transactions that prove an anomaly. A minimal sub-history normally also includes the transactions they read
+ * from, transitively. With long register transactions that soon covers half the history, so past `sourcesMax` only
+ * the proving transactions are shown.
  */
 export function provenBy(analysis: Analysis, txns: readonly number[]): Pick<Anomaly, 'ops' | 'minimal'> {
   const ops = eventsOfRows(analysis.txns.history, txns);

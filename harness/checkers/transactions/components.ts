@@ -2,33 +2,35 @@
 import { alone, noMore, skipped, type Successors } from './successors.ts';
 
 export interface Components {
-  /** By node: the number of its component, or `alone`. The next search of the same finder writes over it. */
+  /** Per node: its component number, or `alone`. Overwritten by the finder's next search. */
   readonly of: Int32Array;
   readonly count: number;
-  /** By component: its nodes, ascending. */
+  /** Per component: its nodes, ascending. */
   readonly nodes: readonly Int32Array[];
 }
 
-/** The components of two nodes or more. O(nodes + edges), six numbers a node. */
+/** The components with at least two nodes. O(nodes + edges) time, six integers per node. */
 export function componentsOf(graph: Successors): Components {
   return new ComponentFinder(graph.nodes).find(graph);
 }
 
-/** Finds components again and again, in graphs of at most so many nodes: each search costs what it visits. */
+/**
+ * A reusable finder for graphs of up to `nodesMax` nodes. Each search takes time proportional to the part it visits.
+ */
 export class ComponentFinder {
   private readonly component: Int32Array;
   private members: Int32Array[] = [];
   /** 0: not visited. */
   private readonly index: Int32Array;
   private readonly low: Int32Array;
-  /** By node: the number of the next successor to look at. */
+  /** Per node: the index of the next successor to examine. */
   private readonly number: Int32Array;
-  /** By node on the path: the one before it. */
+  /** Per node on the current path: its predecessor. */
   private readonly parent: Int32Array;
   private readonly isOpen: Uint8Array;
   private readonly stack: Int32Array;
   private height = 0;
-  /** The first `visitedCount` are those of this search, in the order of their visits. */
+  /** The first `visitedCount` entries are the nodes visited by this search, in order. */
   private readonly visited: Int32Array;
   private visitedCount = 0;
 
@@ -43,7 +45,10 @@ export class ComponentFinder {
     this.visited = new Int32Array(nodesMax);
   }
 
-  /** The components of two nodes or more that are reached from these roots, or from any node. O(what is reached). */
+  /**
+   * The components with at least two nodes that are reachable from `roots` (default: all nodes). O(reachable
+   * subgraph).
+   */
   find(graph: Successors, roots?: Int32Array): Components {
     this.forget();
     if (roots === undefined) for (let node = 0; node < graph.nodes; node++) this.search(graph, node);

@@ -1,4 +1,4 @@
-/** The name of a cycle, by the edges that it is made of. */
+/** Classifies a cycle by the kinds of its edges. */
 import { meetingEdge, rwEdge, wrEdge, type Graph } from './edges.ts';
 import type { CycleClass, CycleKind, OrderSuffix } from './findings.ts';
 import { orderStep, type Step } from './shortestCycle.ts';

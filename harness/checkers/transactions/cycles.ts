@@ -1,4 +1,4 @@
-/** Looks for cycles, class by class from the worst to the mildest: one of each class in a component, the shortest found. */
+/** Searches for cycles class by class, most severe first. Reports the shortest one found per class and component. */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
 import { kindOfCycle } from './cycleKind.ts';
@@ -14,23 +14,23 @@ export interface Cycle {
   readonly steps: readonly Step[];
 }
 
-/** Which cycles a level forbids. */
+/** The cycles that a level forbids. */
 export interface Forbidden {
-  /** The worst first; the last one is implied by all others. */
+  /** Most severe first. Every other class implies the last. */
   readonly classes: readonly CycleClass[];
   readonly order: OrderKind;
 }
 
-/** Components to look into for cycles of one class, the smallest first. */
+/** Maximum number of components searched per class, smallest first. */
 const componentsMax = 16;
-/** Edges to look at for the shortest cycle of a component; the first search may take more. */
+/** Maximum number of edges examined for a component's shortest cycle. The first search may exceed it. */
 const stepsMax = 200_000;
-/** Writers behind a meeting point to look at for a cycle of two steps. */
+/** Maximum number of a meeting point's writers examined for a two-step cycle. */
 const writersMax = 64;
-/** Without real time, short cycles are looked for first everywhere. */
+/** Without session or real-time edges, every start is tried with a short length limit before the limit is raised. */
 const lengthsTried = [2, 3, 5, Infinity];
 
-/** The kinds of edges that cycles of a class are made of, and the kind that they have at least once. */
+/** Per class: the edge kinds that its cycles consist of, and the kind that they must contain at least once. */
 const made: Readonly<Record<CycleClass, { readonly of: number; readonly with: number }>> = {
   G0: { of: wwEdge, with: wwEdge },
   G1c: { of: wwEdge | wrEdge, with: wrEdge },
@@ -41,7 +41,7 @@ const made: Readonly<Record<CycleClass, { readonly of: number; readonly with: nu
 
 const isNonAdjacent = (of: CycleClass): boolean => of === 'G-single' || of === 'G-nonadjacent';
 
-/** What a cycle of a class is an example of, too. */
+/** Per class: all classes that such a cycle belongs to. */
 const implied: Readonly<Record<CycleClass, readonly CycleClass[]>> = {
   G0: ['G0', 'G1c'],
   G1c: ['G1c'],
@@ -64,7 +64,7 @@ export class Cycles {
   private searching: CycleSearch | undefined;
   private finding: ComponentFinder | undefined;
   private readonly found: Cycle[] = [];
-  /** By component of the whole: the classes that need not be looked for any more. */
+  /** Per component of the full graph: the classes for which an example has been found. */
   private readonly settled = new Map<number, Set<CycleClass>>();
   private isTired = false;
 
@@ -75,7 +75,7 @@ export class Cycles {
     this.budget = budget;
   }
 
-  /** Examples of forbidden cycles, at least one if there are any, none if there are none. */
+  /** Examples of forbidden cycles. Empty if and only if there are none. */
   find({ classes, order }: Forbidden): readonly Cycle[] {
     const mildest = classes.at(-1) ?? 'G0';
     const kinds = made[isNonAdjacent(mildest) ? 'G2-item' : mildest].of;
@@ -86,7 +86,7 @@ export class Cycles {
         if (!this.isTired && !this.isSettledIn(whole, of))
           this.findClass(of, made[of].with, orderKind, whole);
     if (this.found.length > 0) return this.found;
-    // Out of budget, any cycle will do.
+    // The budget ran out, so accept any forbidden cycle.
     const components = this.findClass(mildest, wwEdge | wrEdge | rwEdge, order, whole);
     if (components > 0 && this.found.length === 0)
       throw new Error('no cycle was found in a strongly connected component');
@@ -97,13 +97,13 @@ export class Cycles {
     return (this.searching ??= new CycleSearch(this.graph, this.order));
   }
 
-  /** The finder of components inside of the whole: most nodes lie on no cycle, and cost nothing then. */
+  /** Finds components within those of the full graph. Most nodes are on no cycle and are never visited. */
   private get finder(): ComponentFinder {
     const { nodes, transactions } = this.graph;
     return (this.finding ??= new ComponentFinder(2 * (nodes + transactions)));
   }
 
-  /** The components of a class inside of those of the whole. */
+  /** The components for one class, within the components of the full graph. */
   private components(of: CycleClass, orderKind: OrderKind, { of: inside, nodes }: Components): Components {
     const { graph, order } = this;
     const roots = ascending(nodes);
@@ -112,7 +112,7 @@ export class Cycles {
       : this.finder.find(new PlainSuccessors(graph, order, made[of].of, orderKind, inside), roots);
   }
 
-  /** Looks for cycles of a class that have an edge of one of the kinds in `begin`; answers how many components there are. */
+  /** Searches for cycles of a class that contain an edge of a kind in `begin`. Returns the number of components. */
   private findClass(of: CycleClass, begin: number, orderKind: OrderKind, whole: Components): number {
     const { of: inside, count, nodes } = this.components(of, orderKind, whole);
     if (count === 0) return 0;
@@ -149,14 +149,14 @@ export class Cycles {
     return true;
   }
 
-  /** The transactions among nodes, or those that were not entered by an rw edge among twins; ascending. */
+  /** The transactions among `nodes`, ascending. With twins, only those not entered through an rw edge. */
   private transactionsOf(nodes: Int32Array, twin: boolean): Int32Array {
     const { transactions } = this.graph;
     if (!twin) return nodes.filter((node) => node < transactions);
     return nodes.filter((node) => node % 2 === 0 && node < 2 * transactions).map((node) => node / 2);
   }
 
-  /** The shortest cycle of a region that has an edge of these kinds; within bounds. */
+  /** The shortest cycle in a region that contains an edge of these kinds, within the search limits. */
   private shortest(region: Region, kinds: number): readonly Step[] | undefined {
     const starts = this.startsIn(region, kinds);
     if (region.orderKind !== 'none') {
@@ -173,7 +173,7 @@ export class Cycles {
     return undefined;
   }
 
-  /** The shortest cycle of at most so many steps that begins with one of these edges, as far as the bounds allow. */
+  /** The shortest cycle of at most `length` steps that starts with one of these edges, within the search limits. */
   private shortestFrom(
     starts: readonly number[],
     region: Region,
@@ -208,13 +208,16 @@ export class Cycles {
     return inside[twin ? 2 * target + (isRw ? 1 : 0) : target] === component;
   }
 
-  /** The node that an edge leads from. O(log nodes). */
+  /** The source node of an edge. O(log nodes). */
   private readonly from = (edge: number): number => {
     const { offset, nodes } = this.graph;
     return firstNotBelow(offset, edge + 1, 1, nodes + 1) - 1;
   };
 
-  /** The edge by which `start` leads to what was done before it: itself, or one from its meeting point; or −1. */
+  /**
+   * An edge to a transaction that precedes the source of `start` in session or real-time order: `start` itself, or an
+   * edge out of its meeting point. −1 if there is none.
+   */
   private edgeBack(start: number, orderKind: OrderKind): number {
     const { graph } = this;
     const from = this.from(start);
@@ -246,7 +249,7 @@ function ascending(components: readonly Int32Array[]): Int32Array {
   return all.sort();
 }
 
-/** The nodes of `NonAdjacentSuccessors` that stand for these. */
+/** Both twins of each node, as numbered by `NonAdjacentSuccessors`. */
 function twinsOf(nodes: Int32Array): Int32Array {
   const twins = new Int32Array(2 * nodes.length);
   for (let at = 0; at < twins.length; at++) twins[at] = 2 * (nodes[at >> 1] ?? 0) + (at & 1);
@@ -260,7 +263,7 @@ function thereAndBack(from: number, to: number, edge: number): Step[] {
   ];
 }
 
-/** Puts the edge first that leads the furthest back: it is likely to close a short cycle. */
+/** Moves the edge that points furthest back to the front, since it is likely to close a short cycle. */
 function furthestBackFirst(
   edges: readonly number[],
   to: Int32Array,

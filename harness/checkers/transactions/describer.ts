@@ -1,13 +1,13 @@
-/** Transactions, keys and elements in words. */
+/** Formats transactions, keys and elements for explanations. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { reference } from '../describe.ts';
 import { appendMicro, readMicro } from '../../history/columns/microScanner.ts';
 import { nothing, type Transactions } from './transactions.ts';
 
-/** Longer texts are cut in the middle. */
+/** Longer texts are truncated. */
 const textMax = 72;
-/** More micro-operations are only counted. */
+/** Further micro-operations are counted but not shown. */
 const microsMax = 8;
 
 export class Describer {
@@ -52,7 +52,7 @@ export class Describer {
     return text === '' ? 'the list' : shown(text);
   }
 
-  /** What a micro-operation wrote. */
+  /** The value that a micro-operation wrote. */
   element(micro: number): string {
     return this.token(this.txns.token[micro] ?? nothing);
   }
@@ -61,7 +61,7 @@ export class Describer {
     return token === nothing ? 'null' : shown(this.txns.tokens.textOf(token));
   }
 
-  /** What a read saw. */
+  /** The value that a read returned. */
   read(micro: number): string {
     const { dialect, token, listStart, listEnd, bytes } = this.txns;
     if (dialect === 'registers') return this.token(token[micro] ?? nothing);
@@ -104,7 +104,7 @@ function shown(text: string): string {
   return whole.length <= textMax ? whole : `${whole.slice(0, textMax)}…`;
 }
 
-/** The text in `bytes[from, to)`, without its middle if it is long. */
+/** The text in `bytes[from, to)`, with the middle elided if it is long. */
 function cut(decode: TextDecoder, bytes: Uint8Array, from: number, to: number): string {
   if (to - from <= textMax) return decode.decode(bytes.subarray(from, to));
   const head = decode.decode(bytes.subarray(from, from + textMax / 2));

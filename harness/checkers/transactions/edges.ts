@@ -1,35 +1,35 @@
-/** What orders two transactions: a list of edges while they are found, and then by the transaction they lead from. */
+/** Dependency edges between transactions: collected in a list, then grouped by source node. */
 import { Growing } from '../../history/columns/growing.ts';
 import { groupBy } from '../graph/groups.ts';
 
-/** The first wrote what the second overwrote. */
+/** The target overwrote a value that the source wrote. */
 export const wwEdge = 1;
-/** The first wrote what the second read. */
+/** The target read a value that the source wrote. */
 export const wrEdge = 2;
-/** The first read what the second overwrote. */
+/** The target overwrote a value that the source read. */
 export const rwEdge = 4;
-/** From a meeting point to one of those who overwrote: the second half of an rw edge. */
+/** From a meeting point to an overwriting transaction: the second half of an rw edge. */
 export const meetingEdge = 8;
-/** Both wrote the same key, and it is assumed that the first one was first. */
+/** Both transactions wrote the same key, and the source is assumed to have written first. */
 export const assumedEdge = 16;
 
-/** Why there is an edge when no micro-operation says it. */
+/** Marks an edge that has no associated micro-operation. */
 export const noMicro = -1;
 
 export class Edges {
-  /** Nodes: transactions, and then meeting points. */
+  /** The number of nodes. Transactions come first, then meeting points. */
   nodes: number;
   readonly from = new Growing(Int32Array);
   readonly to = new Growing(Int32Array);
   readonly kind = new Growing(Uint8Array);
-  /** The write that was overwritten by (ww, rw), or read from (wr). */
+  /** The overwriting write (ww, rw), or the write that was read (wr). */
   readonly micro = new Growing(Int32Array);
 
   constructor(transactions: number) {
     this.nodes = transactions;
   }
 
-  /** Edges of a transaction to itself say nothing. */
+  /** Ignores self-loops. */
   add(from: number, to: number, kind: number, micro: number): void {
     if (from === to) return;
     this.from.push(from);
@@ -38,13 +38,13 @@ export class Edges {
     this.micro.push(micro);
   }
 
-  /** A node where rw edges from many readers meet before they lead on to many writers. */
+  /** Adds an intermediate node that joins the rw edges from many readers to many writers. */
   meetingPoint(): number {
     return this.nodes++;
   }
 }
 
-/** Edges by the node that they lead from: those of v are `offset[v] … offset[v + 1] − 1`. */
+/** Edges grouped by source node: the edges of v are `offset[v] … offset[v + 1] − 1`. */
 export interface Graph {
   readonly transactions: number;
   readonly nodes: number;

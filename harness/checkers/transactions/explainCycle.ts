@@ -1,4 +1,4 @@
-/** A cycle in words: who the transactions are, and why each comes before the next. */
+/** Explains a cycle: lists its transactions, and why each precedes the next. */
 import { assumedEdge, meetingEdge, rwEdge, wrEdge, wwEdge } from './edges.ts';
 import type { VersionPair } from './keyOrder.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
@@ -6,7 +6,7 @@ import { orderStep, type Step } from './shortestCycle.ts';
 import { nothing, type Transactions } from './transactions.ts';
 import type { Analysis } from './analysis.ts';
 
-/** Of longer cycles the middle is left out. */
+/** The middle of a longer cycle is elided. */
 const stepsMax = 12;
 
 /** `Let T1 = …, T2 = …. Then T1 < T2, because …; however, T2 < T1, because …: a contradiction.` */
@@ -18,7 +18,7 @@ export function explainCycle(analysis: Analysis, found: readonly Step[]): string
   return `${who} Then ${cycle(analysis, shown, name, left)}: a contradiction.`;
 }
 
-/** What comes of it when transactions come one before the other of which nobody knows. */
+/** The cycle that results from assuming an order for pairs of transactions whose order is unknown. */
 export interface ExplainedCase {
   readonly assumed: readonly (readonly [first: number, second: number])[];
   readonly steps: readonly Step[];
@@ -38,14 +38,14 @@ export function explainCases(
   return `${who}${told.join('')} So no order of these transactions explains their reads.`;
 }
 
-/** Of transactions that are too many for a proof in words. */
+/** Lists the transactions when there are too many for a written proof. */
 export function explainMany({ describer }: Analysis, txns: readonly number[]): string {
   const shown = txns.slice(0, stepsMax).map((txn) => describer.what(txn));
   const more = txns.length > shown.length ? ', …' : '';
   return `No order of these ${txns.length} transactions explains their reads: ${shown.join(', ')}${more}.`;
 }
 
-/** A cycle without what is assumed: that was said before. */
+/** Explains a cycle without its assumed edges, which the caller has already stated. */
 function consequence(analysis: Analysis, steps: readonly Step[], name: (txn: number) => string): string {
   const isAssumed = ({ edge }: Step): boolean =>
     edge !== orderStep && analysis.graph.kind[edge] === assumedEdge;
@@ -58,14 +58,14 @@ function consequence(analysis: Analysis, steps: readonly Step[], name: (txn: num
   return `${name(only.from)} < ${name(only.to)}, too, because ${reason(analysis, only, name)}`;
 }
 
-/** Who the transactions are, and short names for them. */
+/** Introduces the transactions and names them T1, T2, …. */
 function named(analysis: Analysis, txns: readonly number[]) {
   const name = (txn: number): string => `T${txns.indexOf(txn) + 1}`;
   const who = txns.map((txn) => `${name(txn)} = ${analysis.describer.what(txn)}`);
   return { who: `Let ${who.join(', ')}.`, name };
 }
 
-/** Why each comes before the next, and the last one before the first. */
+/** Explains why each transaction precedes the next, and the last precedes the first. */
 function cycle(
   analysis: Analysis,
   steps: readonly Step[],
@@ -79,7 +79,7 @@ function cycle(
   return `${[...reasons, ...left].join('; ')}; however, ${last}`;
 }
 
-/** Begins with the transaction that was invoked first. */
+/** Rotates the cycle to start at the earliest-invoked transaction. */
 function rotated(steps: readonly Step[]): readonly Step[] {
   let first = 0;
   for (let at = 1; at < steps.length; at++)
@@ -111,7 +111,10 @@ function reason(analysis: Analysis, step: Step, name: (txn: number) => string): 
   }
 }
 
-/** Who shows the order of the two values of a step, where only sessions or time tell it. */
+/**
+ * The transactions that establish the order of a step's two versions, if it follows only from session or real-time
+ * order.
+ */
 export function evidenceOf(analysis: Analysis, { from, edge }: Step): VersionPair | undefined {
   const { graph, found } = analysis;
   if (edge === orderStep || found.evidence === undefined) return undefined;
@@ -128,7 +131,7 @@ function evidenceText(analysis: Analysis, step: Step): string {
   return `, since ${describer.who(pair.before)} accessed the older value before ${describer.who(pair.after)} accessed the newer one`;
 }
 
-/** How a reader shows that it came before a writer. */
+/** Explains why a read must precede a write. */
 function unaware(analysis: Analysis, read: number, write: number, writer: string): string {
   const { txns, describer } = analysis;
   if (txns.dialect !== 'registers') return `without ${writer}'s append of ${describer.element(write)}`;
@@ -138,14 +141,17 @@ function unaware(analysis: Analysis, read: number, write: number, writer: string
   return `which ${writer} also read and then overwrote with ${describer.element(write)}`;
 }
 
-/** The first access of its transaction to its key. */
+/** The first access to the same key in the same transaction. */
 function firstAccess({ earlier }: Transactions, micro: number): number {
   let first = micro;
   for (let at = earlier[micro] ?? -1; at >= 0; at = earlier[at] ?? -1) first = at;
   return first;
 }
 
-/** The read of a transaction that shows it: of lists the shortest, of registers the one of what the writer replaced. */
+/**
+ * The read in `txn` that justifies an rw edge to `write`: for lists the shortest, for registers the read of the
+ * overwritten value.
+ */
 function readOf({ txns }: Analysis, txn: number, write: number): number {
   const { kind, key, earlier, listStart, listEnd, token, dialect } = txns;
   const replaced = token[earlier[write] ?? -1] ?? nothing;

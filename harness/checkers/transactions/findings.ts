@@ -1,6 +1,6 @@
-/** What was found wrong: few enough to be read, but counted. */
+/** Collects anomalies. All are counted, but only a few of each kind are kept for display. */
 
-/** Names of anomalies, as Adya (1999) and Elle (Kingsbury & Alvaro, VLDB 2020) call them. */
+/** Anomaly names, following Adya (1999) and Elle (Kingsbury & Alvaro, VLDB 2020). */
 export type AnomalyKind =
   | 'garbage-read'
   | 'duplicate-elements'
@@ -14,11 +14,11 @@ export type AnomalyKind =
   | 'lost-update'
   | CycleKind;
 
-/** The classes of cycles, by the edges they are made of. */
+/** Cycle classes, defined by the kinds of their edges. */
 export const cycleClasses = ['G0', 'G1c', 'G-single', 'G-nonadjacent', 'G2-item'] as const;
 export type CycleClass = (typeof cycleClasses)[number];
 
-/** A cycle also of edges that say in which order things were done: in one session, or in real time. */
+/** Marks a cycle that also uses session-order or real-time edges. */
 export type OrderSuffix = '' | '-process' | '-realtime';
 export type CycleKind = `${CycleClass}${OrderSuffix}`;
 
@@ -32,19 +32,18 @@ export interface Finding {
   readonly kind: AnomalyKind;
   /** The transactions that prove it. */
   readonly txns: readonly number[];
-  /** The key that it is about; −1 when there are several. */
+  /** The affected key, or −1 if there are several. */
   readonly key: number;
   readonly explain: () => string;
 }
 
-/** More of one kind are only counted. */
+/** Further findings of the same kind are only counted. */
 const keptMax = 8;
 
 export class Findings {
   readonly kept: Finding[] = [];
   readonly counts = new Map<AnomalyKind, number>();
 
-  /** The same findings, to which others may be added. */
   copy(): Findings {
     const copy = new Findings();
     copy.kept.push(...this.kept);
@@ -52,7 +51,7 @@ export class Findings {
     return copy;
   }
 
-  /** Whether one more of this kind would be kept; else it need only be counted. */
+  /** Whether the next finding of this kind would be kept rather than only counted. */
   keeps(kind: AnomalyKind): boolean {
     return (this.counts.get(kind) ?? 0) < keptMax;
   }

@@ -1,35 +1,39 @@
-/** What the data of transactions tell about their order; `lists.ts` and `registers.ts` infer it. */
+/** The ordering information that `lists.ts` and `registers.ts` infer from the values read and written. */
 import type { Edges } from './edges.ts';
 import type { Findings } from './findings.ts';
 import type { KeyAssumption, VersionPair } from './keyOrder.ts';
 import type { ListOrder } from './listOrder.ts';
 
-/** The source of a read that saw what was there before the first write. */
+/** The source of a read that returned the initial value. */
 export const initially = -1;
-/** The source of a read when nobody knows it. */
+/** The source of a read whose writer is unknown. */
 export const unknownSource = -2;
 
-/** What reads show of lists. */
+/** The list contents observed by reads. */
 export interface SeenLists {
   readonly order: ListOrder;
-  /** By append: 1 + the place of its element in the order; 0 if nobody read it. */
+  /** Per append: 1 + the position of its element in the order, or 0 if it was never read. */
   readonly placeOf: Int32Array;
-  /** The place behind the last element that a read saw. */
+  /** The position just past the last element that a read returned. */
   seenEnd(read: number): number;
 }
 
-/** What the data of a dialect tell. */
+/** The result of inference for one dialect. */
 export interface Inference {
   readonly edges: Edges;
-  /** Whether different transactions wrote a key in an order that the reads do not tell. */
+  /** Whether the reads leave the order of some key's writers undetermined. */
   readonly isOrderOpen: boolean;
   readonly lists?: SeenLists;
-  /** By micro-operation that reads: the last write that it saw, `initially` or `unknownSource`. */
+  /** The last write that a read observed, `initially` or `unknownSource`. */
   source(read: number): number;
-  /** The write of transaction `by` that a write replaced or followed, for explanations; −1 when it is not known. */
+  /** The write in transaction `by` that `write` replaced or followed, or −1 if unknown. Used in explanations. */
   replacedBy(write: number, by: number): number;
-  /** Who shows, by sessions or time alone, that what a micro-operation read or wrote came before a write. */
+  /**
+   * The transactions whose session or real-time order shows that the version accessed by `micro` precedes `write`.
+   */
   evidence?(micro: number, write: number): VersionPair | undefined;
-  /** What they tell when something is assumed of every key; what contradicts that is added to `findings`. */
+  /**
+   * Repeats the inference with an assumption about every key. Violations of the assumption are added to `findings`.
+   */
   assuming?(assumption: KeyAssumption, findings: Findings): Inference;
 }

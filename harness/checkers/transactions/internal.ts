@@ -1,13 +1,13 @@
 /**
- * Transactions against themselves: a read must agree with what the same transaction read and wrote before (internal
- * consistency, Cerone et al. 2015), and cannot see what it writes only later.
+ * Checks within one transaction: a read must agree with the transaction's earlier reads and writes (internal
+ * consistency, Cerone et al. 2015), and must not observe its later writes.
  */
 import type { Findings } from './findings.ts';
 import { appendMicro, endOfValue, readMicro } from '../../history/columns/microScanner.ts';
 import type { Describer } from './describer.ts';
 import type { Transactions } from './transactions.ts';
 
-/** Reads of lists that disagree with earlier reads and appends of their transaction. O(bytes of the reads). */
+/** Finds list reads that disagree with earlier reads and appends in their transaction. O(bytes read). */
 export function findInternalLists(txns: Transactions, findings: Findings, describer: Describer): void {
   const appends: number[] = [];
   for (let read = 0; read < txns.kind.length; read++) {
@@ -28,7 +28,7 @@ export function findInternalLists(txns: Transactions, findings: Findings, descri
   }
 }
 
-/** Whether a list is an earlier one with these elements behind it. */
+/** Whether `read` returned the list of `before` followed by these appends. */
 function continues(txns: Transactions, before: number, appends: readonly number[], read: number): boolean {
   const { bytes, listStart, listEnd } = txns;
   const start = listStart[read] ?? 0;
@@ -53,7 +53,7 @@ function endsWith(txns: Transactions, appends: readonly number[], read: number):
   return isExactly(txns, appends, at, end);
 }
 
-/** Whether the elements in `bytes[from, to)` are those of the appends. */
+/** Whether the elements in `bytes[from, to)` are exactly the appended elements. */
 function isExactly(txns: Transactions, appends: readonly number[], from: number, to: number): boolean {
   const { bytes, tokens, token } = txns;
   let at = from;
@@ -66,7 +66,7 @@ function isExactly(txns: Transactions, appends: readonly number[], from: number,
   return at >= to;
 }
 
-/** Reads of registers that disagree with what their transaction last read or wrote. O(micro-operations). */
+/** Finds register reads that disagree with the value their transaction last read or wrote. O(micro-operations). */
 export function findInternalRegisters(txns: Transactions, findings: Findings, describer: Describer): void {
   const { kind, earlier, token, owner, key } = txns;
   for (let read = 0; read < kind.length; read++) {
@@ -82,7 +82,7 @@ export function findInternalRegisters(txns: Transactions, findings: Findings, de
   }
 }
 
-/** Reads that saw what their own transaction writes only later: `futureWrite` of a read, or −1. */
+/** Finds reads that observed a later write of their own transaction. `futureWrite` returns that write, or −1. */
 export function findFutureReads(
   txns: Transactions,
   futureWrite: (read: number) => number,

@@ -1,11 +1,11 @@
 /**
- * Isolation levels of transactions, each as what it forbids; a history is refused when it shows something forbidden.
- * A refusal is a proof, and `true` means that the level held: what reads do not tell, a search decides (`search/`).
+ * Transaction isolation levels, each defined by the anomalies it forbids. Both results are exact: `false` comes with
+ * a proof, and `true` means that the level held. A search (`search/`) decides whatever the reads leave undetermined.
  *
  *     strict-serializable ── strong-session-serializable ── serializable ─┬─ repeatable-read ────┬─ read-committed ── read-uncommitted
  *     (realtime)             (process)                                    └─ snapshot-isolation ─┘
  *
- * strong-snapshot-isolation and strong-session-snapshot-isolation stand between them in the same way.
+ * strong-snapshot-isolation and strong-session-snapshot-isolation strengthen snapshot-isolation in the same way.
  * Sources: Adya, "Weak Consistency" (1999), §4; Cerone & Gotsman (PODC 2016); Elle (VLDB 2020), §6.
  */
 import type { History } from '../../history/columns/history.ts';
@@ -35,7 +35,7 @@ export type IsolationLevel = (typeof isolationLevels)[number];
 
 interface Level extends Phenomena {
   readonly meaning: string;
-  /** What an order of all transactions has to keep, for levels that promise one. */
+  /** Constraints on the total order of transactions, for levels that guarantee one. */
   readonly promise?: Promised;
 }
 
@@ -97,7 +97,7 @@ const levels: Readonly<Record<IsolationLevel, Level>> = {
   'strict-serializable': serial('realtime', 'serializable in an order that respects real time'),
 };
 
-/** The specs of which histories are judged, and how those are recorded. */
+/** The supported specs and the dialect of each. */
 const dialects: Readonly<Record<string, Dialect>> = {
   'list-append': 'lists',
   'rw-register': 'registers',
@@ -105,12 +105,12 @@ const dialects: Readonly<Record<string, Dialect>> = {
   append: 'single-lists',
 };
 
-/** Whether `isolation` judges histories of this spec. */
+/** Whether `isolation` can check histories of this spec. */
 export function isTransactional(spec: SequentialSpec): boolean {
   return Object.hasOwn(dialects, spec.name);
 }
 
-/** The levels that a history with such an anomaly does not hold, the weakest first. */
+/** The levels that an anomaly of this kind violates, weakest first. */
 export function levelsRefutedBy(kind: AnomalyKind): IsolationLevel[] {
   const [base, suffix] = splitKind(kind);
   return isolationLevels.filter((name) => {
@@ -120,7 +120,7 @@ export function levelsRefutedBy(kind: AnomalyKind): IsolationLevel[] {
   });
 }
 
-/** The checker of a level for histories of `list-append`, `rw-register` or `append`. Near-linear in the history. */
+/** The checker for one level, on `list-append`, `rw-register` or `append` histories. Near-linear in the history. */
 export function isolation(level: IsolationLevel, spec: SequentialSpec): Checker {
   const dialect = dialects[spec.name];
   const { meaning } = levels[level];
@@ -134,7 +134,7 @@ export function isolation(level: IsolationLevel, spec: SequentialSpec): Checker 
   };
 }
 
-/** What the reads tell, in linear time; where that leaves something open, a search decides. */
+/** Runs linear-time inference, then searches if the result is inconclusive. */
 function decided(level: Level, analysis: Analysis, budget: Budget): Verdict {
   const inferred = phenomenaIn(level, analysis, budget);
   const { promise, order } = level;
@@ -143,15 +143,15 @@ function decided(level: Level, analysis: Analysis, budget: Budget): Verdict {
   const verdict = isOpen ? searched(analysis, promise, inferred, budget) : inferred;
   const isHeld = isOpen && verdict.valid === true;
   if (isHeld || analysis.txns.dialect !== 'registers' || order === 'none') return verdict;
-  // A key that contradicts an order by itself explains more than several together.
+  // A violation on a single key is easier to understand than one that spans several.
   const timed = orUndecided(() => timedVerdict(level, order, analysis.txns.history, budget));
   return timed.valid === false || verdict.valid === true ? timed : verdict;
 }
 
 /**
- * What a level promises of sessions, or of real time, it promises of every register, too: a transaction finds what the
- * last one had left, or something later. That tells more of the order of their values (`keyOrder.ts`), and whatever only
- * shows then has its kind from there.
+ * A level's session or real-time guarantee also holds for each register: a transaction sees the value left by its
+ * predecessor, or a later one. This constrains the version order further (`keyOrder.ts`). Anomalies found this way
+ * get the suffix `-process` or `-realtime`.
  */
 function timedVerdict(
   level: Level,

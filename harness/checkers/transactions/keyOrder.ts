@@ -1,17 +1,17 @@
 /**
- * More about the order of a register's values, for levels that promise something of sessions, or of real time: then
- * each key by itself is sequentially consistent, or linearizable, and what one transaction left in a key came no later
- * than what the next one found there: next in its session, or in real time (Elle §4.4).
+ * Additional version order for registers, at levels with session or real-time guarantees. Each key is then
+ * sequentially consistent or linearizable on its own, so the version that one transaction left is no later than the
+ * version seen by the next transaction in its session or in real time (Elle §4.4).
  */
 import { never } from '../../history/columns/operations.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
 import { appendTo } from '../graph/groups.ts';
 import { committed, type Transactions } from './transactions.ts';
 
-/** What is assumed of every key by itself. */
+/** The consistency model assumed for each individual key. */
 export type KeyAssumption = 'sequential' | 'linearizable';
 
-/** The version `from` came before the version `to`, as transactions `before` and `after` show. */
+/** Version `from` precedes version `to`, as shown by transactions `before` and `after`. */
 export interface VersionPair {
   readonly from: number;
   readonly to: number;
@@ -19,20 +19,20 @@ export interface VersionPair {
   readonly after: number;
 }
 
-/** One transaction at one key. */
+/** One transaction's access to one key. */
 interface Access {
   readonly txn: number;
   readonly process: number;
   readonly start: number;
   readonly end: number;
-  /** The versions that it found and left; −1 when it is not known. */
+  /** The versions that it found and left, or −1 if unknown. */
   readonly found: number;
   readonly left: number;
 }
 
 /**
- * The pairs of versions, of every key, that follow from an assumption. `versionOf` numbers the version of a read or of a
- * write. O(accesses · processes).
+ * The ordered pairs of versions that follow from an assumption, over all keys. `versionOf` maps a read or write to
+ * its version number. O(accesses · processes).
  */
 export function versionPairs(
   txns: Transactions,
@@ -55,15 +55,20 @@ function followSessions(accesses: readonly Access[], follow: (before: Access, af
   for (const access of accesses) {
     const before = last.get(access.process);
     if (before) follow(before, access);
-    // An open one may take effect after all that its process does next.
+    // An open transaction may take effect after all later transactions of its process.
     if (access.end !== never) last.set(access.process, access);
   }
 }
 
-/** Of more accesses to a key at a time the oldest are forgotten: then less of the order is known, and none of it wrong. */
+/**
+ * With more concurrent accesses to a key, the oldest are dropped. That loses ordering information but stays sound.
+ */
 const recentMax = 128;
 
-/** Those that were over before an access began, but not before another one that was over by then. */
+/**
+ * Links each access to its immediate real-time predecessors: those that completed before it started, with no other
+ * access entirely in between.
+ */
 function followTime(accesses: readonly Access[], follow: (before: Access, after: Access) => void): void {
   const recent: Access[] = [];
   for (const access of accesses) {
@@ -81,7 +86,7 @@ function followTime(accesses: readonly Access[], follow: (before: Access, after:
   }
 }
 
-/** By key, the accesses of committed transactions, in the order of invocations. */
+/** Per key: the accesses of committed transactions, in invocation order. */
 function accessesByKey(txns: Transactions, versionOf: (micro: number) => number): Map<number, Access[]> {
   const { kind, key, owner, earlier, nextWrite, status, history } = txns;
   const { start, end, process } = history.operations;

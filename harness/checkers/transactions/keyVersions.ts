@@ -1,4 +1,4 @@
-/** What an assumption about keys tells about the order of versions, as far as it does not contradict itself. */
+/** Derives the version order implied by an assumption about keys, and reports cycles in it. */
 import { shortestCycleThrough } from '../graph/cycles.ts';
 import { appendTo } from '../graph/groups.ts';
 import { componentsOf } from './components.ts';
@@ -10,8 +10,8 @@ import { alone, PlainSuccessors } from './successors.ts';
 import { committed, type Transactions } from './transactions.ts';
 
 /**
- * The pairs of versions that follow from an assumption. Versions that would each come before the other are an anomaly
- * (cyclic-versions), and give no pair. `previous` is what each write is known to have replaced, or −1. O(accesses).
+ * The ordered pairs of versions that follow from an assumption. Pairs on a cycle are reported as cyclic-versions and
+ * omitted. `previous` maps each write to the write it is known to have replaced, or −1. O(accesses).
  */
 export function assumedPairs(
   txns: Transactions,
@@ -34,7 +34,7 @@ export function assumedPairs(
   return pairs.filter((pair) => !isCyclic(pair));
 }
 
-/** A cycle of versions, as short as any through the first pair: who shows each step. */
+/** Reports the shortest version cycle through the first pair, with the transactions that establish each step. */
 function report(
   txns: Transactions,
   previous: Int32Array,
@@ -65,10 +65,10 @@ function report(
   });
 }
 
-/** Of longer cycles only the beginning is told. */
+/** Only this many steps of a longer cycle are shown. */
 const stepsMax = 8;
 
-/** Steps that nobody's order shows have no `before`. */
+/** Steps that do not come from session or real-time order have `before` = −1. */
 function cycleOf(
   { kind, key }: Transactions,
   previous: Int32Array,
@@ -81,7 +81,7 @@ function cycleOf(
     versions.add(pair.from).add(pair.to);
     add(pair);
   }
-  // What was replaced may lie between: no pair has it, but the way back to a version that some pair has.
+  // A replaced version may be in no pair, yet lie on the path between two versions that are.
   for (const version of versions) {
     const before = version < kind.length ? (previous[version] ?? -1) : -1;
     if (before >= 0) versions.add(before);
@@ -96,7 +96,7 @@ function cycleOf(
   return shortestCycleThrough(begin.from, stepsFrom, ({ to }) => to);
 }
 
-/** Whether a version is what a committed transaction left, or what was there at first. */
+/** Whether a version is the initial value or a committed transaction's last write to the key. */
 function isInstalled({ kind, nextWrite, owner, status }: Transactions, version: number): boolean {
   if (version >= kind.length) return true;
   return (nextWrite[version] ?? -1) < 0 && status[owner[version] ?? 0] === committed;
@@ -115,7 +115,7 @@ function versionGraph(
   }
   for (const { from, to } of pairs) {
     edges.add(from, to, wwEdge, noMicro);
-    // Everything was written after what was there at first.
+    // The initial value precedes every write.
     if (to >= writes) edges.add(to, from, wwEdge, noMicro);
   }
   const noOrder = {

@@ -1,7 +1,7 @@
-/** How the micro-operations of a transaction hang together. */
+/** Links between the micro-operations of a transaction. */
 import { readMicro } from '../../history/columns/microScanner.ts';
 
-/** By micro-operation. */
+/** Each array is indexed by micro-operation. */
 export interface Links {
   /** Its transaction. */
   readonly owner: Int32Array;
@@ -9,7 +9,7 @@ export interface Links {
   readonly earlier: Int32Array;
   /** The next write or append of the same transaction on the same key, or −1. */
   readonly nextWrite: Int32Array;
-  /** Whether it is a read of a key that its transaction had not written before: it saw what others did. */
+  /** Whether it is an external read: a read of a key that its transaction has not yet written. */
   readonly isExternal: Uint8Array;
 }
 
@@ -20,7 +20,7 @@ export function linksOf(firstMicro: Int32Array, kind: Uint8Array, key: Int32Arra
   return { owner, earlier, nextWrite: nextWrites(kind, earlier), isExternal: externalReads(kind, earlier) };
 }
 
-/** By item, where those of owner t are `first[t] … first[t + 1] − 1`: its owner. */
+/** Maps each item to its owner, where owner t has the items `first[t] … first[t + 1] − 1`. */
 export function ownersOf(first: Int32Array, items: number): Int32Array {
   const owner = new Int32Array(items);
   for (let own = 0, item = 0; own + 1 < first.length; own++)

@@ -1,4 +1,4 @@
-/** What is wrong with lists by itself, before anybody looks for cycles (Adya §4.2; Elle §4.3 and §5). */
+/** List anomalies that can be found without a cycle search (Adya §4.2; Elle §4.3 and §5). */
 import { garbageRead } from '../explain.ts';
 import type { AnomalyKind, Findings } from './findings.ts';
 import { nowhere, type ListOrder } from './listOrder.ts';
@@ -8,9 +8,9 @@ import { aborted, committed, unseen, type Transactions } from './transactions.ts
 import type { Writers } from './writers.ts';
 
 export class ListAnomalies {
-  /** By key: its order cannot be trusted, and tells nothing about the order of transactions. */
+  /** Per key: whether its element order is unreliable, so that no dependencies can be derived from it. */
   readonly isCorrupt: Uint8Array;
-  /** By appending micro-operation: the place of its element + 1, or 0 when nobody read it. */
+  /** Per append: 1 + the position of its element, or 0 if it was never read. */
   readonly placeOf: Int32Array;
   private readonly txns: Transactions;
   private readonly writers: Writers;
@@ -34,7 +34,10 @@ export class ListAnomalies {
     this.placeOf = new Int32Array(txns.kind.length);
   }
 
-  /** Finds them all, and counts open transactions that were seen as committed. O(size of the answers). */
+  /**
+   * Finds all such anomalies, and marks open transactions whose appends were read as committed. O(size of the
+   * responses).
+   */
   find(): void {
     for (let key = 0; key < this.txns.keyCount; key++) this.judgeOrder(key);
     const { kind, owner } = this.txns;
@@ -47,7 +50,7 @@ export class ListAnomalies {
     }
   }
 
-  /** The longest read: elements from nowhere, elements twice, elements of failed transactions under later ones. */
+  /** Checks the longest read for garbage elements, duplicates, and aborted elements followed by committed ones. */
   private judgeOrder(key: number): void {
     const { firstPlace, writer, longest, element } = this.order;
     const reader = longest[key] ?? -1;
@@ -68,7 +71,7 @@ export class ListAnomalies {
     }
   }
 
-  /** Whoever was read from took effect, unless it is known to have failed: then true. */
+  /** Marks the transaction of an observed append as committed, unless it aborted. Returns whether it aborted. */
   private see(micro: number): boolean {
     const { status, owner } = this.txns;
     const txn = owner[micro] ?? 0;
@@ -76,7 +79,10 @@ export class ListAnomalies {
     return status[txn] === aborted;
   }
 
-  /** A read that is no prefix of the longest: because it holds what never was, or in another order. */
+  /**
+   * Checks a read that is not a prefix of the longest: it has a garbage or duplicate element, or an incompatible
+   * order.
+   */
   private judgeMismatch(read: number): void {
     const { txns, writers, describer } = this;
     const { bytes, listStart, listEnd, tokens, key, owner } = txns;
@@ -103,7 +109,7 @@ export class ListAnomalies {
     });
   }
 
-  /** The shortest of the reads in order that shows another element where this one leaves it. O(reads). */
+  /** The shortest in-order read that has a different element at the position where `read` diverges. O(reads). */
   private contradicting(read: number): number {
     const { bytes, listStart, listEnd, tokens, key, kind } = this.txns;
     const { seen, element, firstPlace, longest } = this.order;
@@ -123,7 +129,7 @@ export class ListAnomalies {
     return shortest;
   }
 
-  /** A read of a failed append (G1a), or of a transaction that was not done with the key (G1b). */
+  /** Checks for a read of an aborted append (G1a) or of a transaction's intermediate state (G1b). */
   private judgeRead(read: number): void {
     const { order, txns } = this;
     const { status, owner, nextWrite, key } = txns;
@@ -141,7 +147,7 @@ export class ListAnomalies {
 
   private readonly firstAbortedOf = new Map<number, number>();
 
-  /** The first place of a key that holds an element of a failed transaction, or −1. */
+  /** The first position in a key's order that holds an aborted element, or −1. */
   private firstAborted(key: number): number {
     const known = this.firstAbortedOf.get(key);
     if (known !== undefined) return known;
@@ -156,7 +162,7 @@ export class ListAnomalies {
     return first;
   }
 
-  /** The appends of one transaction stand in the order in which it made them. */
+  /** Checks that a transaction's appends appear in the order in which it made them. */
   private judgeAppend(micro: number): void {
     const { txns, describer, order } = this;
     let before = txns.earlier[micro] ?? -1;
@@ -167,7 +173,7 @@ export class ListAnomalies {
     const key = txns.key[micro] ?? 0;
     const reader = order.longest[key] ?? 0;
     const txn = txns.owner[micro] ?? 0;
-    // What nobody read stands behind the longest read.
+    // An element that was never read counts as coming after the longest read.
     this.isCorrupt[key] = 1;
     this.findings.add('incompatible-order', [txn, txns.owner[reader] ?? 0], key, () => {
       const saw = `${describer.who(txns.owner[reader] ?? 0)} read ${describer.read(reader)}`;
@@ -227,7 +233,7 @@ export class ListAnomalies {
     });
   }
 
-  /** An anomaly of one read; `why` continues the sentence that describes the read. */
+  /** Reports an anomaly in one read. `why` continues the sentence that describes the read. */
   private report(kind: AnomalyKind, read: number, others: readonly number[], why: () => string): void {
     const { describer, findings, txns } = this;
     const owners = [read, ...others].map((micro) => txns.owner[micro] ?? 0);

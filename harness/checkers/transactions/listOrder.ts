@@ -1,29 +1,29 @@
 /**
- * The order of the elements of every list: that of the longest read. Lists only grow, so every other read must be a
- * prefix of it, and a read is known by its length (traceability, Elle §4.2).
+ * The element order of each list, taken from its longest read. Lists only grow, so every other read must be a prefix
+ * of that one and is identified by its length (traceability, Elle §4.2).
  */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import { endOfValue, readMicro } from '../../history/columns/microScanner.ts';
 import type { Transactions } from './transactions.ts';
 import type { Writers } from './writers.ts';
 
-/** Of a read that is no prefix of the order: it stands nowhere in it. */
+/** Marks a read that is not a prefix of the order. */
 export const nowhere = -1;
 
 export interface ListOrder {
   /** The elements of a key are `firstPlace[key] … firstPlace[key + 1] − 1`, in order. */
   readonly firstPlace: Int32Array;
-  /** By place: the micro-operation that appended the element, or −1 when nobody did. */
+  /** Per position: the micro-operation that appended the element, or −1 if there is none. */
   readonly writer: Int32Array;
-  /** By place: the element. */
+  /** Per position: the element. */
   readonly element: Int32Array;
-  /** By key: the read that the order was taken from, or −1 when nobody read an element. */
+  /** Per key: the read that the order was taken from, or −1 if no read returned an element. */
   readonly longest: Int32Array;
-  /** By micro-operation: how many elements a read saw, `nowhere` if it is no prefix; 0 of those that are no reads. */
+  /** Per micro-operation: how many elements a read returned, or `nowhere` if it is not a prefix. 0 for appends. */
   readonly seen: Int32Array;
 }
 
-/** O(bytes of all reads): a read is compared with the order byte by byte, and only the longest is taken apart. */
+/** O(bytes of all reads). Only the longest read is parsed; the others are compared with it byte by byte. */
 export function listOrderOf(txns: Transactions, writers: Writers): ListOrder {
   const longest = longestReads(txns);
   const { firstPlace, element, endOf } = placesOf(txns, longest);
@@ -34,7 +34,10 @@ export function listOrderOf(txns: Transactions, writers: Writers): ListOrder {
   return { firstPlace, writer, element, longest, seen: seenBy(txns, longest, firstPlace, endOf) };
 }
 
-/** By key, the first of its longest reads; by bytes, which is the same for reads of which one begins the other. */
+/**
+ * Per key: the first longest read. Length is measured in bytes, which is equivalent when one read is a prefix of
+ * another.
+ */
 function longestReads({ kind, key, listStart, listEnd, keyCount }: Transactions): Int32Array {
   const longest = new Int32Array(keyCount).fill(-1);
   const bytesOf = new Uint32Array(keyCount);
@@ -48,7 +51,7 @@ function longestReads({ kind, key, listStart, listEnd, keyCount }: Transactions)
   return longest;
 }
 
-/** Takes the longest reads apart; `endOf` is where each element ends, in bytes from the beginning of its list. */
+/** Parses the longest reads. `endOf` is the byte offset of each element's end, from the start of its list. */
 function placesOf(txns: Transactions, longest: Int32Array) {
   const { bytes, keyCount, listStart, listEnd, tokens } = txns;
   const firstPlace = new Int32Array(keyCount + 1);
@@ -100,7 +103,7 @@ function seenBy(
   return seen;
 }
 
-/** The place in `[from, to)` whose element ends after so many bytes, or `nowhere`. O(log(to − from)). */
+/** The position in `[from, to)` whose element ends at byte `length`, or `nowhere`. O(log(to − from)). */
 function placeEndingAt(endOf: Uint32Array, from: number, to: number, length: number): number {
   const place = firstNotBelow(endOf, length, from, to);
   return place < to && endOf[place] === length ? place : nowhere;

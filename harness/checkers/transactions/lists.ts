@@ -1,4 +1,4 @@
-/** Inference for list-append: what reads of lists tell about the order of transactions (Elle §4.3). */
+/** Inference for list-append: derives dependencies between transactions from list reads (Elle §4.3). */
 import { LinkedLists } from '../graph/groups.ts';
 import { Edges, rwEdge, wrEdge, wwEdge } from './edges.ts';
 import type { Findings } from './findings.ts';
@@ -12,7 +12,9 @@ import { committed, type Transactions } from './transactions.ts';
 import { initially, unknownSource, type Inference } from './inference.ts';
 import type { Writers } from './writers.ts';
 
-/** Everything that lists tell. Open transactions that were seen become committed. O(size of the answers). */
+/**
+ * Infers edges and anomalies. Open transactions whose appends were read become committed. O(size of the responses).
+ */
 export function inferFromLists(
   txns: Transactions,
   writers: Writers,
@@ -59,12 +61,12 @@ class ListEdges {
   private readonly order: ListOrder;
   private readonly isCorrupt: Uint8Array;
   private readonly placeOf: Int32Array;
-  /** By place: the next committed append at or behind it, or −1. */
+  /** Per position: the first committed append at or after it, or −1. */
   private readonly nextWriter: Int32Array;
-  /** By key: the last committed append that was read, or −1. */
+  /** Per key: the last committed append that was read, or −1. */
   private readonly lastWriter: Int32Array;
   private readonly found: Edges;
-  /** Whether several transactions appended to a key what nobody read. */
+  /** Whether some key has unread appends from more than one transaction. */
   isOrderOpen = false;
 
   constructor(txns: Transactions, order: ListOrder, isCorrupt: Uint8Array, placeOf: Int32Array) {
@@ -81,7 +83,7 @@ class ListEdges {
     for (let key = 0; key < this.txns.keyCount; key++) if (this.isCorrupt[key] === 0) this.followOrder(key);
     const lastReads = new LinkedLists(this.txns.keyCount, this.txns.kind.length);
     const unread = new LinkedLists(this.txns.keyCount, this.txns.kind.length);
-    // Backwards, so that the lists come out in order.
+    // Iterate backwards, so that prepending leaves the lists in order.
     for (let micro = this.txns.kind.length - 1; micro >= 0; micro--) {
       const key = this.txns.key[micro] ?? 0;
       if (this.isCorrupt[key] === 1) continue;
@@ -93,7 +95,7 @@ class ListEdges {
     return this.found;
   }
 
-  /** The committed append that stands before one in the order of its key, or −1. */
+  /** The committed append that precedes `append` in its key's order, or −1. */
   before(append: number): number {
     const { writer, firstPlace } = this.order;
     const { key, owner, status } = this.txns;
@@ -105,7 +107,7 @@ class ListEdges {
     return -1;
   }
 
-  /** ww: who appended an element, and who appended the next one. */
+  /** Adds a ww edge from the writer of each element to the writer of the next. */
   private followOrder(key: number): void {
     const { firstPlace, writer } = this.order;
     const { owner, status } = this.txns;
@@ -121,7 +123,10 @@ class ListEdges {
     }
   }
 
-  /** wr from the last element, rw to the next one; true when it saw all that was ever read. */
+  /**
+   * Adds a wr edge from the last element read and an rw edge to the next. Returns true if no later committed append
+   * was read.
+   */
   private followRead(read: number): boolean {
     const { firstPlace, writer, seen } = this.order;
     const { owner, status, key } = this.txns;
@@ -137,7 +142,7 @@ class ListEdges {
     return next < 0;
   }
 
-  /** A committed append that nobody read. */
+  /** Whether this is a committed append that was never read. */
   private isUnread(micro: number): boolean {
     const { kind, owner, status } = this.txns;
     return (
@@ -145,7 +150,7 @@ class ListEdges {
     );
   }
 
-  /** What nobody read stands behind all that somebody read, in some order. */
+  /** Unread elements come after all elements that were read, in an unknown order. */
   private followUnread(key: number, lastReads: LinkedLists, unread: LinkedLists): void {
     const { owner, nextWrite } = this.txns;
     const readers: number[] = [];
@@ -154,7 +159,7 @@ class ListEdges {
     const reads = new Set<number>();
     for (let read = lastReads.first(key); read >= 0; read = lastReads.next(read)) {
       const reader = owner[read] ?? 0;
-      // A transaction that read the same twice.
+      // The transaction read the same list twice.
       if (reads.has(reader)) continue;
       reads.add(reader);
       readers.push(reader);

@@ -1,7 +1,8 @@
 /**
  * Long forks: two transactions see two writes in opposite orders. Parallel snapshot isolation allows them, snapshot
- * isolation does not (Sovran et al., SOSP 2011). Histories are made for it: every key is written once, and transactions
- * read groups of keys; then the reads of a group must be a chain, each seeing all that the one before saw.
+ * isolation does not (Sovran et al., SOSP 2011). The check needs a history in which every key is written once and
+ * transactions read groups of keys. The reads of a group must then form a chain, each seeing every write that the
+ * previous one saw.
  */
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
@@ -12,7 +13,7 @@ import { aborted, nothing, type Transactions } from './transactions.ts';
 import { type Anomaly, undecided, type Verdict } from '../../contract/verdict.ts';
 import type { Analysis } from './analysis.ts';
 
-/** More are only counted. */
+/** Further forks are only counted. */
 const forksMax = 8;
 
 /** O(n log n) in the reads. */
@@ -53,14 +54,14 @@ function verdictOf(analysis: Analysis): Verdict {
 /** The reads of one transaction. */
 interface GroupRead {
   readonly txn: number;
-  /** One a key, by key. */
+  /** One read per key, sorted by key. */
   readonly micros: readonly number[];
-  /** Whether each saw the write. */
+  /** Whether each read saw the key's write. */
   readonly seen: readonly boolean[];
   readonly count: number;
 }
 
-/** By the keys that they read, the transactions that read the same two or more. */
+/** Groups transactions that read two or more keys by the set of keys they read. */
 function groupsOf(txns: Transactions): Map<string, GroupRead[]> {
   const groups = new Map<string, GroupRead[]>();
   for (let txn = 0; txn < txns.length; txn++) {
@@ -98,7 +99,7 @@ function forkOf(analysis: Analysis, a: GroupRead, b: GroupRead): Anomaly {
   };
 }
 
-/** A key that two transactions wrote which may have happened, as text. */
+/** The text of a key that has two writes in non-aborted transactions, if there is one. */
 function keyWrittenTwice(txns: Transactions): string | undefined {
   const written = new Uint8Array(txns.keyCount);
   for (let micro = 0; micro < txns.kind.length; micro++) {

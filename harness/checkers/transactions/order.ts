@@ -1,8 +1,8 @@
 /**
- * The orders that need no data: what one session did one after the other, and what was over before something else began.
+ * Session order and real-time order, neither of which depends on the values read.
  *
- * Rows are in the order of invocations, so those that began after a transaction was over are a suffix of the rows: real
- * time costs one number a transaction, not an edge for every pair.
+ * Rows are in invocation order, so the transactions that started after a given one completed form a suffix of the
+ * rows. Real-time order therefore takes one number per transaction instead of an edge per pair.
  */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import { never, okOutcome } from '../../history/columns/operations.ts';
@@ -11,11 +11,11 @@ import { sessionNumbers } from '../sessionNumbers.ts';
 import { committed, NotApplicable, type Transactions } from './transactions.ts';
 
 export interface Order {
-  /** Whether a transaction took effect, as far as anybody can tell. */
+  /** Per transaction: whether it is known to have taken effect. */
   readonly isCommitted: Uint8Array;
-  /** By transaction: the next committed one of its process, or −1. */
+  /** Per transaction: the next committed transaction of its process, or −1. */
   readonly nextOfProcess: Int32Array;
-  /** By transaction: the first one that was invoked after its completion; `length` when there is none. */
+  /** Per transaction: the first transaction invoked after it completed, or `length` if there is none. */
   readonly firstAfter: Int32Array;
 }
 
@@ -39,7 +39,7 @@ export function orderOf({ history, length, status }: Transactions): Order {
   return { isCommitted, nextOfProcess: nextInSession(history, rows.subarray(0, count), length), firstAfter };
 }
 
-/** By transaction: the next one of `rows` in its session, or −1. */
+/** Per transaction: the next of `rows` in its session, or −1. */
 function nextInSession(history: History, rows: Int32Array, length: number): Int32Array {
   const { session, count } = sessionNumbers(history, rows);
   const next = new Int32Array(length).fill(-1);
@@ -56,7 +56,7 @@ function nextInSession(history: History, rows: Int32Array, length: number): Int3
 
 /** The first row in `[from, to)` that starts after `index`. */
 function firstLater(start: Int32Array, from: number, to: number, index: number): number {
-  // Most transactions overlap few others: gallop, then halve.
+  // Most transactions overlap few others, so gallop first and then binary search.
   let step = 1;
   let low = from;
   while (low + step < to && (start[low + step] ?? 0) <= index) {

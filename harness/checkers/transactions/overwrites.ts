@@ -1,6 +1,6 @@
 /**
- * Readers of a version come before all who overwrote it. With many readers and many writers the edges between them all
- * would be too many; they are led through a meeting point.
+ * The readers of a version precede every transaction that overwrote it. An edge for each reader and writer would be
+ * quadratic, so the edges are routed through a meeting point.
  */
 import { meetingEdge, noMicro, rwEdge, type Edges } from './edges.ts';
 import type { Findings } from './findings.ts';
@@ -8,11 +8,11 @@ import type { Describer } from './describer.ts';
 import type { Transactions } from './transactions.ts';
 
 /**
- * Adds the rw edges from the readers of a version to those that wrote a later one: the `updaters`, which read it
- * themselves, and the `blind`, which did not. Readers are transactions, writers are micro-operations. O(all of them).
+ * Adds rw edges from the readers of a version to the writers of later versions: `updaters` also read the version, and
+ * `blind` writers did not. Readers are transactions, and writers are micro-operations. O(readers + writers).
  *
- * Two updaters of one version have lost an update, and each comes before the other; then it is enough to say so of the
- * first two.
+ * Two updaters of one version are a lost update, and each precedes the other. Recording that for the first two is
+ * enough.
  */
 export function addOverwrites(
   edges: Edges,
@@ -37,8 +37,8 @@ export function addOverwrites(
 }
 
 /**
- * Lost updates: two transactions that read the same version of a key, and both wrote the key. `versionOf` numbers the
- * version that a read saw, from 0 and below `versions`, −1 when it is not known. O(micro-operations + versions).
+ * Finds lost updates: two transactions that read the same version of a key and both wrote the key. `versionOf` maps a
+ * read to its version in `[0, versions)`, or to −1 if unknown. O(micro-operations + versions).
  */
 export function findLostUpdates(
   txns: Transactions,
@@ -51,7 +51,7 @@ export function findLostUpdates(
   const updater = new Int32Array(versions);
   for (let read = 0; read < isExternal.length; read++) {
     const write = nextWrite[read] ?? -1;
-    // Of several reads of a transaction the first one counts.
+    // Only a transaction's first read of the key counts.
     if (isExternal[read] === 0 || (earlier[read] ?? -1) >= 0 || write < 0) continue;
     const version = versionOf(read);
     if (version < 0) continue;

@@ -1,4 +1,4 @@
-/** What a level forbids that reads can show by themselves, and a verdict from that. */
+/** Builds a verdict from the forbidden anomalies that inference alone can find. */
 import { undecided, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget } from '../checker.ts';
@@ -10,12 +10,12 @@ import type { AnomalyKind, CycleClass } from './findings.ts';
 import { committed, NotApplicable, type Dialect } from './transactions.ts';
 
 export interface Phenomena extends Forbidden {
-  /** What is forbidden besides cycles; the worst first. */
+  /** Forbidden anomalies other than cycles, most severe first. */
   readonly anomalies: readonly AnomalyKind[];
 }
 
 export const corruption: readonly AnomalyKind[] = ['garbage-read', 'duplicate-elements'];
-/** Reads of what was not committed, or never was. */
+/** Reads of data that was uncommitted or never existed. */
 export const dirt: readonly AnomalyKind[] = [
   ...corruption,
   'G1a',
@@ -25,10 +25,13 @@ export const dirt: readonly AnomalyKind[] = [
   'incompatible-order',
   'cyclic-versions',
 ];
-/** Cycles of transactions that saw, or overwrote, each other. */
+/** Cycles that consist only of ww and wr edges. */
 export const dependent: readonly CycleClass[] = ['G0', 'G1c'];
 
-/** A verdict on the transactions of a history; `unknown` if they cannot be told from others, or the budget is used up. */
+/**
+ * Checks the transactions of a history. The result is `unknown` if the history is unsuitable, if it passes only with
+ * ambiguous values excluded, or if the budget runs out.
+ */
 export function judge(
   history: History,
   dialect: Dialect,
@@ -55,7 +58,7 @@ export function orUndecided(verdict: () => Verdict): Verdict {
   }
 }
 
-/** Whatever of them the reads show, in linear time. */
+/** Finds the forbidden anomalies that inference reveals, in linear time. */
 export function phenomenaIn(forbidden: Phenomena, analysis: Analysis, budget: Budget): Verdict {
   const { findings, graph, order, txns } = analysis;
   const cycles = new Cycles(graph, order, txns.history.operations.process, budget).find(forbidden);

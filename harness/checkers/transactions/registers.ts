@@ -1,6 +1,6 @@
 /**
- * Inference for rw-register: values are unique, so a read names its writer; but what a write replaced is known only of
- * transactions that had read the key before (writes follow reads, Elle §4.4), and of what was there at first.
+ * Inference for rw-register. Values are unique, so a read identifies its writer. The version order is known only
+ * where a transaction read a key before writing it (writes follow reads, Elle §4.4), and for the initial value.
  */
 import { garbageRead } from '../explain.ts';
 import { appendTo, LinkedLists } from '../graph/groups.ts';
@@ -16,22 +16,22 @@ import { assumedPairs } from './keyVersions.ts';
 import { aborted, committed, nothing, unseen, type Transactions } from './transactions.ts';
 import type { Writers } from './writers.ts';
 
-/** A read of what nobody wrote. */
+/** The source of a read whose value was never written. */
 const garbage = unknownSource;
 
-/** What the reads of registers tell, whatever is assumed of their keys. */
+/** Version information that does not depend on any assumption about keys. */
 interface Versions {
   readonly txns: Transactions;
   readonly source: Int32Array;
-  /** How many there are. */
+  /** The number of versions. */
   readonly count: number;
   /** The version that a read saw, or −1. */
   readonly of: (read: number) => number;
-  /** By write: the write that its transaction had read and replaced, or −1. */
+  /** Per write: the write that its transaction read and then replaced, or −1. */
   readonly previous: Int32Array;
 }
 
-/** Everything that registers tell. Open transactions that were seen become committed. O(micro-operations). */
+/** Infers edges and anomalies. Open transactions whose writes were read become committed. O(micro-operations). */
 export function inferFromRegisters(
   txns: Transactions,
   writers: Writers,
@@ -50,7 +50,7 @@ export function inferFromRegisters(
     findings,
     describer,
   );
-  // A version is a write, or what a key held at first.
+  // A version is either a write or a key's initial value.
   const versions: Versions = {
     txns,
     source,
@@ -70,7 +70,7 @@ export function inferFromRegisters(
   };
 }
 
-/** What versions tell, with pairs of them of which the first came before the second. */
+/** Builds the inference from the versions and from additional ordered pairs of versions. */
 function inferredFrom(versions: Versions, pairs: readonly VersionPair[]): Inference {
   const { txns } = versions;
   return {
@@ -85,7 +85,7 @@ function inferredFrom(versions: Versions, pairs: readonly VersionPair[]): Infere
   };
 }
 
-/** By reading micro-operation: the write that it saw, `initially` or `garbage`. Marks open writers as committed. */
+/** Per read: the write that it saw, `initially` or `garbage`. Marks open writers as committed. */
 function sourcesOf(txns: Transactions, writers: Writers): Int32Array {
   const { kind, key, token, owner, status } = txns;
   const source = new Int32Array(kind.length).fill(garbage);
@@ -102,7 +102,7 @@ function sourcesOf(txns: Transactions, writers: Writers): Int32Array {
   return source;
 }
 
-/** A read of what nobody wrote, of a failed write (G1a), or of one that its transaction replaced again (G1b). */
+/** Checks for a read of an unwritten value, an aborted write (G1a) or an intermediate write (G1b). */
 function judgeRead(
   txns: Transactions,
   source: Int32Array,
@@ -143,8 +143,8 @@ function versionRead({ kind, key }: Transactions, source: Int32Array, read: numb
 }
 
 /**
- * Versions that each came after the next: every transaction that replaced what it read follows the writer of that.
- * A version has one predecessor at most, so chains are followed, each write once.
+ * Finds cycles in the version order, in which a write follows the version that its transaction read. A version has at
+ * most one predecessor, so following the chains visits each write once.
  */
 function findCyclicVersions(
   txns: Transactions,
@@ -173,7 +173,7 @@ function findCyclicVersions(
   }
 }
 
-/** By write: the write that its transaction had read and replaced, or −1. */
+/** Per write: the write that its transaction read and then replaced, or −1. */
 function previousWrites(txns: Transactions, source: Int32Array): Int32Array {
   const { kind, isExternal, earlier, nextWrite, owner } = txns;
   const previous = new Int32Array(kind.length).fill(-1);
@@ -181,21 +181,21 @@ function previousWrites(txns: Transactions, source: Int32Array): Int32Array {
     if (isExternal[read] === 0 || (earlier[read] ?? -1) >= 0) continue;
     const last = lastWrite(txns, read);
     const write = source[read] ?? garbage;
-    // What a transaction read of itself is a future read, and what was not committed has no place among the versions.
+    // Skip reads of the transaction's own writes (future reads) and of intermediate writes, which are not versions.
     if (last < 0 || write < 0 || owner[write] === owner[read] || (nextWrite[write] ?? -1) >= 0) continue;
     previous[last] = write;
   }
   return previous;
 }
 
-/** The last write of a transaction to a key, seen from its first read of it; −1 when there is none. */
+/** The last write to the same key after `micro` in its transaction, or −1. */
 function lastWrite({ nextWrite }: Transactions, micro: number): number {
   let last = -1;
   for (let next = nextWrite[micro] ?? -1; next >= 0; next = nextWrite[next] ?? -1) last = next;
   return last;
 }
 
-/** The last write of a transaction to the key of another one's write. */
+/** The last write in `txn` to the key of `write`, which belongs to another transaction. */
 function ownWrite({ kind, key, firstMicro }: Transactions, write: number, txn: number): number {
   let own = -1;
   for (let micro = firstMicro[txn] ?? 0; micro < (firstMicro[txn + 1] ?? 0); micro++)
@@ -240,18 +240,18 @@ function overwrite(
   const updaters: number[] = [];
   for (let read = readsOf.first(version); read >= 0; read = readsOf.next(read)) {
     const reader = txns.owner[read] ?? 0;
-    // A transaction that read the same twice.
+    // The transaction read the same value twice.
     if (readers.at(-1) === reader) continue;
     readers.push(reader);
     if ((txns.nextWrite[read] ?? -1) >= 0) updaters.push(lastWrite(txns, read));
   }
-  // Those who had read the version are among the updaters.
+  // Writers that read the version are already among the updaters.
   const isReader = new Set(later.length > 0 ? readers : []);
   const blind = new Set(later.filter((write) => !isReader.has(txns.owner[write] ?? 0)));
   addOverwrites(edges, txns, readers, updaters, [...blind]);
 }
 
-/** Whether a key has several writers, of which one had not read it. */
+/** Whether some key has several writers, at least one of them blind. */
 function isOrderOpen({ kind, earlier, nextWrite, owner, status, key, keyCount }: Transactions): boolean {
   const writers = new Int32Array(keyCount);
   const isBlind = new Uint8Array(keyCount);
@@ -264,7 +264,7 @@ function isOrderOpen({ kind, earlier, nextWrite, owner, status, key, keyCount }:
   return isBlind.some((is, of) => is === 1 && (writers[of] ?? 0) > 1);
 }
 
-/** By key: the committed writes, one a transaction, of those that had not read the key before. */
+/** Per key: the committed blind writes, one per transaction. A write is blind if no read of the key precedes it. */
 function blindWrites({ kind, earlier, owner, status, key }: Transactions): Map<number, number[]> {
   const blind = new Map<number, number[]>();
   for (let micro = 0; micro < kind.length; micro++) {

@@ -1,27 +1,27 @@
-/** The shortest cycle through an edge, by breadth-first search inside of one component. */
+/** Finds the shortest cycle through an edge, by breadth-first search within one component. */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import { meetingEdge, rwEdge, type Graph } from './edges.ts';
 import type { Order } from './order.ts';
 import type { OrderKind } from './successors.ts';
 
-/** A step that no data ask for: done one after the other. */
+/** Marks a step that comes from session or real-time order rather than from a data dependency. */
 export const orderStep = -1;
 
-/** One step of a cycle: `edge` is one of the graph, or `orderStep`. */
+/** One step of a cycle. `edge` is an edge of the graph, or `orderStep`. */
 export interface Step {
   readonly from: number;
   readonly to: number;
   readonly edge: number;
 }
 
-/** Where to look, and for what. */
+/** The component to search, and the edges that the search may use. */
 export interface Region {
-  /** Kinds of edges that the way back may use. */
+  /** The edge kinds that the return path may use. */
   readonly kinds: number;
   readonly orderKind: OrderKind;
-  /** No two rw edges in a row: then every node stands twice, as in NonAdjacentSuccessors. */
+  /** Forbids consecutive rw edges. Every node then has two twins, as in NonAdjacentSuccessors. */
   readonly isNonAdjacent: boolean;
-  /** By node (or twin): its component; the search stays in `component`. */
+  /** Per node (or twin): its component. The search stays within `component`. */
   readonly inside: Int32Array;
   readonly component: number;
   /** The transactions of the component, ascending. */
@@ -29,21 +29,21 @@ export interface Region {
 }
 
 export class CycleSearch {
-  /** How many edges were looked at, in all searches. */
+  /** The number of edges examined, over all searches. */
   steps = 0;
   private readonly graph: Graph;
   private readonly order: Order;
-  /** By state: the search that reached it last, from which state, and by which edge. */
+  /** Per state: the last search that reached it, from which state, and through which edge. */
   private readonly reached: Int32Array;
   private readonly parent: Int32Array;
   private readonly edge: Int32Array;
   private readonly queue: Int32Array;
-  /** By transaction: the search that walked on in its session. */
+  /** Per transaction: the last search that followed its session onward. */
   private readonly walked: Int32Array;
   private search = 0;
   private head = 0;
   private tail = 0;
-  /** Members from this index on were reached by real time. */
+  /** Members from this index on have been reached through real-time edges. */
   private suffix = 0;
   private region: Region | undefined;
   private start = 0;
@@ -58,7 +58,9 @@ export class CycleSearch {
     this.walked = new Int32Array(graph.transactions);
   }
 
-  /** The shortest cycle that begins with an edge from `start`, of fewer than `lengthMax` steps; else undefined. */
+  /**
+   * The shortest cycle that starts with `edge` from `start` and has fewer than `lengthMax` steps, if there is one.
+   */
   through(start: number, edge: number, region: Region, lengthMax: number): Step[] | undefined {
     this.search++;
     this.head = this.tail = 0;
@@ -77,7 +79,7 @@ export class CycleSearch {
     return undefined;
   }
 
-  /** Reaches all successors of a state; true when the start is among them: then `closing` is the edge to it. */
+  /** Enqueues the successors of a state. Returns true if one is the start; `closing` is then the edge to it. */
   private expand(state: number, region: Region): boolean {
     const { graph } = this;
     const node = state >> 1;
@@ -95,7 +97,7 @@ export class CycleSearch {
 
   private closing = orderStep;
 
-  /** Follows an edge, through a meeting point to all behind it. */
+  /** Follows an edge. At a meeting point, continues to all of its writers. */
   private follow(state: number, edge: number, isFirst: boolean): boolean {
     const { graph } = this;
     const target = graph.to[edge] ?? 0;
@@ -118,7 +120,7 @@ export class CycleSearch {
     for (let txn = nextOfProcess[state >> 1] ?? -1; txn >= 0; txn = nextOfProcess[txn] ?? -1) {
       this.steps++;
       if (this.reach(state, 2 * txn, orderStep)) return true;
-      // Whoever walked here before reached all that follow.
+      // An earlier walk in this search already reached the rest of the session.
       if (this.walked[txn] === this.search) return false;
       this.walked[txn] = this.search;
     }
@@ -137,9 +139,9 @@ export class CycleSearch {
     return false;
   }
 
-  /** Puts a state on the queue unless it was there; true when it is the start, and closes the cycle. */
+  /** Enqueues a state if it is new. Returns true if it is the start, which closes the cycle. */
   private reach(from: number, state: number, edge: number): boolean {
-    // The cycle goes on with its first edge; where that must not follow an rw edge, the twin of the start does not do.
+    // The cycle continues with its first edge, so reaching the start's rw twin does not close a non-adjacent cycle.
     if (state === 2 * this.start) {
       this.closing = edge;
       return true;
@@ -152,7 +154,7 @@ export class CycleSearch {
     return false;
   }
 
-  /** Whether a state belongs to the region, and was not reached yet. */
+  /** Whether a state is in the region and has not been reached yet. */
   private isOpen(state: number): boolean {
     const { region } = this;
     if (region === undefined || this.reached[state] === this.search) return false;

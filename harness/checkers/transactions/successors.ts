@@ -1,35 +1,35 @@
 /**
- * Graphs as a search walks them: the edges of some kinds, and of real time or sessions where they count. The nodes are
- * those of the graph, and behind them one for every transaction t, the point in time just before t was invoked: from
- * there on t and every later one follows. So real time takes three edges a transaction, however many overlap.
+ * Views of the graph for searching: edges of selected kinds, plus real-time or session edges where they apply. After
+ * the graph's own nodes comes one extra node per transaction t, the instant just before t was invoked, from which t
+ * and all later transactions are reachable. Real time thus takes three edges per transaction, however many overlap.
  */
 import { meetingEdge, rwEdge, wrEdge, wwEdge, type Graph } from './edges.ts';
 import type { Order } from './order.ts';
 
-/** Which edges between transactions count besides those of data. */
+/** The ordering edges that apply in addition to data dependencies. */
 export type OrderKind = 'none' | 'process' | 'realtime';
 
-/** After the last successor of a node. */
+/** Returned after a node's last successor. */
 export const noMore = -1;
-/** There is none of this number, but there may be further ones. */
+/** Returned if there is no successor at this index, but there may be later ones. */
 export const skipped = -2;
 
 export interface Successors {
   readonly nodes: number;
-  /** Whether it is known that a node lies on no cycle. */
+  /** Whether a node is known not to be on any cycle. */
   isAlone(node: number): boolean;
-  /** The successor of a node with a number from 0 on, `skipped`, or `noMore`. */
+  /** The successor of a node at a zero-based index, `skipped`, or `noMore`. */
   next(node: number, number: number): number;
 }
 
-/** Of a node that lies on no cycle. */
+/** The component number of a node that is not on any cycle. */
 export const alone = -1;
 
 function isInside(inside: Int32Array, node: number, target: number): boolean {
   return inside[node] !== alone && inside[target] === inside[node];
 }
 
-/** All edges of the kinds in `kinds`; rw edges bring the meeting points with them. */
+/** All edges whose kind is in `kinds`. Selecting rw edges also selects the edges out of meeting points. */
 export class PlainSuccessors implements Successors {
   readonly nodes: number;
   private readonly graph: Graph;
@@ -37,7 +37,7 @@ export class PlainSuccessors implements Successors {
   private readonly kinds: number;
   private readonly isProcess: boolean;
   private readonly isRealtime: boolean;
-  /** When given: only edges inside of one of these components. */
+  /** If set, only edges within one of these components are followed. */
   private readonly inside: Int32Array | undefined;
 
   constructor(graph: Graph, order: Order, kinds: number, orderKind: OrderKind, inside?: Int32Array) {
@@ -76,7 +76,7 @@ export class PlainSuccessors implements Successors {
     return following < 0 ? noMore : following;
   }
 
-  /** From a point in time to the transaction that is invoked there, and to the next point. */
+  /** The successors of an instant: the transaction invoked there, and the next instant. */
   private later(node: number, number: number): number {
     const txn = node - this.graph.nodes;
     if (number === 0) return this.order.isCommitted[txn] === 1 ? txn : skipped;
@@ -85,9 +85,9 @@ export class PlainSuccessors implements Successors {
 }
 
 /**
- * Walks without two rw edges in a row. Every node stands twice: 2v when v was not entered by an rw edge, 2v + 1 when it
- * was, and no further rw edge may follow. A cycle here is one that snapshot isolation forbids (Cerone & Gotsman 2016,
- * theorem 10: (ww ∪ wr) ; rw? is acyclic).
+ * Paths without two consecutive rw edges. Every node v has two twins: 2v if it was not entered through an rw edge,
+ * and 2v + 1 if it was, in which case no rw edge may follow. Cycles in this graph are those that snapshot isolation
+ * forbids (Cerone & Gotsman 2016, theorem 10: (ww ∪ wr) ; rw? is acyclic).
  */
 export class NonAdjacentSuccessors implements Successors {
   readonly nodes: number;

@@ -1,15 +1,15 @@
 /**
- * Keys and elements as numbers. Both stand in the canonical texts of a history's values, so they are compared as bytes;
- * small whole numbers, which most are, are their own tokens and need no table.
+ * Interns keys and elements as numbers. Both are taken from the canonical text of a history's values, so they can be
+ * compared as bytes. Most are small non-negative integers, which are encoded directly and need no table.
  */
 import { Texts } from '../../history/columns/texts.ts';
 
 const zero = 0x30;
 
-/** Numbers of so many digits at most are their own tokens, doubled. */
+/** An integer with at most this many digits is encoded as twice its value. */
 const digitsMax = 8;
 
-/** Tokens of canonical JSON texts: even ones are twice a small whole number, odd ones stand in a table. */
+/** Tokens for canonical JSON texts. An even token is twice a small integer, and an odd token indexes a table. */
 export class Tokens {
   private readonly texts = new Texts();
 

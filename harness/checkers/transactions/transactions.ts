@@ -1,6 +1,6 @@
 /**
- * Transactions in columns: every row of `history.operations` with its micro-operations, keys and elements as numbers.
- * What was read stays where it stands, in the canonical text of the answer; reads are compared as bytes.
+ * Transactions in columnar form: each row of `history.operations` with its micro-operations, and keys and elements as
+ * numbers. Lists that were read stay in the canonical text of the response and are compared as bytes.
  */
 import { Growing } from '../../history/columns/growing.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -13,35 +13,35 @@ import { appendMicro, MicroScanner, readMicro, writeMicro } from '../../history/
 import { linksOf, type Links } from './links.ts';
 import { Tokens } from './tokens.ts';
 
-/** What a transaction is known to be. */
+/** Transaction status: known to have taken effect. */
 export const committed = 0;
-/** It failed: nothing of it took effect. */
+/** Failed, so none of it took effect. */
 export const aborted = 1;
-/** It is open, and nobody was seen to read from it: it may as well never have happened. */
+/** Open, and none of its writes was read, so it may never have happened. */
 export const unseen = 2;
 
-/** What keys hold, and how transactions are recorded. */
+/** The type of value that keys hold, and how transactions are recorded. */
 export type Dialect = 'lists' | 'registers' | 'single-lists';
 
-/** No token: what a register holds before the first write, or when null was written, and what lists are read as. */
+/** No token: a register's initial value, a write of null, or any read of a list. */
 export const nothing = -1;
 
 export interface Transactions extends Links {
   readonly history: History;
   readonly dialect: Dialect;
   readonly length: number;
-  /** By transaction (a row of `history.operations`): `committed`, `aborted` or `unseen`. */
+  /** Per transaction (a row of `history.operations`): `committed`, `aborted` or `unseen`. */
   readonly status: Uint8Array;
-  /** Whether the outcome is known: only then the reads have answers. */
+  /** Whether the transaction completed with `ok`. Only then do its reads have results. */
   readonly isOk: Uint8Array;
   /** The micro-operations of transaction t are `firstMicro[t] … firstMicro[t + 1] − 1`. */
   readonly firstMicro: Int32Array;
-  /** By micro-operation: its kind, its key (dense numbers). */
+  /** Per micro-operation: its kind and its densely numbered key. */
   readonly kind: Uint8Array;
   readonly key: Int32Array;
-  /** The token that was written, or that a register was read as; else `nothing`. */
+  /** The token that was written or that a register read returned, otherwise `nothing`. */
   readonly token: Int32Array;
-  /** Of the read of a list: where its elements stand in `bytes`, without the brackets. */
+  /** For a list read: the range of its elements in `bytes`, excluding the brackets. */
   readonly listStart: Uint32Array;
   readonly listEnd: Uint32Array;
   readonly keyCount: number;
@@ -51,12 +51,15 @@ export interface Transactions extends Links {
   keyText(key: number): string;
 }
 
-/** A history that cannot be judged, and why. */
+/** Thrown if a history cannot be checked. The message gives the reason. */
 export class NotApplicable extends Error {
   override name = 'NotApplicable';
 }
 
-/** The transactions of a history. O(size of the answers). Throws NotApplicable, also when the budget is used up. */
+/**
+ * Decodes the transactions of a history. O(size of the responses). Throws NotApplicable if the history is unsuitable
+ * or the budget runs out.
+ */
 export function transactionsOf(history: History, dialect: Dialect, budget: Budget): Transactions {
   const decoder = new Decoder(history, dialect);
   for (let row = 0; row < history.operations.length; row++) {
@@ -91,12 +94,12 @@ export function without(txns: Transactions, isLeftOut: (micro: number) => boolea
   };
 }
 
-/** Throws NotApplicable when the budget is used up. */
+/** Throws NotApplicable if the budget runs out. */
 export function spendOn(budget: Budget, nodes: number): void {
   if (!budget.spend(nodes)) throw new NotApplicable(budgetUsedUp);
 }
 
-/** The clock is asked once in so many transactions. */
+/** The number of transactions between budget checks. */
 const rowsPerSpend = 4096;
 
 class Decoder {
@@ -149,7 +152,7 @@ class Decoder {
     this.firstMicro[row + 1] = this.kind.length;
   }
 
-  /** Whoever does not see its own writes is as if it had read first. */
+  /** If transactions do not see their own writes, their reads are treated as coming first. */
   private decodeMicros(row: number, value: number, isOk: boolean): void {
     if (this.history.operations.f[row] !== this.names.txn) throw this.unfit(row);
     const readsFirst = this.history.reading.ownWrites === 'unseen';
@@ -172,7 +175,7 @@ class Decoder {
     }
   }
 
-  /** An append to a key, or a read of one, that is an operation by itself. */
+  /** Decodes a standalone append or read. */
   private decodeSingle(row: number, value: number, isOk: boolean): void {
     const { operations, events } = this.history;
     const f = operations.f[row] ?? -1;
@@ -184,7 +187,7 @@ class Decoder {
     else if (isOk) this.read(row, key, start, end);
   }
 
-  /** The token of a value of the history. */
+  /** The token for one of the history's values. */
   private tokenOf(id: number): number {
     const { values } = this.history.events;
     const start = values.textStart(id);
@@ -197,7 +200,7 @@ class Decoder {
     return start === end ? this.nullToken : this.tokens.of(this.bytes, start, end);
   }
 
-  /** Null is also what a register holds at first. */
+  /** Null is also a register's initial value. */
   private write(kind: number, key: number, token: number): void {
     const isNothing = this.dialect === 'registers' && token === this.nullToken;
     this.push(kind, key, isNothing ? nothing : token, 0, 0);

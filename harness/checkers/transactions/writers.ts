@@ -1,6 +1,6 @@
 /**
- * Who wrote an element: the table from (key, token) to the micro-operation. Of elements that were written twice to a key,
- * and of writes of what it held at first, nobody knows whom a reader read from (Elle calls it recoverability).
+ * A hash table from (key, token) to the micro-operation that wrote it. If a value was written twice to a key, or
+ * equals the initial value, reads of it cannot be traced to one write (Elle calls this property recoverability).
  */
 import { describeValue } from '../../specs/describe.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -9,13 +9,13 @@ import { aborted, nothing, type Transactions } from './transactions.ts';
 
 export class Writers {
   private readonly txns: Transactions;
-  /** Micro-operations + 1; 0 where nothing is. At most half full. */
+  /** Each slot holds 1 + a micro-operation, or 0 if empty. At most half full. */
   private readonly slots: Int32Array;
-  /** By slot: whether its readers cannot be matched to one write. */
+  /** Per slot: whether reads of its value cannot be matched to one write. */
   private readonly isDoubtful: Uint8Array;
   /** The keys of such slots. */
   private readonly doubtfulKeys = new Set<number>();
-  /** An example of that, in a sentence; undefined when every element has one writer. */
+  /** Describes one ambiguous value. Undefined if every value has a single writer. */
   doubt: string | undefined;
   repeatedValues = 0;
 
@@ -26,7 +26,7 @@ export class Writers {
     while (size < 2 * txns.kind.length) size *= 2;
     this.slots = new Int32Array(size);
     this.isDoubtful = new Uint8Array(size);
-    // A failed write of an element that was written again counts for nothing.
+    // Enter failed writes last, so that they are ignored if another transaction wrote the same value.
     this.enter(false);
     this.enter(true);
   }
@@ -54,8 +54,8 @@ export class Writers {
   }
 
   /**
-   * Whether a micro-operation has to be left out for that: of registers the reads and writes of the element, of lists all of
-   * the key. What is left has an order wherever the whole has one.
+   * Whether a micro-operation must be excluded as ambiguous: for registers, the reads and writes of the ambiguous
+   * value; for lists, everything on the key. If the full history has a valid order, so does the rest.
    */
   isLeftOut(micro: number): boolean {
     const { key, token, dialect } = this.txns;

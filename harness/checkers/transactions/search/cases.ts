@@ -1,6 +1,7 @@
 /**
- * Why a few transactions have no order, for people: of two that wrote the same key one was first, and either way the
- * dependencies go round in a cycle. A decision tree over such pairs, found without the solver: it proves its answer anew.
+ * A readable proof that a few transactions have no valid order. Of two writers of a key, one must come first, and
+ * either choice leads to a dependency cycle. The decision tree over such pairs is built without the solver, so it
+ * independently confirms the solver's result.
  */
 import { never } from '../../../history/columns/operations.ts';
 import { initially } from '../inference.ts';
@@ -8,19 +9,19 @@ import type { Footprints } from './footprints.ts';
 import { knownPairs, type Part } from './part.ts';
 import type { Promised } from './points.ts';
 
-/** Why one transaction comes before another. */
+/** Why one transaction precedes another. */
 export type Because = 'observed' | 'overwritten' | 'order' | 'known' | 'assumed';
 
-/** `from` comes before `to`; numbers of transactions in the whole. */
+/** `from` precedes `to`. Both are transaction numbers in the full history. */
 export interface Dependency {
   readonly from: number;
   readonly to: number;
   readonly because: Because;
-  /** The key that it is about, or −1. */
+  /** The key involved, or −1. */
   readonly key: number;
 }
 
-/** Of two writers of a key, `first` was first. */
+/** Assumes that `first` wrote the key before `second`. */
 export interface Assumption {
   readonly first: number;
   readonly second: number;
@@ -32,14 +33,11 @@ export interface Case {
   readonly cycle: readonly Dependency[];
 }
 
-/** So many cases at most are told, and of so many transactions. */
+/** Limits on the number of cases and transactions in a proof. */
 const casesMax = 32;
 const membersMax = 10;
 
-/**
- * All cases, each with its contradiction; undefined when there are too many of them. Throws if there is an order after
- * all.
- */
+/** All cases, each with its cycle, or undefined if there are too many. Throws if a valid order exists. */
 export function casesOf(part: Part, whole: Footprints, promise: Promised): readonly Case[] | undefined {
   if (part.length > membersMax) return undefined;
   return new CaseAnalysis(part, whole, promise).cases([]);
@@ -64,7 +62,7 @@ class CaseAnalysis {
     if (cycle) return ++this.count > casesMax ? undefined : [{ assumed, cycle }];
     const open = this.pairs.filter((pair) => !assumed.some((other) => isSamePair(pair, other)));
     if (open.length === 0) throw new Error('the solver rejected transactions that have a valid order');
-    // What is contradicted at once, one way or both, is no branch.
+    // Prefer pairs for which one or both orders yield a cycle immediately, since those need no further branching.
     const closed = ({ first, second, key }: Assumption): number =>
       [
         { first, second, key },
@@ -104,7 +102,7 @@ function observed(part: Part): Dependency[] {
   );
 }
 
-/** Readers come before those that wrote later than what they read. */
+/** A reader precedes every writer of a later version than the one it read. */
 function overwritten(part: Part, writes: readonly Dependency[]): Dependency[] {
   const isLater = (from: number, other: number): boolean =>
     from === initially || writes.some((write) => write.from === from && write.to === other);
@@ -151,8 +149,8 @@ function writersOfOneKey(part: Part): Assumption[] {
 }
 
 /**
- * The shortest cycle. With snapshots a transaction that overwrites what another one read need only commit after that one
- * began, so no two such steps may follow each other (Cerone & Gotsman, PODC 2016).
+ * The shortest cycle. Under snapshot isolation, an overwriter only has to commit after the reader starts, so the
+ * cycle must not have two consecutive rw steps (Cerone & Gotsman, PODC 2016).
  */
 function shortestCycle(all: readonly Dependency[], isSnapshot: boolean): readonly Dependency[] | undefined {
   let best: readonly Dependency[] | undefined;

@@ -1,19 +1,20 @@
 /**
- * What is decided about pairs of points, and what follows from it: conflict-driven clause learning (CDCL) as in SAT
- * solvers, with a total order as its theory. A literal that is set is an edge of the order; a way back is a conflict.
+ * Conflict-driven clause learning (CDCL) over pairs of points, as in SAT solvers, with a total order as the theory.
+ * An assigned literal is an edge of the order, and a path in the opposite direction is a conflict.
  *
- * Invariants: the order has the known edges and those of `trail[0 … linked − 1]`, so a literal that is set stands in it.
- * What follows from facts alone is a fact (level 0) at whatever level it is found, and is set again after going back.
+ * Invariants: the order contains the known edges and those of `trail[0 … linked − 1]`, so assigned literals hold in
+ * it. A literal implied by facts alone is a fact (level 0) wherever it is derived, and is reassigned after
+ * backtracking.
  */
 import { Literals, opposite } from './literals.ts';
 import { isKnownEdge, type TotalOrder } from './totalOrder.ts';
 
-/** One of the literals holds. The first two are watched, where there are two. */
+/** A disjunction of literals. The first two are watched, if there are two. */
 export interface Clause {
   readonly literals: number[];
-  /** What it was derived from; nothing if it is a rule, or a way back. */
+  /** The clauses that it was derived from. Empty for a rule or a cycle clause. */
   readonly parents: readonly Clause[];
-  /** Of a way back: the points on it. */
+  /** For a cycle clause: the points on the reverse path. */
   readonly way: readonly number[];
 }
 
@@ -25,20 +26,22 @@ export function ruleOf(literals: number[]): Clause {
 
 export class Clauses {
   readonly literals: Literals;
-  /** By variable: 1 if its first literal holds, −1 if the second one does, 0 while it is open. */
+  /** Per variable: 1 if its first literal holds, −1 if its second does, 0 if unassigned. */
   private readonly value: number[] = [];
   private readonly level: number[] = [];
   private readonly reason: (Clause | undefined)[] = [];
   private readonly isSeen: boolean[] = [];
-  /** By literal: the clauses that watch it. */
+  /** Per literal: the clauses that watch it. */
   private readonly watching: Clause[][] = [];
   private readonly trail: number[] = [];
-  /** `marks[i]`: where level i + 1 begins in the trail. */
+  /** `marks[i]` is the trail index at which level i + 1 starts. */
   private readonly marks: number[] = [];
-  /** How much of the trail is in the order, and how much has gone through the clauses. */
+  /**
+   * How many trail entries have been inserted into the order, and how many have been propagated through the clauses.
+   */
   private linked = 0;
   private watched = 0;
-  /** Facts that were found at a higher level, and undone with it. */
+  /** Facts that were derived at a higher level and undone by backtracking. */
   private lost: number[] = [];
   private readonly order: TotalOrder;
 
@@ -60,13 +63,13 @@ export class Clauses {
     return literal;
   }
 
-  /** 1 if it holds, −1 if the opposite does, 0 while it is open. */
+  /** 1 if the literal is true, −1 if false, 0 if unassigned. */
   valueOf(literal: number): number {
     const value = this.value[literal >> 1] as number;
     return (literal & 1) === 0 ? value : -value;
   }
 
-  /** Watches a clause whose literals are open. */
+  /** Watches a clause whose literals are unassigned. */
   watchRule(clause: Clause): void {
     const [first, second] = clause.literals;
     if (first === undefined || second === undefined) return;
@@ -75,8 +78,8 @@ export class Clauses {
   }
 
   /**
-   * Watches a clause of which all but the first literal is refuted, at the first and at the one refuted last. Answers the
-   * level of that one.
+   * Watches a clause in which every literal but the first is false. The watched literals are the first and the false
+   * one with the highest level. Returns that level.
    */
   watch(clause: Clause): number {
     const { literals } = clause;
@@ -91,7 +94,10 @@ export class Clauses {
     return this.levelOf(second);
   }
 
-  /** Puts a literal into the order; or answers the clause that forbids it: its opposite, or that of one on the way back. */
+  /**
+   * Inserts a literal's edge into the order. If that would close a cycle, returns a clause that forbids the cycle
+   * instead: this literal is false, or one on the reverse path is.
+   */
   insert(literal: number): Clause | undefined {
     const { order, literals } = this;
     const way = order.insert(literals.before(literal), literals.after(literal), literal);
@@ -104,20 +110,20 @@ export class Clauses {
     };
   }
 
-  /** Sets a literal that follows from a clause. */
+  /** Assigns a literal that a clause implies. */
   assign(literal: number, reason: Clause): void {
     const isFact = reason.literals.every((other) => other === literal || this.levelOf(other) === 0);
     this.set(literal, isFact ? 0 : this.marks.length, reason);
   }
 
-  /** Sets a literal that follows from nothing, at a level of its own. It stands in the order already, as the last edge. */
+  /** Assigns a decision literal at a new level. Its edge must be the last one inserted into the order. */
   decide(literal: number): void {
     this.marks.push(this.trail.length);
     this.set(literal, this.marks.length, undefined);
     this.linked++;
   }
 
-  /** Draws all conclusions; answers a clause of which nothing holds, if there is one. */
+  /** Runs unit propagation. Returns a falsified clause, if there is one. */
   propagate(): Clause | undefined {
     for (;;) {
       if (this.linked < this.trail.length) {
@@ -132,8 +138,8 @@ export class Clauses {
   }
 
   /**
-   * Learns from a clause of which nothing holds (first unique implication point), and goes back to where that says
-   * something new. False when facts alone refute the clause: then there is no answer.
+   * Learns a clause from a conflict (first unique implication point) and backjumps to the level at which it becomes
+   * unit. Returns false if facts alone falsify the conflict clause, in which case no order exists.
    */
   learn(conflict: Clause): boolean {
     const top = Math.max(0, ...conflict.literals.map((literal) => this.levelOf(literal)));
@@ -152,7 +158,7 @@ export class Clauses {
     return true;
   }
 
-  /** All points that a clause speaks of, and those that it follows from. */
+  /** All points mentioned by a clause or by the clauses that it was derived from. */
   pointsBehind(clause: Clause): ReadonlySet<number> {
     const points = new Set<number>();
     const clauses = new Set([clause]);
@@ -180,7 +186,7 @@ export class Clauses {
     this.trail.push(literal);
   }
 
-  /** Looks at the clauses that watched a literal which is refuted now. */
+  /** Visits the clauses that watch a literal that has just become false. */
   private followRefuted(gone: number): Clause | undefined {
     const watching = this.watching[gone] as Clause[];
     let kept = 0;
@@ -197,7 +203,7 @@ export class Clauses {
     return conflict;
   }
 
-  /** Puts the refuted literal second, or something that is not refuted in its place. */
+  /** Moves the false literal to the second position and tries to swap in a non-false one. Returns whether it did. */
   private watchesAnother(literals: number[], gone: number, clause: Clause): boolean {
     if (literals[0] === gone) {
       literals[0] = literals[1] as number;
@@ -231,7 +237,10 @@ export class Clauses {
     this.watched = Math.min(this.watched, keep);
   }
 
-  /** Resolves a conflict with the reasons of its literals until one of the top level is left; that one comes first. */
+  /**
+   * Resolves a conflict with its literals' reasons until only one top-level literal remains, and puts that literal
+   * first.
+   */
   private resolved(conflict: Clause, top: number): Clause {
     const { trail, isSeen } = this;
     const lower: number[] = [];
@@ -254,7 +263,7 @@ export class Clauses {
       asserted = trail[at--] as number;
       if (--open === 0) break;
     }
-    // What follows from the others can go.
+    // Minimize the clause by dropping literals that the others imply.
     const kept = lower.filter((literal) => {
       const reason = this.reason[literal >> 1];
       const isImplied = reason?.literals.every(

@@ -1,8 +1,11 @@
-/** The first total order of a graph (Kahn 1962), always taking what is hinted to come first; or a short cycle. */
+/**
+ * The initial topological order of a graph (Kahn 1962), taking the lowest hint first. Finds a short cycle if there is
+ * none.
+ */
 import { shortestCycleThrough } from '../../graph/cycles.ts';
 import { MinHeap } from '../../graph/minHeap.ts';
 
-/** Edges in lists by point. */
+/** Edges in per-point linked lists. */
 export interface LinkedGraph {
   readonly points: number;
   readonly edges: number;
@@ -15,16 +18,16 @@ export interface LinkedGraph {
 }
 
 export interface FirstOrder {
-  /** The points in order, as far as there is one. */
+  /** The points in order. Incomplete if there is a cycle. */
   readonly at: Int32Array;
-  /** The points of a short cycle, in its order. */
+  /** The points of a short cycle, in order. */
   readonly cycle: readonly number[] | undefined;
 }
 
 /** O(points · log points + edges). */
 export function firstOrder(graph: LinkedGraph, hint: Float64Array): FirstOrder {
   const { points, edges, to, firstOut, nextOut } = graph;
-  /** By point: how many edges from points that have no place yet. */
+  /** Per point: the number of incoming edges from unplaced points. */
   const open = new Int32Array(points);
   for (let edge = 0; edge < edges; edge++)
     open[to[edge] as number] = (open[to[edge] as number] as number) + 1;
@@ -45,7 +48,10 @@ export function firstOrder(graph: LinkedGraph, hint: Float64Array): FirstOrder {
   return { at, cycle: placed === points ? undefined : cycleAmong(graph, open) };
 }
 
-/** Every point that is left has one before it that is left, too. So going back, one comes again: the shortest way round it. */
+/**
+ * Every unplaced point has an unplaced predecessor, so a backward walk must revisit a point. Returns the shortest
+ * cycle through that point.
+ */
 function cycleAmong(graph: LinkedGraph, open: Int32Array): readonly number[] {
   const { points, from, to, firstIn, nextIn, firstOut, nextOut } = graph;
   let start = open.findIndex((count) => count > 0);

@@ -1,6 +1,6 @@
 /**
- * Transactions as far as their order matters: what each read of others, and which keys it wrote. Reads that no order
- * explains (of what nobody committed, against an own write …) were found before.
+ * Reduces transactions to what constrains their order: their external reads and the keys that they wrote. Reads that
+ * no order can explain, such as aborted or internally inconsistent reads, have been reported before this stage.
  */
 import { Growing } from '../../../history/columns/growing.ts';
 import type { Operations } from '../../../history/columns/operations.ts';
@@ -10,21 +10,24 @@ import { initially, unknownSource } from '../inference.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
 import { committed, type Transactions } from '../transactions.ts';
 
-/** Transactions that took effect, numbered in the order of their invocations. */
+/** Committed transactions, numbered in invocation order. */
 export interface Footprints {
   readonly count: number;
   readonly keyCount: number;
-  /** By transaction: its row in `operations`. */
+  /** Per transaction: its row in `operations`. */
   readonly row: Int32Array;
   readonly operations: Operations;
-  /** The reads of transaction t are `firstRead[t] … firstRead[t + 1] − 1`: a key, and whose write was seen, or `initially`. */
+  /**
+   * The reads of transaction t are `firstRead[t] … firstRead[t + 1] − 1`. Each has a key, and a writer or
+   * `initially`.
+   */
   readonly firstRead: Int32Array;
   readonly readKey: Int32Array;
   readonly readFrom: Int32Array;
-  /** In the same way the keys that it wrote, each once. */
+  /** The distinct keys that each transaction wrote, in the same layout. */
   readonly firstWrite: Int32Array;
   readonly writeKey: Int32Array;
-  /** What lists tell of the order of writes: each transaction of `earlier` was over when the one of `later` began. */
+  /** The write order known from lists: transaction `earlier[i]` committed before `later[i]` started. */
   readonly earlier: Int32Array;
   readonly later: Int32Array;
 }
@@ -62,7 +65,7 @@ export function footprintsOf({ txns, graph, found }: Analysis): Footprints {
   return gathered.footprints(row.filled(), txns.history.operations, txns.keyCount);
 }
 
-/** Whether a read tells more of others than the one before it in its transaction. */
+/** Whether a read is external and differs from its transaction's previous read of the key. */
 function isNews({ isExternal, earlier, token, listStart, listEnd }: Transactions, read: number): boolean {
   const before = earlier[read] ?? -1;
   if (isExternal[read] !== 1) return false;
@@ -70,7 +73,7 @@ function isNews({ isExternal, earlier, token, listStart, listEnd }: Transactions
   return (listEnd[before] ?? 0) - (listStart[before] ?? 0) !== (listEnd[read] ?? 0) - (listStart[read] ?? 0);
 }
 
-/** Footprints while they are gathered, one transaction after the other. */
+/** Builds footprints one transaction at a time. */
 export class Gathered {
   private readonly firstRead: Int32Array;
   private readonly readKey = new Growing(Int32Array);

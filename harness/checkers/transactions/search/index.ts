@@ -1,4 +1,4 @@
-/** The verdict on transactions whose reads do not tell in which order keys were written: by search, within the budget. */
+/** Searches, within the budget, for a verdict on transactions whose reads do not determine the write order. */
 import { undecided, type Verdict } from '../../../contract/verdict.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { shareOf } from '../../budget.ts';
@@ -10,19 +10,19 @@ import type { Promised } from './points.ts';
 import { searchOrder } from './search.ts';
 import { anomalyOf, smallestRefutation } from './witness.ts';
 
-/** Levels ask the same of a history, one after the other. */
+/** Cached because several levels need the same footprints. */
 const known = new WeakMap<Analysis, Footprints>();
 
-/** Whether what the reads tell may leave a violation unseen. */
+/** Whether inference alone may miss a violation. */
 export function leavesOpen({ txns, found }: Analysis, { isSnapshot, order }: Promised): boolean {
-  // In a serial order, appends that nobody read can stand at the end of their lists.
+  // In a serial order, unread appends can go at the end of their lists.
   const isOrderOpen = found.isOrderOpen && (isSnapshot || txns.dialect === 'registers');
   return isOrderOpen || (order === 'process' && hasOpenBetween(txns));
 }
 
 /**
- * Whether a process went on after a transaction that stayed open and was seen. That one comes after what the process did
- * before, and before nothing, which is more than the inference says.
+ * Whether a process continued after an open transaction whose writes were read. That transaction follows the
+ * process's earlier ones and precedes none, a constraint that inference does not fully capture.
  */
 function hasOpenBetween({ status, history, length }: Analysis['txns']): boolean {
   const { outcome, process } = history.operations;
@@ -35,7 +35,7 @@ function hasOpenBetween({ status, history, length }: Analysis['txns']): boolean 
   return false;
 }
 
-/** The verdict of a search; `inferred` is what the reads alone told, which refuted nothing. */
+/** Runs the search. `inferred` is the verdict from inference, which found no anomaly. */
 export function searched(analysis: Analysis, promise: Promised, inferred: Verdict, budget: Budget): Verdict {
   const footprints = known.get(analysis) ?? footprintsOf(analysis);
   known.set(analysis, footprints);
@@ -51,7 +51,7 @@ export function searched(analysis: Analysis, promise: Promised, inferred: Verdic
   return { ...inferred, valid: false, anomalies: [anomalyOf(analysis, footprints, refutation)] };
 }
 
-/** The part of the budget left for making a refusal small. */
+/** The share of the remaining budget that is spent on shrinking a refutation. */
 const shrinkingPart = 0.2;
 
 const stillOpen =

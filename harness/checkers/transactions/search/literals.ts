@@ -1,6 +1,7 @@
 /**
- * Statements of the form "point a stands before point b", as a SAT solver numbers them: a pair of points is a variable,
- * its two directions are the literals 2v and 2v + 1. Two transactions that are compared for several keys share one.
+ * Numbers statements of the form "point a precedes point b" as a SAT solver does. Each pair of points is a variable
+ * v, and its two directions are the literals 2v and 2v + 1. Transactions that conflict on several keys share one
+ * variable.
  */
 
 export class Literals {
@@ -32,7 +33,7 @@ export class Literals {
     return 2 * variable + (a < b ? 0 : 1);
   }
 
-  /** The point that the literal wants to stand first. */
+  /** The point that comes first if the literal holds. */
   before(literal: number): number {
     return ((literal & 1) === 0 ? this.low : this.high)[literal >> 1] as number;
   }
@@ -42,5 +43,5 @@ export class Literals {
   }
 }
 
-/** The same pair the other way round. */
+/** The negation: the same pair in the opposite order. */
 export const opposite = (literal: number): number => literal ^ 1;

@@ -1,6 +1,6 @@
 /**
- * Some of the transactions, with the reads whose writers are among them. Whatever orders a history orders every such part
- * of it, so a part that is refuted refutes the whole; and two to six transactions are mostly enough.
+ * A subset of the transactions, keeping only the reads whose writers are in the subset. A valid order of the history
+ * is valid for every such part, so refuting a part refutes the history. Two to six transactions are usually enough.
  */
 import type { Budget } from '../../checker.ts';
 import { initially } from '../inference.ts';
@@ -9,7 +9,7 @@ import type { Promised } from './points.ts';
 import { searchOrder } from './search.ts';
 
 export interface Member {
-  /** Its number in the whole. */
+  /** The transaction's number in the full history. */
   readonly txn: number;
   readonly reads: readonly { readonly key: number; readonly from: number }[];
   readonly writes: readonly number[];
@@ -30,7 +30,7 @@ export function partOf(whole: Footprints, txns: readonly number[]): Part {
   return consistent(members);
 }
 
-/** The part by itself, with the transactions numbered from 0. */
+/** Standalone footprints for the part, with its transactions renumbered from 0. */
 export function footprintsOfPart(part: Part, whole: Footprints): Footprints {
   const gathered = new Gathered(part.length);
   const number = new Map(part.map(({ txn }, at) => [txn, at]));
@@ -51,7 +51,7 @@ export function footprintsOfPart(part: Part, whole: Footprints): Footprints {
   return gathered.footprints(rows, whole.operations, keys.size);
 }
 
-/** What is known of the order of writes, of transactions of the part. O(all that is known). */
+/** The known write order between the part's transactions. O(known pairs in the full history). */
 export function knownPairs(part: Part, { earlier, later }: Footprints): (readonly [number, number])[] {
   const members = new Set(part.map(({ txn }) => txn));
   const pairs: (readonly [number, number])[] = [];
@@ -62,13 +62,13 @@ export function knownPairs(part: Part, { earlier, later }: Footprints): (readonl
   return pairs;
 }
 
-/** Whether the part has no order that keeps the promise. */
+/** Whether the search proves that the part has no order that satisfies `promise`. */
 export function isRefuted(part: Part, whole: Footprints, promise: Promised, budget: Budget): boolean {
   const outcome = searchOrder(footprintsOfPart(part, whole), promise, budget);
   return outcome !== 'unknown' && 'refutedBy' in outcome;
 }
 
-/** Leaves out one transaction, then one operation, after the other, as long as the rest is refuted. */
+/** Greedily removes transactions, and then single reads and writes, as long as the rest is still refuted. */
 export function smallestPart(part: Part, whole: Footprints, promise: Promised, budget: Budget): Part {
   let smallest = part;
   const tryWithout = (change: (member: Member) => readonly Member[]): boolean => {
@@ -96,7 +96,7 @@ export function smallestPart(part: Part, whole: Footprints, promise: Promised, b
 const isSame = (a: Member['reads'][number], b: Member['reads'][number]): boolean =>
   a.key === b.key && a.from === b.from;
 
-/** Without the reads whose writes are not there. */
+/** Drops reads whose writes are not in the part. */
 function consistent(members: readonly Member[]): Part {
   const written = new Map(members.map(({ txn, writes }) => [txn, new Set(writes)]));
   return members.map((member) => {

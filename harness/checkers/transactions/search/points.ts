@@ -1,7 +1,7 @@
 /**
- * The moments of transactions and what is known of their order. A transaction has a point where it begins, and reads, and
- * one where it commits, and writes. They are one point where nothing can come between: always for serializability, for
- * snapshots where it only reads, or only writes.
+ * The points of each transaction and their known order. A transaction reads at its begin point and writes at its
+ * commit point. The two are merged when nothing can come between them: always under serializability, and for
+ * read-only or write-only transactions under snapshot isolation.
  */
 import { Growing } from '../../../history/columns/growing.ts';
 import { never } from '../../../history/columns/operations.ts';
@@ -9,22 +9,22 @@ import type { OrderKind } from '../successors.ts';
 import type { Footprints } from './footprints.ts';
 import type { PartialOrder } from './totalOrder.ts';
 
-/** What a level asks of an order. */
+/** The constraints that a level places on an order. */
 export interface Promised {
-  /** Whether transactions may read from a snapshot, and commit later. */
+  /** Whether a transaction may read from a snapshot and commit later. */
   readonly isSnapshot: boolean;
   readonly order: OrderKind;
 }
 
 export interface Points extends PartialOrder {
-  /** By transaction. */
+  /** Per transaction. */
   readonly begin: Int32Array;
   readonly commit: Int32Array;
-  /** By point: its transaction, or `moment`. */
+  /** Per point: its transaction, or `moment`. */
   readonly txn: Int32Array;
 }
 
-/** A point in time, between transactions that were over and others that had not begun. */
+/** Marks a point that separates completed transactions from those that have not yet started. */
 export const moment = -1;
 
 /** O(n log n) in transactions, reads and writes. */
@@ -53,7 +53,8 @@ class PointsBuilder {
     for (let txn = 0; txn < count; txn++) {
       const start = operations.start[row[txn] ?? 0] ?? 0;
       const end = operations.end[row[txn] ?? 0] ?? never;
-      // Both side by side in the middle: to begin at the start and to commit at the end breaks twice as many rules.
+      // Hint both points at the midpoint. Hinting them at the invocation and the completion violates twice as many
+      // rules.
       const middle = end === never ? start : (start + end) / 2;
       const reads = (firstRead[txn + 1] ?? 0) > (firstRead[txn] ?? 0);
       const writes = (firstWrite[txn + 1] ?? 0) > (firstWrite[txn] ?? 0);
@@ -79,7 +80,7 @@ class PointsBuilder {
     };
   }
 
-  /** Writers commit before their readers begin, and before whoever is known to have written later. */
+  /** A writer commits before its readers begin, and before writers that are known to be later. */
   followReads(): void {
     const { count, firstRead, readFrom, earlier, later } = this.footprints;
     for (let txn = 0; txn < count; txn++)
@@ -88,7 +89,7 @@ class PointsBuilder {
     for (let at = 0; at < earlier.length; at++) this.follow(earlier[at] ?? 0, later[at] ?? 0);
   }
 
-  /** Open transactions may take effect at any later time: nothing follows them in their session, or in time. */
+  /** An open transaction may take effect at any later time, so nothing follows it in session or real-time order. */
   followSessions(): void {
     const { count, row, operations } = this.footprints;
     const last = new Map<number, number>();
@@ -100,7 +101,10 @@ class PointsBuilder {
     }
   }
 
-  /** A chain of moments, one wherever something begins after something was over, instead of an edge for each pair. */
+  /**
+   * Encodes real time as a chain of moments instead of an edge per pair, with one moment wherever an invocation
+   * follows a completion.
+   */
   followTime(): void {
     const { count, row, operations } = this.footprints;
     const ended = byEnd(this.footprints);
@@ -111,7 +115,7 @@ class PointsBuilder {
       const isOver = (at: number): boolean =>
         at < ended.length && (operations.end[row[ended[at] ?? 0] ?? 0] ?? never) < start;
       if (isOver(next)) {
-        // It comes as soon as it can.
+        // The hint of −1 places the moment as early as possible.
         const now = this.point(moment, -1);
         if (last >= 0) this.edge(last, now);
         for (; isOver(next); next++) this.edge(this.commit[ended[next] ?? 0] ?? 0, now);
@@ -137,7 +141,7 @@ class PointsBuilder {
   }
 }
 
-/** The transactions that were completed, in the order in which they were. */
+/** The completed transactions, in completion order. */
 function byEnd({ count, row, operations }: Footprints): Int32Array {
   const order = new Float64Array(count);
   let completed = 0;

@@ -1,11 +1,10 @@
 /**
- * Walks a total order as a store would execute it, and names what it breaks.
+ * Replays a total order as a store would execute it, and reports violations of two rules:
  *
- *     R  if t reads key k of w, every other writer o of k commits before w does, or after t begins
- *     W  of two writers of a key one commits before the other begins (snapshots: the first committer wins)
+ *     R  if t reads key k from w, every other writer o of k commits before w does, or after t begins
+ *     W  of two writers of a key, one commits before the other begins (snapshots: the first committer wins)
  *
- * A total order that extends the known edges and keeps all of these rules is an execution, and every execution is such an
- * order.
+ * A total order is a valid execution if and only if it extends the known edges and satisfies these rules.
  */
 import { ownersOf } from '../links.ts';
 import type { Footprints } from './footprints.ts';
@@ -13,7 +12,7 @@ import { moment, type Points } from './points.ts';
 import type { Replay, Report } from './solver.ts';
 import type { TotalOrder } from './totalOrder.ts';
 
-/** So many writers at most are named for a read that did not find its own: not everything that is broken need be. */
+/** Maximum number of intervening writers reported per read. A replay does not have to report every violation. */
 const namedMax = 4;
 
 export function replayOf(
@@ -31,16 +30,16 @@ class Replayer {
   private readonly points: Points;
   private readonly isSnapshot: boolean;
   private readonly order: TotalOrder;
-  /** By write and by read: whose it is. */
+  /** Per write and per read: its transaction. */
   private readonly writer: Int32Array;
   private readonly reader: Int32Array;
-  /** By write: its readers, linked. */
+  /** Per write: a linked list of its reads. */
   private readonly firstReader: Int32Array;
   private readonly nextReader: Int32Array;
-  /** By key: the last write so far, and by write the one before it. */
+  /** Per key, the last write so far; per write, the previous write. */
   private readonly last: Int32Array;
   private readonly before: Int32Array;
-  /** By key: writes of transactions that begin in the part and commit behind it, linked. */
+  /** Per key: a linked list of writes whose transactions begin in the replayed range and commit after it. */
   private readonly open: Int32Array;
   private readonly alsoOpen: Int32Array;
   private report: Report = () => undefined;
@@ -94,7 +93,8 @@ class Replayer {
         write = before[write] as number;
       }
     }
-    // Only those that commit behind the part: a list of all that have begun would be quadratic in a long one.
+    // Track only transactions that commit after the range. Tracking all that have begun would be quadratic in a long
+    // range.
     if (!this.isSnapshot || (this.order.place[this.points.commit[txn] as number] as number) <= high) return;
     const writesEnd = firstWrite[txn + 1] as number;
     for (let write = firstWrite[txn] as number; write < writesEnd; write++) {
@@ -127,7 +127,7 @@ class Replayer {
     }
   }
 
-  /** Readers of a write that begin behind the part find another one now. */
+  /** Readers of `previous` that begin after the range would now see a different write. */
   private overwrites(previous: number, txn: number, high: number): void {
     const { firstReader, nextReader, reader } = this;
     const { begin } = this.points;
@@ -136,7 +136,7 @@ class Replayer {
         this.misread(read, txn);
   }
 
-  /** R. What was there at first is older than every write. */
+  /** Reports a violation of R. The initial value precedes every write. */
   private misread(read: number, other: number): void {
     const { begin, commit } = this.points;
     const source = this.footprints.readFrom[read] as number;
@@ -146,7 +146,7 @@ class Replayer {
     else this.report(written, commit[source] as number, begun, written);
   }
 
-  /** W. */
+  /** Reports a violation of W. */
   private overlap(a: number, b: number): void {
     const { begin, commit } = this.points;
     this.report(commit[a] as number, begin[b] as number, commit[b] as number, begin[a] as number);

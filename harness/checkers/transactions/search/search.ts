@@ -1,6 +1,6 @@
 /**
- * Decides whether transactions have an order that keeps what a level promises. NP-complete (Papadimitriou 1979), and yet
- * mostly near-linear: the first proposal is the order in time, which is nearly right.
+ * Decides whether the transactions have an order that satisfies a level. The problem is NP-complete (Papadimitriou
+ * 1979), but the search is usually near-linear because it starts from the order in time, which is almost correct.
  */
 import { atMost } from '../../budget.ts';
 import type { Budget } from '../../checker.ts';
@@ -11,20 +11,20 @@ import { Solver } from './solver.ts';
 import { TotalOrder } from './totalOrder.ts';
 
 export type Outcome =
-  /** An order that is an answer: every transaction once, or twice where it begins and commits at different moments. */
+  /** A valid order. Each transaction appears once, or twice if it begins and commits at different points. */
   | { readonly sequence: Int32Array }
-  /** There is none, because of these transactions. */
+  /** No order exists, because of these transactions. */
   | { readonly refutedBy: readonly number[] }
-  /** The budget was used up. */
+  /** The budget ran out. */
   | 'unknown';
 
-/** The search nodes in one turn of an attempt, for each transaction and at least. */
+/** Search nodes per turn of an attempt: the allowance per transaction, and the minimum. */
 const turnNodesPerTransaction = 100;
 const turnNodesMin = 10_000;
 
 const orders = ['realtime', 'process', 'none'] as const;
 
-/** Whether every order that keeps `stronger` keeps `weaker`. */
+/** Whether every order that satisfies `stronger` also satisfies `weaker`. */
 function implies(stronger: Promised, weaker: Promised): boolean {
   const isOrderKept = orders.indexOf(stronger.order) <= orders.indexOf(weaker.order);
   return isOrderKept && (weaker.isSnapshot || !stronger.isSnapshot);
@@ -36,8 +36,9 @@ const promises: readonly Promised[] = [false, true].flatMap((isSnapshot) =>
 );
 
 /**
- * An order that keeps a stronger promise is also a result, and is usually found sooner because more of it is known. So the
- * searches for the promise and for all stronger ones take turns. The total is within a small factor of the fastest.
+ * An order that satisfies a stronger promise is also a solution, and is usually found sooner because it is more
+ * constrained. The searches for the promise and for all stronger ones therefore take turns, so the total time is
+ * within a small factor of the fastest.
  */
 export function searchOrder(footprints: Footprints, promise: Promised, budget: Budget): Outcome {
   const turnNodes = Math.max(turnNodesMin, turnNodesPerTransaction * footprints.count);
@@ -56,7 +57,7 @@ export function searchOrder(footprints: Footprints, promise: Promised, budget: B
   return 'unknown';
 }
 
-/** The search for one promise, which continues where it ran out of budget. */
+/** A resumable search for one promise. */
 class Attempt {
   readonly promise: Promised;
   private readonly footprints: Footprints;

@@ -1,36 +1,39 @@
 /**
- * Looks for a total order that extends a partial one and keeps rules of the form "a before b, or c before d", which nobody
- * lists: an order is proposed, replayed, and asked what it breaks; only that becomes a rule, and the order is repaired.
- * What cannot be repaired is learned from, so the search is complete.
+ * Searches for a total order that extends a partial order and satisfies rules of the form "a before b, or c before
+ * d". Rules are generated lazily: the solver proposes an order, replays it, adds only the rules that it violates, and
+ * repairs it. Failed repairs produce learned clauses, so the search is complete.
  */
 import type { Budget } from '../../checker.ts';
 import { Clauses, ruleOf, type Clause } from './clauses.ts';
 import { opposite } from './literals.ts';
 import type { TotalOrder } from './totalOrder.ts';
 
-/** Is told of a rule that is broken: "a before b, or c before d"; with a = −1 only the second half is left of it. */
+/** Receives a violated rule, "a before b, or c before d". If a = −1, the rule is just "c before d". */
 export type Report = (a: number, b: number, c: number, d: number) => void;
 
 /**
- * Reports rules that the order breaks between two places: of all that moving points within them can have broken, at least
- * one.
+ * Reports rules that the order violates between two positions. If moving points within that range violated any rules,
+ * it must report at least one.
  */
 export type Replay = (low: number, high: number, report: Report) => void;
 
-/** There is an order, and the one that was given has become it; there is none, because of these points; or nobody knows. */
+/**
+ * `order`: the given order has been repaired and is valid. `refutedBy`: no order exists, because of these points.
+ * `unknown`: the budget ran out.
+ */
 export type Found = 'order' | 'unknown' | { readonly refutedBy: ReadonlySet<number> };
 
 interface Rule extends Clause {
-  /** How often the order was repaired for it. */
+  /** How many times the order was repaired for this rule. */
   repaired: number;
 }
 
-/** After so many conflicts, and one for so many points, hints are worth nothing. */
+/** Hints are abandoned after `conflictsByHint` conflicts, plus one per `pointsAConflict` points. */
 const conflictsByHint = 100;
 const pointsAConflict = 50;
-/** The budget is asked once in so many steps. */
+/** The number of steps between budget checks. */
 const stepsASpending = 64;
-/** No pair of literals has the same number as another one. */
+/** Multiplier that gives each pair of literals a unique key. */
 const literalsMax = 2 ** 26;
 
 export class Solver {
@@ -38,9 +41,9 @@ export class Solver {
   private readonly replay: Replay;
   private readonly clauses: Clauses;
   private readonly rules = new Map<number, Rule>();
-  /** Rules that were broken when they were reported. */
+  /** Rules that were violated when they were reported. */
   private broken: Rule[] = [];
-  /** The first of them that may still be broken. */
+  /** The index of the first rule in `broken` that may still be violated. */
   private next = 0;
   private conflicts = 0;
   private replayed = 0;
@@ -87,7 +90,10 @@ export class Solver {
     return isLeft;
   }
 
-  /** Whether anything is broken. A replay may report a part of it, so only one of everything can say that nothing is. */
+  /**
+   * Whether any rule is violated. A partial replay may miss violations, so only a full replay can show that there are
+   * none.
+   */
   private isBroken(): boolean {
     this.broken = [];
     this.replayMoved();
@@ -95,7 +101,7 @@ export class Solver {
     return this.broken.length > 0;
   }
 
-  /** Only what was moved can have been broken, and only within what was moved together. */
+  /** Only moves can introduce violations, so replay just the moved ranges, merging those that overlap. */
   private replayMoved(): void {
     const { points, moves } = this.order;
     const sorted = Float64Array.from(moves).sort();
@@ -127,21 +133,23 @@ export class Solver {
     this.broken.push(rule);
   };
 
-  /** How far the order is from having it so; negative when it has. */
+  /** How far the order is from satisfying a literal. Negative if it already does. */
   private distance(literal: number): number {
     const { literals } = this.clauses;
     const { place } = this.order;
     return (place[literals.before(literal)] as number) - (place[literals.after(literal)] as number);
   }
 
-  /** How much the hints speak against a literal. */
+  /** How strongly the hints contradict a literal. */
   private doubt(literal: number): number {
     const { literals } = this.clauses;
     const { hint } = this.order;
     return (hint[literals.before(literal)] as number) - (hint[literals.after(literal)] as number);
   }
 
-  /** Repairs a rule of which nothing stands in the order, so nothing is set either. False when facts refute it. */
+  /**
+   * Repairs a rule that the order violates, so none of its literals is true. Returns false if facts refute the rule.
+   */
   private repair(rule: Rule): boolean {
     const { clauses } = this;
     const open = rule.literals.filter((literal) => clauses.valueOf(literal) === 0);
@@ -153,8 +161,9 @@ export class Solver {
   }
 
   /**
-   * Takes the half that is more likely by the hints; where that leads to many conflicts, the one whose points stand nearer
-   * to each other. The first time that is no decision: the edge is not kept, since repairing the order is mostly enough.
+   * Chooses the literal that the hints favor or, after many conflicts, the one whose points are closer together. A
+   * rule's first repair is not recorded as a decision: the edge is removed again, because reordering is usually
+   * enough.
    */
   private choose(rule: Rule, first: number, second: number): void {
     const { clauses, order } = this;
@@ -165,7 +174,7 @@ export class Solver {
     const chosen = isFirst ? first : second;
     const forbidden = clauses.insert(chosen);
     if (forbidden) {
-      // Short ones are worth to be kept.
+      // Short clauses are worth keeping.
       if (forbidden.literals.length === 2 || forbidden.literals.length === 3) clauses.watch(forbidden);
       clauses.assign(opposite(chosen), forbidden);
     } else if (rule.repaired++ === 0) order.removeLast();

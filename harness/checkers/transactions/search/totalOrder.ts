@@ -1,41 +1,41 @@
 /**
- * A graph without cycles and a total order that extends it, kept while edges come and go (Pearce & Kelly, JEA 11, 2006).
+ * An acyclic graph with a topological order that is maintained incrementally (Pearce & Kelly, JEA 11, 2006).
  *
- * Invariant: place[from] < place[to] for every edge. Taking an edge away never needs a repair. So going back costs
- * nothing, and the order keeps what was good about an attempt that was given up.
+ * Invariant: place[from] < place[to] for every edge. Removing an edge never requires a repair, so backtracking is
+ * free and the order retains the progress of abandoned attempts.
  */
 import { enlarged } from '../../../history/columns/growing.ts';
 import { firstOrder } from './firstOrder.ts';
 
-/** What an edge was inserted for when it was there from the beginning: −1, −2 … for the first, the second … */
+/** The initial edges have the labels −1, −2, …. Inserted edges have the label passed to `insert`. */
 export const isKnownEdge = (label: number): boolean => label < 0;
 
-/** Points and the edges that are known between them. */
+/** Points and the known edges between them. */
 export interface PartialOrder {
   readonly points: number;
   readonly from: Int32Array;
   readonly to: Int32Array;
-  /** By point: where it is likely to stand among the others. The result does not depend on it. */
+  /** Per point: an estimate of its position relative to the others. The result does not depend on it. */
   readonly hint: Float64Array;
 }
 
 export class TotalOrder {
   readonly points: number;
   readonly hint: Float64Array;
-  /** By point, and by place. */
+  /** `place` maps a point to its position, and `at` is the inverse. */
   readonly place: Int32Array;
   readonly at: Int32Array;
-  /** The points of a cycle of known edges, if there is one: then there is no order. */
+  /** The points of a cycle of known edges, if there is one. In that case no order exists. */
   readonly cycle: readonly number[] | undefined;
-  /** Between which places points were moved: low · points + high. Whoever reads it empties it. */
+  /** The position ranges in which points were moved, encoded as low · points + high. The consumer clears it. */
   readonly moves: number[] = [];
-  /** How many points were looked at. */
+  /** The number of points visited. */
   visited = 0;
   from: Int32Array;
   label: Int32Array;
   private to: Int32Array;
   private edges = 0;
-  // Lists of edges by point; the last edge heads both of its lists.
+  // Per-point edge lists. The most recent edge is at the head of both of its lists.
   private readonly firstOut: Int32Array;
   private readonly firstIn: Int32Array;
   private nextOut: Int32Array;
@@ -85,8 +85,8 @@ export class TotalOrder {
   }
 
   /**
-   * Inserts a → b and repairs the order. If there is a way from b to a, it changes nothing and returns the edges of a short
-   * one. Only points that stand between the two are looked at.
+   * Inserts a → b and repairs the order. If there is a path from b to a, changes nothing and returns the edges of a
+   * short such path. Visits only points positioned between the two.
    */
   insert(a: number, b: number, label: number): readonly number[] | undefined {
     const low = this.place[b] as number;
@@ -101,7 +101,7 @@ export class TotalOrder {
     return undefined;
   }
 
-  /** Takes the last edge away. */
+  /** Removes the most recently inserted edge. */
   removeLast(): void {
     const edge = --this.edges;
     this.firstOut[this.from[edge] as number] = this.nextOut[edge] as number;
@@ -126,7 +126,10 @@ export class TotalOrder {
     this.firstIn[b] = edge;
   }
 
-  /** Fills `ahead` with what `start` leads to, up to a place, breadth first; answers how many, or −1 if `goal` is among it. */
+  /**
+   * Fills `ahead` with the points reachable from `start` up to position `high`, breadth first. Returns their number,
+   * or −1 if `goal` is reachable.
+   */
   private followFrom(start: number, goal: number, high: number): number {
     const { place, stamp, via, ahead, firstOut, nextOut, to } = this;
     const round = ++this.round;
@@ -156,7 +159,7 @@ export class TotalOrder {
     return way.reverse();
   }
 
-  /** Fills `behind` with what leads to `goal`, down to a place; answers how many. */
+  /** Fills `behind` with the points that reach `goal`, down to position `low`. Returns their number. */
   private leadingTo(goal: number, low: number): number {
     const { place, stamp, behind, firstIn, nextIn, from } = this;
     const round = ++this.round;
@@ -174,7 +177,7 @@ export class TotalOrder {
     return count;
   }
 
-  /** First `behind`, then `ahead`, each in the order that it had, in the places that all of them had. */
+  /** Reassigns the positions of both sets, `behind` first and then `ahead`, preserving the order within each. */
   private reorder(behindCount: number, aheadCount: number): void {
     const { at, place, behind, ahead, pool } = this;
     const total = behindCount + aheadCount;

@@ -1,4 +1,4 @@
-/** The transactions that a search refused, cut down to a few, as an anomaly that people can follow. */
+/** Shrinks the search's refutation to a few transactions and turns it into a readable anomaly. */
 import type { Budget } from '../../checker.ts';
 import type { Anomaly } from '../../../contract/verdict.ts';
 import type { Analysis } from '../analysis.ts';
@@ -14,7 +14,9 @@ import type { Footprints } from './footprints.ts';
 import { isRefuted, partOf, smallestPart, type Part } from './part.ts';
 import type { Promised } from './points.ts';
 
-/** What a promise entails, the weakest first: what refutes a weak one has its name from there. */
+/**
+ * The promises that a promise implies, weakest first. An anomaly is named after the weakest promise that it violates.
+ */
 function promisesWithin({ isSnapshot, order }: Promised): readonly Promised[] {
   const orders = (['none', 'process', 'realtime'] as const).slice(0, orderRank[order] + 1);
   const kinds = isSnapshot ? [true] : [true, false];
@@ -23,7 +25,7 @@ function promisesWithin({ isSnapshot, order }: Promised): readonly Promised[] {
 
 const orderRank = { none: 0, process: 1, realtime: 2 } as const;
 
-/** What is left of refused transactions, and the weakest promise that it breaks. */
+/** The transactions that remain after shrinking, and the weakest promise that they violate. */
 export interface Refutation {
   readonly part: Part;
   readonly promise: Promised;
@@ -73,7 +75,10 @@ function told(analysis: Analysis, whole: Footprints, part: Part, cases: readonly
 
 const suffixes = ['', '-process', '-realtime'] as const;
 
-/** Each case may end in a cycle of another kind; what forbids them all forbids the mildest, and counts the most of order. */
+/**
+ * The cases may end in different kinds of cycle. A level that forbids them all must forbid the mildest class under
+ * the strongest order, so that combination names the anomaly.
+ */
 function mildest(kinds: readonly CycleKind[]): CycleKind {
   const parts = kinds.map(splitKind);
   const of = cycleClasses.findLast((each) => parts.some(([base]) => base === each)) ?? 'G2-item';
@@ -88,7 +93,7 @@ const kindOfEdge: Readonly<Record<Exclude<Because, 'order'>, number>> = {
   assumed: assumedEdge,
 };
 
-/** Dependencies as edges, which explanations speak of. */
+/** Converts dependencies to the graph edges that explanations use. */
 class WitnessEdges {
   readonly process: Int32Array;
   private readonly kinds: number[] = [];

@@ -1,6 +1,7 @@
 /**
- * Conflicts where a transaction sees all that leads to it along sessions and reads (causal consistency). Vector clocks say
- * what that is; with many sessions they are made in blocks, so that memory is bounded. O(transactions · sessions).
+ * Finds conflicts under causal consistency, where a transaction sees everything that precedes it through sessions and
+ * reads. Vector clocks represent that set. With many sessions, they are computed in blocks to bound memory.
+ * O(transactions · sessions).
  */
 import type { Budget } from '../../checker.ts';
 import type { Footprints } from '../search/footprints.ts';
@@ -12,7 +13,7 @@ import type { Sources } from './sources.ts';
 const entriesMax = 32 * 1024 * 1024;
 const widthMin = 16;
 
-/** `sequence` has every transaction after those that it sees. Answers whether the budget was enough. */
+/** `sequence` lists every transaction after those that it sees. Returns false if the budget runs out. */
 export function causalConflicts(
   footprints: Footprints,
   sessions: Sessions,
@@ -35,7 +36,7 @@ export function causalConflicts(
   return true;
 }
 
-/** Entry `txn · width + column`: how many transactions of that session it sees; itself is not among them. */
+/** Entry `txn · width + column` is the number of that session's transactions that `txn` sees, excluding itself. */
 function fillClocks(
   { first: firstSource, from }: Sources,
   { session, place, before }: Sessions,
@@ -63,12 +64,12 @@ function fillClocks(
   }
 }
 
-/** One walk along the writes of a session for each session of readers: what these see of it only grows. */
+/** Scans a session's writes once per reading session. One pass suffices because the visible prefix only grows. */
 class SessionWalk {
   private readonly footprints: Footprints;
   private readonly sessions: Sessions;
   private readonly conflicts: Conflicts;
-  /** By key: the last writer so far + 1. */
+  /** Per key: 1 + the last writer so far. */
   private readonly last: Int32Array;
   private readonly touched: number[] = [];
 
@@ -111,7 +112,7 @@ class SessionWalk {
       const other = (this.last[key] as number) - 1;
       if (other < 0) continue;
       const source = readFrom[read] as number;
-      // One that leads to the source wrote before it anyway.
+      // A writer in the source's causal past is already ordered before it.
       const isOlder =
         source >= 0 && (this.sessions.place[other] as number) < (clocks[source * width + column] as number);
       if (!isOlder) this.conflicts.add(other, txn, read);

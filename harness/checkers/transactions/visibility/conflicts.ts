@@ -1,26 +1,26 @@
 /**
- * What reads say of the order of writes, if a transaction sees all that it depends on: if t read key k of w, every other
- * writer of k that t could see wrote before w (Biswas & Enea, OOPSLA 2019). What t sees does not depend on the order that is
- * looked for, so these rules are edges, and a cycle decides.
+ * The write order implied by reads when a transaction sees everything it depends on: if t read key k from w, every
+ * other writer of k that is visible to t precedes w (Biswas & Enea, OOPSLA 2019). Visibility does not depend on the
+ * order being sought, so these constraints are plain edges, and a cycle is a violation.
  */
 import { Growing } from '../../../history/columns/growing.ts';
 import { initially } from '../inference.ts';
 import type { Footprints } from '../search/footprints.ts';
 import type { ListReads } from './lists.ts';
 
-/** `earlier` wrote before `later` did, because `reader` could see both and read `later`. */
+/** `earlier` wrote before `later`, because both were visible to `reader` and it read from `later`. */
 export class Conflicts {
   readonly earlier = new Growing(Int32Array);
-  /** A transaction, or `initially`: that is a contradiction by itself. */
+  /** A transaction, or `initially`, which is an immediate contradiction. */
   readonly later = new Growing(Int32Array);
   readonly reader = new Growing(Int32Array);
   readonly key = new Growing(Int32Array);
-  /** The first one that contradicts what was read by itself, or −1. */
+  /** The first conflict that directly contradicts a read, or −1. */
   contradiction = -1;
   private readonly footprints: Footprints;
   private readonly lists: ListReads | undefined;
 
-  /** The order of what is in `lists` is known: there only a contradiction is worth keeping. */
+  /** If `lists` is given, the write order is already known, so only contradictions are recorded. */
   constructor(footprints: Footprints, lists?: ListReads) {
     this.footprints = footprints;
     this.lists = lists;
@@ -30,7 +30,7 @@ export class Conflicts {
     return this.earlier.length;
   }
 
-  /** `earlier` wrote the key of a read of `reader`, which could see that. */
+  /** Records that `earlier` is visible to `reader` and wrote the key of `read`. */
   add(earlier: number, reader: number, read: number): void {
     const { readKey, readFrom } = this.footprints;
     const later = readFrom[read] ?? initially;

@@ -1,13 +1,13 @@
-/** Conflicts where a transaction sees those that it has read from (read atomic). */
+/** Finds conflicts under read atomic, where a transaction sees the transactions that it read from. */
 import type { Footprints } from '../search/footprints.ts';
 import type { Conflicts } from './conflicts.ts';
 import type { Sight } from './sight.ts';
 
-/** For each pair of writer and reader the shorter list of keys is walked: O(n √n) in reads and writes. */
+/** Scans the shorter key list of each writer and reader pair: O(n √n) in reads and writes. */
 export function directConflicts(footprints: Footprints, sight: Sight, conflicts: Conflicts): void {
   const { count, keyCount, firstRead, readKey, firstWrite, writeKey } = footprints;
   const written = new KeysWritten(footprints);
-  /** By key: the read of the transaction at hand + 1. */
+  /** Per key: 1 + the current transaction's read of it. */
   const readOf = new Int32Array(keyCount);
   for (let txn = 0; txn < count; txn++) {
     const from = firstRead[txn] as number;
@@ -30,7 +30,7 @@ export function directConflicts(footprints: Footprints, sight: Sight, conflicts:
   }
 }
 
-/** The keys of transactions that wrote many, as sets; made when they are first asked for. */
+/** Lazily built key sets for transactions with many writes. */
 class KeysWritten {
   private readonly footprints: Footprints;
   private readonly known = new Map<number, ReadonlySet<number>>();

@@ -1,4 +1,4 @@
-/** Violations of what transactions should see, in words. */
+/** Explains violations of read atomic and causal consistency. */
 import type { Anomaly } from '../../../contract/verdict.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
 import type { Analysis } from '../analysis.ts';
@@ -8,7 +8,7 @@ import type { Footprints } from '../search/footprints.ts';
 import type { Conflicts } from './conflicts.ts';
 import type { Sight } from './sight.ts';
 
-/** Names of the transactions that are spoken of, in the order in which they come up. */
+/** Names transactions T1, T2, … in order of first mention. */
 class Named {
   readonly txns: number[] = [];
 
@@ -29,7 +29,7 @@ export class Explainer {
     this.sight = sight;
   }
 
-  /** Each transaction of the cycle comes before the next, since that one sees it or because of a conflict. */
+  /** Each transaction in the cycle precedes the next, either through visibility or through a conflict. */
   ofCycle(cycle: readonly number[], conflicts?: Conflicts): Anomaly {
     const named = new Named();
     const steps = cycle.map((txn, at) => {
@@ -42,7 +42,7 @@ export class Explainer {
     return this.anomaly(kind, named, `Then ${steps.join('; ')}; however, ${last}: a contradiction.`);
   }
 
-  /** The first read that shows nothing of a write that its transaction could see. */
+  /** Explains the first read that misses a write visible to its transaction. */
   ofContradiction({ contradiction, earlier, later, reader, key }: Conflicts): Anomaly {
     const named = new Named();
     const writer = earlier.at(contradiction) ?? 0;
@@ -55,7 +55,7 @@ export class Explainer {
     return this.anomaly(this.kind(causal), named, told);
   }
 
-  /** Causal consistency has names for its violations (Bouajjani et al., POPL 2017); read atomic has one. */
+  /** Causal consistency has several named violations (Bouajjani et al., POPL 2017). Read atomic has only one. */
   private kind(causal: string): string {
     return this.sight.isTransitive ? causal : 'fractured-read';
   }
@@ -71,7 +71,7 @@ export class Explainer {
     return `${this.saw(by, txn, named)} and read ${this.key(of)} as ${values}`;
   }
 
-  /** How a transaction came to see another one. */
+  /** Explains how `seen` became visible to `by`. */
   private saw(by: number, seen: number, named: Named): string {
     const way = this.sight.wayTo(by, seen);
     const between = way.slice(1, -1).map(named.of);
@@ -93,7 +93,7 @@ export class Explainer {
     return this.analysis.describer.keyNamed(key);
   }
 
-  /** What a transaction left in a key. */
+  /** The last value that a transaction wrote to a key. */
   private written(txn: number, key: number): string {
     const { txns, describer } = this.analysis;
     const row = this.footprints.row[txn] ?? 0;

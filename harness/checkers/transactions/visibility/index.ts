@@ -1,6 +1,6 @@
 /**
- * Levels that say what a transaction sees, and promise no order in which all ran: read atomic (Bailis et al., SIGMOD 2014)
- * and causal consistency, decided exactly.
+ * Exact checkers for levels that constrain what a transaction sees but guarantee no total execution order: read
+ * atomic (Bailis et al., SIGMOD 2014) and causal consistency.
  */
 import { undecided, type Verdict } from '../../../contract/verdict.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
@@ -42,14 +42,14 @@ const levels: Readonly<Record<VisibilityLevel, Level>> = {
   },
 };
 
-/** The specs of which histories are judged, and what their keys hold. */
+/** The supported specs and the dialect of each. */
 const dialects: Readonly<Record<string, Dialect>> = {
   'list-append': 'lists',
   'rw-register': 'registers',
   'long-fork': 'registers',
 };
 
-/** Whether `visibility` judges histories of this spec. */
+/** Whether `visibility` can check histories of this spec. */
 export function hasVisibility({ name }: SequentialSpec): boolean {
   return Object.hasOwn(dialects, name);
 }
@@ -70,7 +70,7 @@ export function visibility(level: VisibilityLevel, spec: SequentialSpec): Checke
   };
 }
 
-/** What was not contradicted by the reads themselves. */
+/** Checks visibility in a history where inference found no anomaly. */
 function decided(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budget: Budget): Verdict {
   const footprints = footprintsOf(analysis);
   const sessions = level === 'read-atomic' ? undefined : sessionsOf(footprints);
@@ -85,7 +85,7 @@ function decided(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budg
   return ofLast.valid === true ? undecided(buried) : ofLast;
 }
 
-/** A version that was replaced is not read any more (Bailis et al.), but the list still shows what was appended with it. */
+/** By the definition of Bailis et al., a superseded version is not read. A list, however, still shows its element. */
 const buried =
   'a transaction saw only some of another transaction’s appends, but the one that it saw was not the last in its list; ' +
   'definitions of read atomic disagree on this case';
@@ -93,9 +93,9 @@ const buried =
 interface VisibilityCheck {
   readonly analysis: Analysis;
   readonly footprints: Footprints;
-  /** If transactions see what came before in their session, and what those see that they see. */
+  /** Set if visibility includes session order and is transitive. */
   readonly sessions: Sessions | undefined;
-  /** The verdict if nothing more is found. */
+  /** The verdict to return if no further anomaly is found. */
   readonly seen: Verdict;
   readonly budget: Budget;
 }
@@ -120,7 +120,7 @@ function judged(
   return cycle ? { ...seen, valid: false, anomalies: [explainer.ofCycle(cycle, conflicts)] } : seen;
 }
 
-/** An order of the transactions that keeps what they see, and the conflicts; or a cycle. */
+/** An order of the transactions that respects visibility and the conflicts, or else a cycle. */
 function orderOf({ count, from, to }: Sight, conflicts?: Conflicts): TotalOrder {
   const edges = conflicts?.length ?? 0;
   const all = { from: new Int32Array(from.length + edges), to: new Int32Array(to.length + edges) };

@@ -1,6 +1,6 @@
 /**
- * What reads of lists show of others. A list holds all that was appended to it, so whoever reads it sees the transactions of
- * all its elements; and it is known which of their appends it lacks.
+ * Visibility derived from list reads. A list holds every element appended to it, so a reader sees the writers of all
+ * its elements, and it is known which of their appends the read lacks.
  */
 import { Growing } from '../../../history/columns/growing.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
@@ -10,20 +10,20 @@ import type { Footprints } from '../search/footprints.ts';
 import { noTransaction, type Sessions } from './sessions.ts';
 import { GatheredSources, type Sources } from './sources.ts';
 
-/** The place of what nobody read: behind all others. */
+/** The position of an element that was never read: after all others. */
 const unread = 2 ** 31 - 1;
 
 export class ListReads {
   private readonly analysis: Analysis;
   private readonly footprints: Footprints;
   private readonly lists: SeenLists;
-  /** By row of the operations: the number of the transaction. */
+  /** Per operation row: the transaction number. */
   private readonly numbers: Int32Array;
-  /** By transaction the keys that it read, and the place in the list behind what it saw last. */
+  /** Per transaction: the keys that it read, and for each the position just past the last element it saw. */
   private readonly first: Int32Array;
   private readonly key = new Growing(Int32Array);
   private readonly end = new Growing(Int32Array);
-  /** The same by read, and by write the last place, of the footprints. */
+  /** The same end position per footprint read, and the last position per footprint write. */
   private readonly endOfRead: Int32Array;
   private readonly placeOfWrite: Int32Array;
 
@@ -42,7 +42,7 @@ export class ListReads {
     for (let txn = 0; txn < footprints.count; txn++) this.note(txn, ends, places);
   }
 
-  /** Looks at a transaction; `ends` and `places` are by key, and left as they were. */
+  /** Indexes one transaction. `ends` and `places` are per-key scratch arrays, restored before returning. */
   private note(txn: number, ends: Int32Array, places: Int32Array): void {
     const { row, firstRead, readKey, firstWrite, writeKey } = this.footprints;
     const { firstMicro, kind, key } = this.analysis.txns;
@@ -69,10 +69,13 @@ export class ListReads {
     this.first[txn + 1] = this.key.length;
   }
 
-  /** Who appended the elements that transactions read, without those that they see through others. O(elements read). */
+  /**
+   * The writers of the elements that each transaction read, omitting those that it sees transitively. O(elements
+   * read).
+   */
   ofSessions({ members, session }: Sessions): Sources {
     const gathered = new GatheredSources(this.footprints.count);
-    /** By key and session: how far the list was seen. */
+    /** Per key and session: how much of the list has been seen. */
     const known = new Map<number, number>();
     for (let txn = 0; txn < this.footprints.count; txn++) {
       for (let read = this.first[txn] ?? 0; read < (this.first[txn + 1] ?? 0); read++) {
@@ -94,8 +97,8 @@ export class ListReads {
   }
 
   /**
-   * The same of transactions of which some reads lack what others show, and none of all others. `isLastOnly`: only who
-   * appended the last element, and so left the list as it was. O(elements read).
+   * Like `ofSessions`, but includes only writers whose appends appear in some of a transaction's reads and are
+   * missing from others. With `isLastOnly`, considers only the writer of each list's last element. O(elements read).
    */
   ofFractured(isLastOnly: boolean): Sources {
     const gathered = new GatheredSources(this.footprints.count);
@@ -131,7 +134,7 @@ export class ListReads {
     return 0;
   }
 
-  /** Whether a transaction appended something behind one of these ends. */
+  /** Whether a transaction appended an element past one of these end positions. */
   private isBeyond(writer: number, ends: Int32Array): boolean {
     const { firstWrite, writeKey } = this.footprints;
     for (let write = firstWrite[writer] ?? 0; write < (firstWrite[writer + 1] ?? 0); write++)
@@ -139,7 +142,7 @@ export class ListReads {
     return false;
   }
 
-  /** Whether a list that was read lacks what `writer` appended to it. O(keys that it wrote). */
+  /** Whether a list read lacks an element that `writer` appended to it. O(keys that it wrote). */
   lacks(read: number, writer: number): boolean {
     const { readKey, firstWrite, writeKey } = this.footprints;
     let write = firstWrite[writer] ?? 0;

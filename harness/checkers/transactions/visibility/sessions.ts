@@ -1,13 +1,16 @@
-/** Transactions by session. An open one ends nothing: where its process goes on, it is a session of its own. */
+/** Groups transactions by session. An open transaction precedes nothing, so it forms a session of its own. */
 import { never } from '../../../history/columns/operations.ts';
 import type { Footprints } from '../search/footprints.ts';
 
 export const noTransaction = -1;
 
 export interface Sessions {
-  /** The transactions of each, in order. */
+  /** The transactions of each session, in order. */
   readonly members: readonly (readonly number[])[];
-  /** By transaction: its session, its place there, and what its process had completed last, or `noTransaction`. */
+  /**
+   * Per transaction: its session, its position there, and its process's last completed transaction or
+   * `noTransaction`.
+   */
   readonly session: Int32Array;
   readonly place: Int32Array;
   readonly before: Int32Array;

@@ -1,4 +1,4 @@
-/** Who sees whom directly: whoever read what a transaction wrote, and whoever came after it in its session. */
+/** Direct visibility: a transaction sees those that it read from, and its predecessor in its session. */
 import { Growing } from '../../../history/columns/growing.ts';
 import { noTransaction, type Sessions } from './sessions.ts';
 import type { Sources } from './sources.ts';
@@ -11,7 +11,7 @@ export class Sight {
   readonly sources: Sources;
   private readonly sessions: Sessions | undefined;
 
-  /** Without sessions nobody sees more than the sources of what it has read. O(sources). */
+  /** Without sessions, a transaction sees only those that it read from. O(sources). */
   constructor(sources: Sources, sessions: Sessions | undefined) {
     const from = new Growing(Int32Array);
     const to = new Growing(Int32Array);
@@ -27,7 +27,7 @@ export class Sight {
     this.to = to.filled();
   }
 
-  /** Whether a transaction sees all that others see which it sees. */
+  /** Whether visibility is transitive. */
   get isTransitive(): boolean {
     return this.sessions !== undefined;
   }
@@ -39,14 +39,14 @@ export class Sight {
     return before === noTransaction ? [...sources] : [...sources, before];
   }
 
-  /** Through which key a transaction saw another one itself; undefined if it did not. */
+  /** The key through which `txn` directly read from `seen`, or undefined if there is none. */
   keyBetween(txn: number, seen: number): number | undefined {
     const { first, from, key } = this.sources;
     const at = from.indexOf(seen, first[txn]);
     return at >= 0 && at < (first[txn + 1] ?? 0) ? key[at] : undefined;
   }
 
-  /** A shortest way along which `txn` sees `goal`, both included; the goal comes first. */
+  /** A shortest visibility path from `goal` to `txn`, including both. */
   wayTo(txn: number, goal: number): readonly number[] {
     const next = new Map([[txn, txn]]);
     for (const [at] of next) {

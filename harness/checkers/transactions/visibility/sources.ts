@@ -1,15 +1,15 @@
-/** Whose writes a transaction saw itself, and through which key. */
+/** The transactions that each transaction directly read from, and through which key. */
 import { Growing } from '../../../history/columns/growing.ts';
 import type { Footprints } from '../search/footprints.ts';
 
 export interface Sources {
-  /** Those of transaction t are `first[t] … first[t + 1] − 1`. */
+  /** The sources of transaction t are `first[t] … first[t + 1] − 1`. */
   readonly first: Int32Array;
   readonly from: Int32Array;
   readonly key: Int32Array;
 }
 
-/** Of registers: who wrote what was read. O(reads). */
+/** For registers, the sources are the writers of the values read. O(reads). */
 export function sourcesInRegisters({ count, firstRead, readKey, readFrom }: Footprints): Sources {
   const gathered = new GatheredSources(count);
   for (let txn = 0; txn < count; txn++) {
@@ -20,7 +20,7 @@ export function sourcesInRegisters({ count, firstRead, readKey, readFrom }: Foot
   return gathered.sources();
 }
 
-/** Sources while they are gathered, one transaction after the other. */
+/** Builds sources one transaction at a time. */
 export class GatheredSources {
   private readonly first: Int32Array;
   private readonly from = new Growing(Int32Array);
