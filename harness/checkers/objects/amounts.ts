@@ -1,16 +1,16 @@
 /**
- * Amounts that are added to something and taken from it, as they come and go over the time of a history: how much was
- * surely moved by an index, and how much can have been.
+ * Prefix sums of amounts over the events of a history, used to bound how much had been added or removed by a given
+ * index.
  */
 import { Growing } from '../../history/columns/growing.ts';
 import { firstWhere } from '../../history/columns/sorted.ts';
 
-/** Amounts by the index of the event from which on they count, added in ascending order of index. */
+/** Amounts keyed by the index of the event from which they count. They must be added in ascending index order. */
 export class Amounts {
   private readonly indices = new Growing(Int32Array, 8);
   private readonly sums = new Growing(Float64Array, 8);
 
-  /** The sum of all; exact as long as it is a safe integer. */
+  /** The sum of all amounts. Exact while it is a safe integer. */
   get total(): number {
     return this.sums.at(this.sums.length - 1) ?? 0;
   }
@@ -20,7 +20,7 @@ export class Amounts {
     this.indices.push(index);
   }
 
-  /** The sum of what counted before this index. O(log n). */
+  /** The sum of the amounts before this index. O(log n). */
   before(index: number): number {
     const count = firstWhere(this.indices.length, (at) => (this.indices.at(at) ?? 0) >= index);
     return count === 0 ? 0 : (this.sums.at(count - 1) ?? 0);

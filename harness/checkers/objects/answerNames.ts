@@ -1,11 +1,14 @@
-/** When two replicas answer the same: sets as sets, siblings in any order, an absent value however it is spelled. */
+/**
+ * Compares the responses of replicas. Sets and siblings are unordered, and all spellings of an absent value are
+ * equal.
+ */
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { nameOfValue } from '../../specs/describe.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { listAnswered } from './answers.ts';
 
-/** Names of answers: equal answers have equal names. */
+/** Canonical names for responses: equivalent responses have the same name. */
 export class AnswerNames {
   private readonly history: History;
   private readonly spec: SequentialSpec;
@@ -16,12 +19,12 @@ export class AnswerNames {
     this.spec = spec;
   }
 
-  /** What a row of `history.operations` answered. */
+  /** The response of a row of `history.operations`. */
   answer(row: number): Json {
     return this.history.events.values.get(this.history.operations.output[row] ?? 0);
   }
 
-  /** The name of what a row answered. */
+  /** The canonical name of a row's response. */
   of(row: number): string {
     const id = this.history.operations.output[row] ?? 0;
     const known = this.names.get(id);
@@ -31,7 +34,7 @@ export class AnswerNames {
     return name;
   }
 
-  /** The name of an answer. */
+  /** The canonical name of a response. */
   nameOf(answer: Json): string {
     const siblings = siblingsIn(answer);
     if (siblings) return `siblings ${siblings.map(nameOfValue).sort().join()}`;
@@ -41,7 +44,7 @@ export class AnswerNames {
     return this.nameByState(answer) ?? nameOfValue(answer);
   }
 
-  /** Where a read answers the whole state: its name, which is the same for null and 0, for null and the empty list. */
+  /** If a read returns the whole state, the name of that state. This equates null with 0, or with the empty list. */
   private nameByState(answer: Json): string | undefined {
     if (!readWhole.includes(this.spec.name)) return undefined;
     try {
@@ -52,7 +55,7 @@ export class AnswerNames {
   }
 }
 
-/** The specs whose `init` takes what a read answers. */
+/** The specs whose `init` accepts the result of a read. */
 const readWhole = [
   'register',
   'cas-register',
@@ -71,7 +74,7 @@ export function siblingIds({ events: { values } }: History, value: number): read
   return siblingsIn(values.get(value))?.map((sibling) => values.idOf(sibling)) ?? [value];
 }
 
-/** Values between which a replica did not decide: `{values: […]}`. */
+/** The siblings in a response of the form `{values: […]}`: concurrent values that the replica did not resolve. */
 export function siblingsIn(answer: Json): readonly Json[] | undefined {
   if (typeof answer !== 'object' || answer === null || Array.isArray(answer)) return undefined;
   const { values } = answer as Readonly<Record<string, Json>>;

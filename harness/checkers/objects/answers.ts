@@ -1,4 +1,4 @@
-/** What reads of collections answered: lists, each looked at once however many reads answered the same. */
+/** Groups reads of collections by response, so that each distinct list is examined only once. */
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -6,17 +6,20 @@ import { describeValue } from '../../specs/describe.ts';
 import { describeOperation } from '../describe.ts';
 import { nodeOf } from './rows.ts';
 
-/** The reads with one answer. */
+/** A group of reads with the same response. */
 export interface Answer {
   /** The id of the value. */
   readonly id: number;
-  /** Of these reads, the one that was the first to end. */
+  /** The read that completed first. */
   readonly firstRow: number;
-  /** The last one to begin. */
+  /** The read that started last. */
   readonly lastRow: number;
 }
 
-/** The answers of the completed reads among these rows, the last ones first; by node as well, if `perNode`. */
+/**
+ * The distinct responses of the successful reads in `rows`, latest first. With `perNode`, each node is grouped
+ * separately.
+ */
 export function answersOf(history: History, rows: Int32Array, perNode: boolean): Answer[] {
   const { operations, events } = history;
   const read = events.fNames.find('read');
@@ -36,13 +39,13 @@ export function answersOf(history: History, rows: Int32Array, perNode: boolean):
   return [...found.values()].sort((a, b) => b.lastRow - a.lastRow);
 }
 
-/** The elements of an answer, null being an empty list; undefined when it is no list. */
+/** The elements of a response, or undefined if it is not a list. Null counts as an empty list. */
 export function listAnswered(answer: Json): readonly Json[] | undefined {
   if (answer === null) return [];
   return Array.isArray(answer) ? (answer as readonly Json[]) : undefined;
 }
 
-/** That an operation answered no list, in words. */
+/** The message for an operation whose response is not a list. */
 export function notAList(history: History, row: number): string {
   const operation = history.operation(row);
   return `${describeOperation(operation)} returned ${described(operation.completion?.value ?? null)}, which is not a list`;
@@ -50,7 +53,7 @@ export function notAList(history: History, row: number): string {
 
 const lengthMax = 80;
 
-/** A value in words, however long it is. */
+/** Formats a value, truncating it if it is long. */
 export function described(value: Json): string {
   const text = describeValue(value);
   return text.length <= lengthMax ? text : `${text.slice(0, lengthMax)}…`;

@@ -1,14 +1,14 @@
 /**
- * Histories that do not say which node answered. Checkers take all answers for those of one node, which a linearizable
- * store looks like; but replicas may lag behind where nobody forbids it. So a violation counts only if it also is one
- * when every operation is answered by a replica of its own.
+ * Handles histories that do not record which node responded. Checkers then attribute all responses to one node, which
+ * is right for a linearizable store but not for replicas that may lag. A violation therefore counts only if it
+ * remains when every operation is assigned to its own replica.
  */
 import { undecided } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import { Names, noName } from '../../history/columns/interner.ts';
 import type { Checker } from '../checker.ts';
 
-/** The same checker, which blames nobody for what a second replica explains. */
+/** Wraps a checker so that a violation that replication lag could explain becomes `unknown`. */
 export function anyReplica(checker: Checker): Checker {
   return {
     ...checker,
@@ -25,7 +25,7 @@ export function anyReplica(checker: Checker): Checker {
   };
 }
 
-/** The history as if every operation had been answered by a node of its own. O(operations). */
+/** The history with every operation assigned to its own node. O(operations). */
 function withReplicas(history: History): History {
   const { events, operations } = history;
   const nodeNames = new Names();

@@ -1,6 +1,6 @@
 /**
- * No element stands in a list more often than it was appended: where it does, an operation was applied twice. (Elements
- * are usually appended once each.)
+ * No element may appear in a list more often than it was appended, which is usually once. An extra copy means that an
+ * operation was applied twice.
  */
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -16,7 +16,7 @@ import { elementsRead } from './listReads.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 
-/** Judges lists that are appended to. O(elements read). */
+/** Checks append-only lists. O(elements read). */
 export function appliedOnce(spec: SequentialSpec, options: { readonly initial?: Json } = {}): Checker {
   return objectChecker(
     { name: 'applied-once', meaning: 'no operation was applied twice', requires: spec },
@@ -29,7 +29,7 @@ export function appliedOnce(spec: SequentialSpec, options: { readonly initial?: 
   );
 }
 
-/** Whether the budget was enough. Of each element only the first read that shows it too often is told. */
+/** Reports only the first read that has too many copies of each element. Returns false if the budget runs out. */
 function checkList(
   history: History,
   rows: Int32Array,
@@ -40,7 +40,7 @@ function checkList(
   const { operations, events } = history;
   const append = events.fNames.find('append');
   const elements = new Elements();
-  /** By element: how often it can have been appended, at most. */
+  /** Per element: the maximum number of times it may have been appended. */
   const allowed: number[] = [];
   const allow = (element: Json): void => {
     const id = elements.idOf(element);
@@ -62,7 +62,10 @@ function checkList(
   return true;
 }
 
-/** The elements that stand more often than allowed; what was never appended is no repetition the first time. */
+/**
+ * The elements that appear more often than allowed. A single copy of an element that was never appended is not a
+ * repeat.
+ */
 function tooOften(list: readonly Json[], elements: Elements, allowed: readonly number[]): number[] {
   return [...elements.countsIn(list)].flatMap(([id, count]) =>
     count > Math.max(1, allowed[id] ?? 0) ? [id] : [],

@@ -1,7 +1,7 @@
 /**
- * Banks (Jepsen's `bank`): transfers move money and make none, so every read shows the same total. What that is, the
- * balances before the first operation say, or those with which accounts are opened; else the first read does. Accounts
- * are opened before anything else, once or again with the same balances.
+ * Banks (Jepsen's `bank`): transfers conserve money, so every read must show the same total. The expected total comes
+ * from the initial balances, or else from the balances that accounts are opened with, or else from the first read.
+ * Accounts are opened before any other operation, possibly several times with the same balances.
  */
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
@@ -18,13 +18,13 @@ import { rowsByKey } from './rows.ts';
 export interface BankOptions {
   /** The balances before the first operation, by account. */
   readonly initial?: Json;
-  /** Whether an account may be overdrawn (default: it may). */
+  /** Whether an account may be overdrawn. Default: `allowed`. */
   readonly overdraft?: 'allowed' | 'forbidden';
-  /** Whether a read may show a moment that is past, and so no accounts at all, however long they are open. */
+  /** With `past`, a read may return an old snapshot, including one from before any account was opened. */
   readonly reads?: 'current' | 'past';
 }
 
-/** Judges the balances that reads show. O(balances read). */
+/** Checks the balances that reads return. O(balances read). */
 export function bank(options: BankOptions = {}): Checker {
   return objectChecker(
     { name: 'bank', meaning: 'transfers conserve the total balance', requires: bankSpec },
@@ -32,12 +32,12 @@ export function bank(options: BankOptions = {}): Checker {
   );
 }
 
-/** What every read must show. */
+/** The invariants that every read must satisfy. */
 interface Books {
   readonly total: number;
-  /** The read that says so, if nothing else does. */
+  /** The read that established the total, if there are no initial balances. */
   readonly from?: number;
-  /** The accounts that there can be, if that is known. */
+  /** The accounts that may exist, if known. */
   readonly accounts?: ReadonlySet<string>;
 }
 
@@ -47,13 +47,13 @@ function check(history: History, findings: Findings, budget: Budget, options: Ba
 
   const opened = options.initial === undefined ? openedIn(history, rows) : undefined;
   let books = booksOf(history, rows, options.initial ?? opened?.balances);
-  /** Before accounts are open for sure, a read may show that they are not. */
+  /** Until the opening is acknowledged, a read may find that the accounts do not exist yet. */
   const isEarly = ({ lastRow }: Answer, balances: Balances): boolean =>
     opened !== undefined &&
     ((history.operations.start[lastRow] ?? 0) < opened.since
       ? balances.some(([, balance]) => balance === null) || balances.every(([, balance]) => balance === 0)
       : options.reads === 'past' && balances.every(([, balance]) => balance === null));
-  // The earliest one first: what the total is, the first read says.
+  // Earliest first, because the first read may establish the total.
   const answers = answersOf(history, rows, false).sort((a, b) => a.firstRow - b.firstRow);
   for (const answer of answers) {
     const balances = balancesIn(values.get(answer.id));
@@ -65,7 +65,7 @@ function check(history: History, findings: Findings, budget: Budget, options: Ba
     else if (!isEarly(answer, balances)) {
       const total = totalOf(balances);
       books ??= { total, from: answer.firstRow };
-      // Of equal answers the first one is told, unless it came before accounts were open.
+      // Report the first read with this response, or the last if the first might predate the opening of the accounts.
       const told = opened === undefined ? answer : { ...answer, firstRow: answer.lastRow };
       report(findings, books, told, balances, total, options);
     }
@@ -80,10 +80,10 @@ function check(history: History, findings: Findings, budget: Budget, options: Ba
   };
 }
 
-/** Accounts that are opened. */
+/** The result of the `open` operations. */
 interface Opened {
   readonly balances: Json;
-  /** When that was acknowledged first; Infinity if it never was. */
+  /** The index of the first acknowledgement, or Infinity if there was none. */
   readonly since: number;
 }
 
@@ -102,10 +102,10 @@ function openedIn({ operations, events }: History, rows: Int32Array): Opened | u
 
 type Balances = readonly (readonly [account: string, balance: number | null])[];
 
-/** The balances in an answer; undefined when they are none, or cannot be added up exactly. */
+/** The balances in a response, or undefined if it has none or they cannot be summed exactly. */
 function balancesIn(answer: Json): Balances | undefined {
   if (typeof answer !== 'object' || answer === null) return undefined;
-  // Of a list by the positions of the accounts.
+  // In a list, the index is the account.
   const balances = Object.entries(answer as Readonly<Record<string, Json>>);
   const isWhole = balances.every(([, balance]) => balance === null || Number.isSafeInteger(balance));
   const sum = balances.reduce((total, [, balance]) => total + Math.abs(Number(balance)), 0);
@@ -115,7 +115,7 @@ function balancesIn(answer: Json): Balances | undefined {
 const totalOf = (balances: Balances): number =>
   balances.reduce((sum, [, balance]) => sum + (balance ?? 0), 0);
 
-/** What is known before the first read: the initial balances, and whom money was sent to. */
+/** The expected total and accounts, from the initial balances and the accounts named in transfers. */
 function booksOf(history: History, rows: Int32Array, initial: Json | undefined): Books | undefined {
   const balances = initial === undefined ? undefined : balancesIn(initial);
   if (!balances) return undefined;

@@ -1,6 +1,6 @@
 /**
- * What a stock can have been: the least and the most, from the moves that surely had taken effect and those that can
- * have. A move surely has once it was acknowledged, and can have once it was asked for.
+ * Lower and upper bounds on a stock. An update has certainly taken effect once it is acknowledged, and may have taken
+ * effect once it is invoked.
  */
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -13,7 +13,7 @@ export interface Bounds {
   readonly most: number;
 }
 
-/** Amounts added and amounts taken, both positive. */
+/** Amounts added and amounts removed, both positive. */
 class Flow {
   readonly added = new Amounts();
   readonly taken = new Amounts();
@@ -45,17 +45,19 @@ export class StockBounds {
     }
   }
 
-  /** What one that sees everything that happened (a linearizable one) can have shown from `start` to `end`. */
+  /** Bounds for a linearizable read that runs from `start` to `end`. */
   everywhere(start: number, end: number): Bounds {
     return this.within(this.acknowledged, start, end);
   }
 
-  /** What the replica at `node` can have shown: it has what itself acknowledged, and any of the rest. */
+  /**
+   * Bounds for a read at `node`, whose replica has every update that it acknowledged and any subset of the others.
+   */
   at(node: number, start: number, end: number): Bounds {
     return this.within(this.acknowledgedAt.get(node) ?? none, start, end);
   }
 
-  /** What one can have shown that may lack anything, until `end`. */
+  /** Bounds for a read that completes at `end`, on a replica that may lack any update. */
   ofSome(end: number): Bounds {
     return this.within(none, end, end);
   }

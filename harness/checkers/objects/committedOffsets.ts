@@ -1,7 +1,7 @@
 /**
- * Committed offsets of a log: a node that has answered one answers no lesser one after the acknowledgement of it, unless a lesser one
- * may have been committed since. What was acknowledged may take its time to show, as where a store answers from the past: that makes consumers
- * see messages again, no worse.
+ * Committed offsets of a log. Once a node has returned an offset and its commit is acknowledged, the node must not
+ * return a lower one, unless a lower one may have been committed since. An acknowledged commit may be slow to appear,
+ * as in a store with stale reads: at worst, consumers see messages again.
  */
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
@@ -16,7 +16,7 @@ interface Told {
   readonly offset: Offset;
 }
 
-/** Judges the rows of one log, each answer by the last one before it. O(n log n), and O(commits) for each that is less. */
+/** Checks one log, comparing each response with the node's previous one. O(n log n), plus O(commits) per decrease. */
 export function reportCommitted(
   history: History,
   rows: Int32Array,
@@ -32,12 +32,12 @@ export function reportCommitted(
     const asked = offsetOf(events.values.get(input[row] ?? 0));
     if (f[row] === commit && outcome[row] !== failOutcome && asked !== undefined)
       commits.push({ row, offset: asked });
-    // Without one, consumers begin at 0.
+    // Without a committed offset, consumers start at 0.
     if (f[row] === committed && outcome[row] === okOutcome)
       answers.push({ row, offset: offsetOf(events.values.get(output[row] ?? 0)) ?? 0 });
   }
   const ended = answers.toSorted((one, other) => (end[one.row] ?? 0) - (end[other.row] ?? 0));
-  /** By node: the answer that was asked for last of those that were given. */
+  /** Per node: the latest-invoked query among those that have completed. */
   const last = new Map<number, Told>();
   let next = 0;
   for (const { row, offset } of answers) {
@@ -48,7 +48,7 @@ export function reportCommitted(
     const before = last.get(nodeOf(history, row));
     if (before === undefined || offset >= before.offset) continue;
     if (!budget.spend(commits.length)) return findings.leaveOpen(budgetUsedUp);
-    // What nobody had surely committed, a log may have answered for want of anything better.
+    // Without an acknowledged commit of the earlier offset, the log may have returned it merely as a fallback.
     const since = commits.find(
       (one) => one.offset === before.offset && (end[one.row] ?? 0) < (start[row] ?? 0),
     )?.row;

@@ -1,12 +1,12 @@
 /**
- * Convergence: once nothing changes any more, all replicas answer the same. What a replica is, the history tells by the
- * node that answered; nodes are compared key by key, on the same question.
+ * Convergence: once updates stop, all replicas return the same value. A replica is identified by the node that
+ * responded. Nodes are compared per key, on identical requests.
  *
- * Nodes that agree in their last answers have converged. Nodes that disagree may still be exchanging what they have. So
- * it is a violation only if the reads after the last change show, in several rounds one after the other in which every
- * node answered, that nobody changed its mind; and if they would show that to somebody who sees a single copy, too:
- * each round in which two answers were given takes a change of that copy, and only operations without a response can
- * have made one. Hence more rounds than those, and two at least. Everything else is undecided.
+ * Nodes whose last responses agree have converged. Nodes that disagree may still be synchronizing, so disagreement is
+ * a violation only if the final reads include several consecutive rounds in which every node responded and none
+ * changed its value. The evidence must also rule out a single copy: each round with two different responses would
+ * need a change to that copy, which only an open update could make. So there must be at least two rounds, and more
+ * rounds than open updates. Otherwise the result is unknown.
  *
  * A single proxy hides which node responded, so its successive responses are compared instead (behindProxy.ts).
  * Reads that the history marks as final were made after a wait, so one round of them is enough.
@@ -27,13 +27,13 @@ import { nodeOf, rowsByKey } from './rows.ts';
 import { goneNodes, silenceReason } from './silence.ts';
 
 export interface ConvergenceOptions {
-  /** How many rounds without a change prove that nodes which disagree will not agree any more. */
+  /** The number of unchanged rounds after which disagreement counts as permanent. */
   readonly rounds?: number;
 }
 
 const roundsDefault = 2;
 
-/** Judges whether the nodes agree in the end. O(n log n) in operations. */
+/** Checks that the nodes eventually agree. O(n log n) in operations. */
 export function convergence(spec: SequentialSpec, options: ConvergenceOptions = {}): Checker {
   const rounds = Math.max(roundsDefault, options.rounds ?? roundsDefault);
   return objectChecker(
@@ -83,7 +83,7 @@ function check(
   return { ...stats, diverged: findings.count('diverged') };
 }
 
-/** The reads grouped by request, in the order of their starts. */
+/** The reads grouped by request, in invocation order. */
 function byRequest(history: History, reads: readonly number[]): number[][] {
   const { f, input } = history.operations;
   const groups = new Map<string, number[]>();
@@ -94,7 +94,7 @@ function byRequest(history: History, reads: readonly number[]): number[][] {
 type Outcome =
   | { readonly kind: 'agreed' }
   | { readonly kind: 'undecided'; readonly reason: string }
-  /** The last reads of two nodes that disagree, after so many rounds without a change. */
+  /** The last reads of two nodes that still disagree after `rounds` unchanged rounds. */
   | { readonly kind: 'diverged'; readonly reads: readonly [number, number]; readonly rounds: number }
   | Alternating;
 
@@ -126,7 +126,7 @@ function compareMarked(names: AnswerNames, reads: readonly number[], openUpdates
   };
 }
 
-/** How many times in a row, at the end, every node answered what it answers last. */
+/** The number of consecutive final rounds in which every node returned its last value. */
 function quietRounds(
   history: History,
   names: AnswerNames,
@@ -144,7 +144,7 @@ function quietRounds(
   let begun = changed;
   const answered = new Set<number>();
   for (const row of quiet) {
-    // A read that began in an earlier round may have seen what was there in that one.
+    // A read that started in an earlier round may have seen that round's state.
     if ((start[row] ?? 0) <= begun) continue;
     answered.add(nodeOf(history, row));
     if (answered.size < lastRow.size) continue;

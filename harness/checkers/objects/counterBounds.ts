@@ -1,11 +1,11 @@
 /**
- * Counters within bounds (Jepsen's `counter`, with subtractions). Every read of a linearizable counter lies between
- * what was acknowledged before it began and what was asked for before it ended:
+ * Counter bounds (Jepsen's `counter`, extended with decrements). A read of a linearizable counter is bounded by the
+ * updates acknowledged before it started and the updates attempted before it completed:
  *
- *     acknowledged increments − asked decrements ≤ value ≤ asked increments − acknowledged decrements
+ *     acknowledged increments − attempted decrements ≤ value ≤ attempted increments − acknowledged decrements
  *
- * A replicated counter owes that for what was acknowledged by the replica that is read; the rest may still be on its
- * way. Those bounds hold at every consistency level, so they are what is judged unless told otherwise.
+ * For a replicated counter, only acknowledgements from the replica being read count, since other updates may still be
+ * in flight. These weaker bounds hold at every consistency level, so they are the default.
  */
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -19,11 +19,13 @@ import { stocksOf, type Stock } from './stocks.ts';
 
 export interface CounterOptions {
   readonly initial?: Json;
-  /** Whose acknowledgements bind a read: those of the replica that answers it, or, as if it were linearizable, all. */
+  /**
+   * Which acknowledgements constrain a read: those from the replica that serves it, or all, as under linearizability.
+   */
   readonly scope?: 'replica' | 'global';
 }
 
-/** Judges counters and inventories. O(n log n) in operations. */
+/** Checks counters and inventories. O(n log n) in operations. */
 export function counterBounds(spec: SequentialSpec, options: CounterOptions = {}): Checker {
   const { scope = 'replica' } = options;
   const name = scope === 'global' ? 'counter-bounds' : 'replica-counter-bounds';

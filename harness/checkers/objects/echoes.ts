@@ -1,4 +1,4 @@
-/** Every answer is what was asked. O(operations). */
+/** Checks that every response equals its request. O(operations). */
 import type { Anomaly } from '../../contract/verdict.ts';
 import { describeValue, sameValue } from '../../specs/describe.ts';
 import type { Checker } from '../checker.ts';

@@ -1,11 +1,10 @@
 /**
- * What became of every element of one set: who added it, from when on it was known, and the last reads that showed and
- * that missed it.
+ * Traces every element of one set: which operation added it, when it became known, and the last reads that contained
+ * it and that missed it.
  *
- * Reads are looked at from the last one backwards, those with the same answer at once. The first one to show an element
- * is then the last read that shows it; and an element that all reads so far have shown is last missed by the first read
- * that lacks it. Which elements those are shrinks with every read, so that finding who is missed costs no more than
- * listing who is shown.
+ * Reads are scanned from last to first, with identical responses grouped. The first read to contain an element is
+ * then its last sighting, and the first read to lack it is its last miss. The set of elements that no read has missed
+ * yet only shrinks, so finding the misses costs no more than listing the reads' elements.
  */
 import type { History } from '../../history/columns/history.ts';
 import { falseId, nullId, trueId } from '../../history/columns/interner.ts';
@@ -22,7 +21,9 @@ import { silentNodes } from './silence.ts';
 import { lastWholeReads } from './quiescence.ts';
 import type { Fates } from './fates.ts';
 
-/** The fates of the elements of the set with these rows; or in words why they cannot be told. O(elements listed). */
+/**
+ * The fates of the elements of the set with these rows, or the reason they cannot be determined. O(elements listed).
+ */
 export function elementFates(
   history: History,
   rows: Int32Array,
@@ -50,7 +51,7 @@ export function elementFates(
   return fates;
 }
 
-/** The number of the element of each row (0 of reads), and how many initial ones there are: the first numbers. */
+/** The element id of each row (0 for reads), and the number of initial elements, which get the lowest ids. */
 function numbersNamed(
   { operations, events }: History,
   rows: Int32Array,
@@ -125,7 +126,7 @@ function takeUpdates(
   }
 }
 
-/** What the reads show and miss; in words what is wrong with them, if something is. */
+/** Records which elements the reads contain and miss. Returns a reason if the reads cannot be checked. */
 function takeAnswers(
   history: History,
   rows: Int32Array,
@@ -134,7 +135,7 @@ function takeAnswers(
   sightings: Sightings,
 ): string | undefined {
   const { elements, length, lastShownRow, lastMissedRow, strangers, listedTwiceRow } = fates;
-  /** The elements that all reads so far have shown. */
+  /** The elements that all reads scanned so far contain. */
   const shownByAll = Int32Array.from({ length }, (_, id) => id);
   let shownCount = length;
   const stamp = new Int32Array(length);
@@ -165,7 +166,7 @@ function takeAnswers(
   return undefined;
 }
 
-/** Which elements the last final reads show. */
+/** Counts how many of the last final reads contain each element. */
 function takeFinalReads(history: History, budget: Budget, fates: Fates): string | undefined {
   const { elements, length, lastFinalRows, shownFinally } = fates;
   for (const row of lastFinalRows) {
@@ -177,7 +178,7 @@ function takeFinalReads(history: History, budget: Budget, fates: Fates): string 
   return undefined;
 }
 
-/** What `contains` answered. */
+/** Records the results of `contains`. */
 function takeLookups(
   { operations, events }: History,
   rows: Int32Array,
@@ -201,8 +202,8 @@ function takeLookups(
 }
 
 /**
- * The removes that surely found their element: the node that was asked had shown it, or acknowledged its add, before.
- * (Elsewhere it may not have arrived yet, and a remove of what is not there does nothing.)
+ * Records the removes that certainly found their element: their node had already returned it or acknowledged its add.
+ * At another node the element may not have arrived yet, and removing an absent element has no effect.
  */
 function takeRemoves(
   history: History,

@@ -1,15 +1,15 @@
 /**
- * Numbers from 0 for the elements of collections. Reads of a large set name millions of elements, most of them small
- * numbers; those are looked up in an array, everything else in a map.
+ * Assigns dense ids to the elements of collections. Reads of a large set list millions of elements, mostly small
+ * integers, so those are looked up in an array and all others in a map.
  */
 import { nameOfValue } from '../../specs/describe.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
-/** Whole numbers below this stand in the array. */
+/** Non-negative integers below this limit use the array. */
 const tableLengthMax = 1 << 22;
 
 export class Elements {
-  /** By element: its number + 1. */
+  /** Per small integer: 1 + its id. */
   private table = new Int32Array(256);
   private readonly numbers = new Map<Json, number>();
   private readonly composite = new Map<string, number>();
@@ -19,12 +19,11 @@ export class Elements {
     return this.values.length;
   }
 
-  /** The element with this number. */
   get(id: number): Json {
     return this.values[id] ?? null;
   }
 
-  /** The number of an element, a new one at first sight. O(1) for numbers, else O(size of the element). */
+  /** The id of an element, assigned on first use. O(1) for numbers, otherwise O(size of the element). */
   idOf(value: Json): number {
     if (typeof value === 'number' && value >= 0 && value < tableLengthMax && Number.isInteger(value))
       return this.idOfSmall(value);
@@ -34,7 +33,7 @@ export class Elements {
       : number(this.numbers, value, value, this.values);
   }
 
-  /** How often each element, by its number, occurs in a list. */
+  /** The number of occurrences of each element in a list, by id. */
   countsIn(list: readonly Json[]): Map<number, number> {
     const counts = new Map<number, number>();
     for (const element of list) {

@@ -1,9 +1,9 @@
-/** What is known of every element of a set. */
+/** The known facts about each element of a set. */
 import type { Elements } from './elements.ts';
 
 /**
- * Columns by the number of the element, for all that an operation was asked to add, remove or look up. Rows are of
- * `history.operations`, or `noRow`; times are indices of events.
+ * Columns indexed by element id, for every element that an operation tried to add, remove or look up. Rows refer to
+ * `history.operations` or are `noRow`. Times are event indices.
  */
 export interface Fates {
   readonly elements: Elements;
@@ -12,33 +12,33 @@ export interface Fates {
   readonly addRow: Int32Array;
   /** How many adds did not fail; the initial state counts as one. */
   readonly adds: Int32Array;
-  /** When the first of them was invoked: −1 for initial elements, `never` when there is none. */
+  /** When the first such add was invoked: −1 for initial elements, `never` if there is none. */
   readonly addedFrom: Int32Array;
   /** The first add that failed. */
   readonly failedRow: Int32Array;
   /** When an add was first acknowledged, or `never`. */
   readonly ackedAt: Int32Array;
-  /** The add that was acknowledged then. */
+  /** The add that was acknowledged at `ackedAt`. */
   readonly ackedRow: Int32Array;
   /** A remove that did not fail. */
   readonly removeRow: Int32Array;
-  /** Of the acknowledged removes that surely found the element, the first one to end. */
+  /** The first acknowledged remove to complete among those that certainly found the element. */
   readonly removedRow: Int32Array;
-  /** Of the reads that show it, the first one to end. */
+  /** The earliest-completing read that contains the element. */
   readonly firstShownRow: Int32Array;
-  /** Of the reads that show it, the last one to begin. */
+  /** The latest-starting read that contains the element. */
   readonly lastShownRow: Int32Array;
-  /** Of the reads that miss it, the last one to begin. */
+  /** The latest-starting read that misses the element. */
   readonly lastMissedRow: Int32Array;
   /**
-   * The last final read at each node: of those that began after the last add or remove had ended. None where a node gave no
-   * answer in the end: it may have what the others lack.
+   * The last final read at each node. A read is final if it started after the last add or remove completed. Empty if
+   * some node did not respond at the end, since that node may have elements that the others lack.
    */
   readonly lastFinalRows: readonly number[];
-  /** How many of those show it. */
+  /** How many of `lastFinalRows` contain the element. */
   readonly shownFinally: Int32Array;
-  /** By the number of an element, less `length`: a read that shows what no operation ever named. */
+  /** Indexed by element id minus `length`: a read that contains an element that no operation mentioned. */
   readonly strangers: number[];
-  /** A read that lists it more than once. */
+  /** A read that lists the element more than once. */
   readonly listedTwiceRow: Int32Array;
 }

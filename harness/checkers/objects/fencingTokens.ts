@@ -1,7 +1,6 @@
 /**
- * Fencing tokens: every acquisition gets a larger token than all that were acknowledged before it began. Together with
- * no token being given out twice that is exact: then the order of the tokens is an order in which the acquisitions can
- * have taken effect.
+ * Fencing tokens: every acquisition must get a larger token than all acquisitions acknowledged before it started, and
+ * no token may be issued twice. This check is exact: if both hold, token order is a valid order of the acquisitions.
  */
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -10,7 +9,9 @@ import { Findings } from './findings.ts';
 import { inOrderOfEnd, rowsByKey } from './rows.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 
-/** Judges the tokens that acquisitions answered; one below `least` says that there was none. O(n log n) in operations. */
+/**
+ * Checks the tokens that acquisitions returned. A token below `least` counts as no token. O(n log n) in operations.
+ */
 export function checkTokens(history: History, least = -Infinity): Verdict {
   const findings = new Findings(history);
   let tokens = 0;
@@ -23,7 +24,7 @@ export function checkTokens(history: History, least = -Infinity): Verdict {
   });
 }
 
-/** How many tokens were given out. */
+/** Returns the number of tokens issued. */
 function checkLock(history: History, rows: Int32Array, findings: Findings, least: number): number {
   const { operations, events } = history;
   const { f, outcome, output, start, end } = operations;
@@ -40,7 +41,7 @@ function checkLock(history: History, rows: Int32Array, findings: Findings, least
   const firstWith = new Map<number, number>();
   const byEnd = inOrderOfEnd(operations, fenced);
   let next = 0;
-  /** The position of the largest token that was acknowledged before the current acquisition began. */
+  /** The position of the largest token that was acknowledged before the current acquisition started. */
   let largest: number | undefined;
   fenced.forEach((row, at) => {
     const token = tokens[at] ?? 0;

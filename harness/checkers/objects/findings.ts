@@ -8,9 +8,9 @@ import type { Anomaly, Verdict } from '../../contract/verdict.ts';
 import { anomalyOfRows } from '../explain.ts';
 import { conclude } from '../undecided.ts';
 
-/** So many anomalies of a kind are explained; the others are only counted. */
+/** Maximum number of anomalies explained per kind. The rest are only counted. */
 const explainedMax = 16;
-/** So many operations of an anomaly are named at most, lest one that takes thousands fills the memory. */
+/** Maximum number of operations listed per anomaly, to bound memory when thousands are involved. */
 const operationsMax = 200;
 
 type Descriptions<Rows extends readonly number[]> = { -readonly [at in keyof Rows]: string };
@@ -25,19 +25,22 @@ export class Findings {
     this.history = history;
   }
 
-  /** How many anomalies of a kind there are, the unexplained ones included. */
+  /** The number of anomalies of a kind, including those without an explanation. */
   count(kind: string): number {
     return this.counts.get(kind) ?? 0;
   }
 
-  /** Whether the next anomaly of a kind is explained: what only explanations need, is not looked for otherwise. */
+  /**
+   * Whether the next anomaly of a kind will be explained. If not, callers can skip work that only the explanation
+   * needs.
+   */
   explains(kind: string): boolean {
     return this.count(kind) < explainedMax;
   }
 
   /**
-   * An anomaly that these rows of `history.operations` prove; its key is that of the first. `explain` receives a
-   * description of each row, such as `read of x at n1 (process 0, ops 1–2)`.
+   * Adds an anomaly that these rows of `history.operations` prove, with the key of the first row. `explain` receives
+   * a description of each row, such as `read of x at n1 (process 0, ops 1–2)`.
    */
   add<const Rows extends readonly number[]>(
     kind: string,
@@ -54,16 +57,16 @@ export class Findings {
     );
   }
 
-  /** Something could not be decided; the first reason is told. */
+  /** Marks the result as unknown. Only the first reason is reported. */
   leaveOpen(reason: string): void {
     this.undecided ??= reason;
   }
 
-  /** False over unknown over true. */
+  /** False takes precedence over unknown, and unknown over true. */
   verdict(stats: Readonly<Record<string, number>>): Verdict {
     return conclude(this.anomalies, stats, this.undecided);
   }
 }
 
-/** How many keys were judged by final reads; or in words why nothing can be said. */
+/** The number of keys checked against final reads, or the reason the history cannot be checked. */
 export type Judged = number | string;

@@ -1,4 +1,4 @@
-/** The checkers that belong to objects: one line a spec. */
+/** Maps each spec to the checkers for its object invariants. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
@@ -39,8 +39,8 @@ export interface ObjectOptions {
   /** The state of every key before the first operation, in the form that the spec's `init` takes. */
   readonly initial?: Json;
   /**
-   * Whether the history is asked to look as if there were one copy of every object, as a linearizable one does (default:
-   * it is). Else replicas may lag behind, and a queue may be out of order.
+   * Whether every object must behave like a single copy, as under linearizability (default: true). Otherwise replicas
+   * may lag, and a queue may deliver out of order.
    */
   readonly isOneCopy?: boolean;
   /** Whether an unacknowledged write may be read and then rolled back. */
@@ -78,8 +78,8 @@ const makersOf: Readonly<Record<string, Makers>> = {
 };
 
 /**
- * The checkers of what an object owes whatever consistency level is claimed, for histories of this spec. Empty for
- * specs that have none.
+ * The checkers for the invariants that a spec's objects must keep at every consistency level. Empty if there are
+ * none.
  */
 export function objectCheckers(spec: SequentialSpec, options: ObjectOptions = {}): readonly Checker[] {
   const makers = Object.hasOwn(makersOf, spec.name) ? (makersOf[spec.name] ?? []) : [];

@@ -1,10 +1,11 @@
 /**
- * Which operations know of a write: the smallest relation that leads from an operation to the later ones of the same
- * process at the same node, and from a write to the reads of its value, if no other operation wrote that.
+ * Computes which operations causally follow a write. This is the smallest transitive relation that links an operation
+ * to later operations of the same process at the same node, and a write to the reads of its value if no other
+ * operation wrote that value.
  *
- * Where answers show several values side by side, a write replaces only what its client says that it has seen, and that
- * is what the newest answer about this key told it. So knowledge passes from an answer to the next access of the key by
- * that process, if the same node answers both, and neither over other keys nor over other nodes.
+ * If responses contain siblings, a write replaces only the values in its client's context, which comes from the
+ * client's latest response for that key. Causality then passes only from a response to the process's next access to
+ * the same key, and only if the same node serves both.
  */
 import { Growing } from '../../history/columns/growing.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -17,18 +18,18 @@ import { mayScatterWrites } from './behindProxy.ts';
 import { nodeOf } from './rows.ts';
 
 const none = -1;
-/** A budget that counts time is asked this often. */
+/** The number of steps between budget checks. */
 const turnsPerSpend = 4096;
 
 export class Knowledge {
   private readonly accesses: Accesses;
   /** The next access of the same process at the same node. */
   private readonly next: Int32Array;
-  /** The first of the reads of the value that an access left, if it alone left it. */
+  /** The first read of the value that an access wrote, if no other access wrote it. */
   private readonly firstReader: Int32Array;
   /** The next reader of the same value. */
   private readonly nextReader: Int32Array;
-  /** By access: the number of the last spread that reached it. */
+  /** Per access: the number of the last traversal that reached it. */
   private readonly reachedIn: Int32Array;
   private spread = 0;
 
@@ -48,11 +49,11 @@ export class Knowledge {
   }
 
   /**
-   * The accesses among `targets`, which ascend, that knowledge of `from` can have reached; the first one found is
-   * enough if `any`. Undefined when the budget is used up. O(accesses reached).
+   * The accesses in `targets` (ascending) that causally follow `from`. With `any`, stops at the first. Undefined if
+   * the budget runs out. O(accesses reached).
    */
   reachedFrom(from: number, targets: readonly number[], any: boolean, budget: Budget): number[] | undefined {
-    // Whatever leads to a target began before the target ended.
+    // Any access that leads to a target started before that target completed.
     const until = targets.reduce((latest, at) => Math.max(latest, this.accesses.end[at] ?? 0), 0);
     const isTarget = new Set(targets);
     this.spread++;
@@ -108,10 +109,10 @@ export class Knowledge {
   private linkReaders(initial: number): void {
     const { length, kind, key, seen, start, end } = this.accesses;
     const writers = new Writers(this.accesses);
-    // Backwards, so that each list of readers is in the order in which they began.
+    // Iterate backwards, so that each list of readers is in invocation order.
     for (let at = length - 1; at >= 0; at--) {
       const value = seen[at] ?? noValue;
-      // A cas that did not match saw another value than the one it names.
+      // A cas that did not match saw a value other than its expected one.
       if (value === noValue || value === initial || kind[at] === mismatchAccess) continue;
       const from = writers.onlyOf(key[at] ?? 0, value);
       if (from < 0 || from === at || (end[at] ?? 0) < (start[from] ?? 0)) continue;
@@ -121,7 +122,7 @@ export class Knowledge {
   }
 }
 
-/** Whether some read answered several values that nobody had decided between. O(n). */
+/** Whether any read returned siblings. O(n). */
 function showsSiblings({ events: { values } }: History, { seen }: Accesses): boolean {
   const ids = new Set(seen);
   ids.delete(noValue);

@@ -1,4 +1,4 @@
-/** Leaders: at most one a term (election safety, Raft §5.2), as far as clients were told who leads. */
+/** Checks that clients observe at most one leader per term (election safety, Raft §5.2). */
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -9,7 +9,7 @@ import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 
-/** Judges operations `leader` that answer `{leader, term}`; a null leader says nothing. O(operations). */
+/** Checks `leader` operations, which return `{leader, term}`. A null leader is ignored. O(operations). */
 export function leaderTerms(): Checker {
   return objectChecker({ name: 'leader-terms', meaning: 'no term has two leaders' }, (history, findings) => {
     let terms = 0;
@@ -24,7 +24,7 @@ function checkGroup(history: History, rows: Int32Array, findings: Findings): num
   const { events, operations } = history;
   const { values, fNames } = events;
   const f = fNames.find('leader');
-  /** By term: the row that was first told of its leader. */
+  /** Per term: the first row that returned its leader. */
   const firstRow = new Map<number, number>();
   const leaderAt = (row: number): number => {
     const sighting = sightingOf(values.get(operations.output[row] ?? 0));

@@ -1,8 +1,8 @@
-/** What reads of lists show. */
+/** Interprets the responses of list reads. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { listAnswered } from './answers.ts';
 
-/** The elements that a read shows. Whatever else a node answers is no list that anybody made, and shows itself. */
+/** The elements that a read returned. A response that is not a list is treated as a single element. */
 export function elementsRead(answer: Json): readonly Json[] {
   return answer === '' ? [] : (listAnswered(answer) ?? [answer]);
 }

@@ -1,9 +1,9 @@
 /**
- * Logs with offsets (Jepsen's `kafka`): every message has one offset, every offset one message, and whoever polls on from
- * where a poll ended sees all of them, in their order. Nobody has to see a message soon: a poll may end anywhere.
+ * Logs with offsets (Jepsen's `kafka`): messages and offsets correspond one to one, and a consumer that resumes where
+ * its last poll ended sees every message in order. Delivery need not be prompt: a poll may stop at any offset.
  *
- * What stands at an offset is known from acknowledged sends and from all polls. If a poll shows a greater offset than
- * that of a message, and not the message, its consumer never will: it was skipped, or lost if no poll ever shows it.
+ * The message at an offset is known from acknowledged sends and from all polls. If a poll passes a message's offset
+ * without returning it, that consumer will never see it. The message was skipped, or lost if no poll ever returns it.
  */
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -18,7 +18,7 @@ import { ascending, logOf, positionOf, type Log, type Poll } from './logs.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 
-/** Judges logs whose messages may be equal. O(n log n) in operations and in messages that polls show. */
+/** Checks logs. Messages need not be unique. O(n log n) in operations and polled messages. */
 export function logOffsets(): Checker {
   const meaning = 'every message has a unique offset, and polls return messages in order without gaps';
   return objectChecker({ name: 'log-offsets', meaning, requires: logSpec }, check);
@@ -43,13 +43,13 @@ function check(history: History, findings: Findings, budget: Budget): Stats | st
   return { messages, shown };
 }
 
-/** What stands at an offset, and the first operation that told so. */
+/** The message at an offset, and the first operation that showed it there. */
 interface Place {
   readonly message: number;
   readonly row: number;
 }
 
-/** What is known to stand in a log. Reports offsets of several messages, and messages at several offsets. */
+/** The known contents of a log. Reports offsets with several messages, and messages with several offsets. */
 function placesOf(history: History, { sends, polls }: Log, findings: Findings): ReadonlyMap<Offset, Place> {
   const { values } = history.events;
   const places = new Map<Offset, Place>();
@@ -82,7 +82,7 @@ function placesOf(history: History, { sends, polls }: Log, findings: Findings): 
   return places;
 }
 
-/** Messages that polls show and nobody sent, or not before the poll had ended; each is told once. */
+/** Reports, once each, polled messages that had not been sent by the time the poll completed. */
 function reportUnsent(history: History, { sends, failed, polls }: Log, findings: Findings): void {
   const { operations, events } = history;
   const { start, end } = operations;
@@ -106,7 +106,7 @@ function reportUnsent(history: History, { sends, failed, polls }: Log, findings:
     }
 }
 
-/** A process that sends one message after another gets growing offsets. */
+/** Checks that each process's successive sends get increasing offsets. */
 function reportSends(history: History, { sends }: Log, findings: Findings): void {
   const last = new Map<number, { readonly offset: Offset; readonly row: number }>();
   for (const { row, offset } of sends) {
@@ -124,7 +124,7 @@ function reportSends(history: History, { sends }: Log, findings: Findings): void
   }
 }
 
-/** Polls whose offsets do not grow from where they began, or that leave out what stands between. */
+/** Reports polls whose offsets do not increase from their starting offset, or that skip a known message. */
 function reportPolls(
   history: History,
   log: Log,
@@ -151,13 +151,13 @@ function reportPolls(
       continue;
     }
     const start = positionOf(offsets, from ?? first[0]);
-    // Every offset of the page is known, so only the number of them can differ.
+    // Every offset in the page is known, so comparing counts is enough to detect a gap.
     if (positionOf(offsets, page.at(-1)?.[0] ?? 0) - start + 1 === page.length) continue;
     reportSkipped(history, poll, offsets.slice(start), places, seen, findings);
   }
 }
 
-/** The first message that a poll left out; `offsets` are the known ones from where it began. */
+/** Reports the first message that a poll skipped. `offsets` are the known offsets from the poll's start onward. */
 function reportSkipped(
   { operations, events }: History,
   { row, page }: Poll,

@@ -1,4 +1,4 @@
-/** Logs as histories tell of them, key by key: what was sent, and what polls showed. */
+/** Extracts the sends and polls of each log from a history. */
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import { firstWhere } from '../../history/columns/sorted.ts';
@@ -11,27 +11,27 @@ export interface Send {
   readonly row: number;
   /** The id of the message. */
   readonly message: number;
-  /** Null where none was answered. */
+  /** Null if the send returned no offset. */
   readonly offset: Offset | null;
 }
 
-/** A poll that was answered. */
+/** A successful poll. */
 export interface Poll {
   readonly row: number;
-  /** Null where the history does not say where it began. */
+  /** The starting offset, or null if the history does not record it. */
   readonly from: Offset | null;
   readonly page: readonly (readonly [offset: Offset, message: number])[];
 }
 
-/** In the order in which the operations began. */
+/** Sends and polls are in invocation order. */
 export interface Log {
   readonly sends: readonly Send[];
-  /** The messages whose sends failed, with a row of each. */
+  /** The messages whose sends failed, each with the row of one such send. */
   readonly failed: ReadonlyMap<number, number>;
   readonly polls: readonly Poll[];
 }
 
-/** The log with these rows; or in words why its answers cannot be understood. O(messages in answers). */
+/** The log with these rows, or the reason its responses cannot be parsed. O(messages in responses). */
 export function logOf(history: History, rows: Int32Array): Log | string {
   const { operations, events } = history;
   const { f, outcome, input, output } = operations;
@@ -63,7 +63,7 @@ export function logOf(history: History, rows: Int32Array): Log | string {
   return { sends, failed, polls };
 }
 
-/** The position of the first offset that is not below this one, in an ascending list. O(log n). */
+/** The position of the first offset ≥ `offset` in an ascending list. O(log n). */
 export function positionOf(offsets: readonly Offset[], offset: Offset): number {
   return firstWhere(offsets.length, (at) => (offsets[at] ?? 0) >= offset);
 }

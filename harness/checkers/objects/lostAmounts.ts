@@ -1,4 +1,4 @@
-/** Amounts that a counter or an inventory lost: its final value is not a sum of its acknowledged and open updates. */
+/** Lost updates to a counter or inventory: the final value is not a sum of all acknowledged and some open updates. */
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -10,7 +10,7 @@ import { Silence, silenceReason } from './silence.ts';
 import { stocksOf, type Stock } from './stocks.ts';
 import { subsetSums, type Range } from './subsetSums.ts';
 
-/** Judges every stock by the last reads of all nodes. O(n log n) in operations. */
+/** Checks every stock against the last read at each node. O(n log n) in operations. */
 export function findLostAmounts(
   history: History,
   spec: SequentialSpec,
@@ -25,7 +25,7 @@ export function findLostAmounts(
   return judged;
 }
 
-/** Whether there was a final read. */
+/** Returns whether there was a final read. */
 function judgeStock(history: History, stock: Stock, findings: Findings, silence: Silence): boolean {
   const { start, end } = history.operations;
   const lastChange = lastChangeBy(history, stock.moves);
@@ -64,7 +64,7 @@ function judgeStock(history: History, stock: Stock, findings: Findings, silence:
   return true;
 }
 
-/** What the stock can hold after all updates; undefined if there are too many possibilities to list. */
+/** The possible totals after all updates, or undefined if there are too many to list. */
 function totalsOf({ operations }: History, { initial, moves, amounts }: Stock): readonly Range[] | undefined {
   const isAcknowledged = (at: number): boolean => operations.outcome[moves[at] ?? 0] === okOutcome;
   return subsetSums(

@@ -1,4 +1,4 @@
-/** Elements that went into a queue, did not come out, and were not there when it was found empty. */
+/** Lost queue elements: enqueued, never dequeued, and absent when the queue was later found empty. */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never, okOutcome } from '../../history/columns/operations.ts';
@@ -7,10 +7,9 @@ import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
 /**
- * Sweeps over the acknowledged enqueues in the order of their ends, and counts those whose element is never dequeued:
- * of each element as many as were acknowledged beyond the number of its dequeues. A dequeue that found the queue empty
- * proves those lost that were counted before it began, but for one for each open dequeue that began before it ended.
- * O(n log n).
+ * Scans the acknowledged enqueues in completion order and counts the missing ones: per element, the excess of
+ * acknowledged enqueues over dequeues. A dequeue that found the queue empty proves that the elements counted before
+ * it started are lost, minus one for each open dequeue that started before it completed. O(n log n).
  */
 export function reportLost(history: History, queue: QueueRows, findings: Findings): Lost {
   const missing = missingOf(history, queue);
@@ -18,7 +17,7 @@ export function reportLost(history: History, queue: QueueRows, findings: Finding
   const openStarts = queue.open.map((row) => start[row] ?? 0);
   let before = 0;
   let proof: Proof | undefined;
-  // By start, as rows are.
+  // Rows are in invocation order.
   for (const empty of queue.empties) {
     while (before < missing.length && (missing[before]?.from ?? never) < (start[empty] ?? 0)) before++;
     const open = firstNotBelow(openStarts, end[empty] ?? never);
@@ -32,11 +31,14 @@ export function reportLost(history: History, queue: QueueRows, findings: Finding
 export interface Lost {
   /** How many elements were never dequeued. */
   readonly missing: number;
-  /** How many of them are surely lost. */
+  /** How many of them are certainly lost. */
   readonly lost: number;
 }
 
-/** The dequeue that found the queue empty; what was missing then, and what of that open dequeues can have taken. */
+/**
+ * A dequeue that found the queue empty, the number of elements missing then, and how many open dequeues may have
+ * taken.
+ */
 interface Proof extends Lost {
   readonly empty: number;
   readonly open: number;
@@ -45,13 +47,13 @@ interface Proof extends Lost {
 const undecidedReason = (count: number): string =>
   `${counted(count, 'enqueued element')} may still be in the queue: drain it at the end, until a dequeue finds it empty`;
 
-/** An enqueue (none for what was there at the beginning) of an element that never came out, and since when it is in. */
+/** An element that was never dequeued: its enqueue (undefined for an initial element), and when that completed. */
 interface Missing {
   readonly row: number | undefined;
   readonly from: number;
 }
 
-/** By `from`. Where an element was enqueued several times, the last ones are the missing ones. */
+/** Sorted by `from`. If an element was enqueued several times, the last enqueues count as the missing ones. */
 function missingOf({ operations }: History, queue: QueueRows): Missing[] {
   const { input, output, end, outcome } = operations;
   const dequeued = new Map<number, number>();
@@ -91,5 +93,5 @@ function report(findings: Findings, missing: readonly Missing[], { empty, open, 
   });
 }
 
-/** So many of the elements are named. */
+/** Maximum number of elements listed. */
 const shownMax = 6;

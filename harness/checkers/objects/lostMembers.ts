@@ -1,4 +1,4 @@
-/** Elements that a list or a set lost: they were acknowledged, nobody removes them, and no final read shows them. */
+/** Lost list or set elements: acknowledged, never removed, and absent from every final read. */
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -11,19 +11,19 @@ import { lastWholeReads, markedFinal, quiescenceOf } from './quiescence.ts';
 import { judgeEachKey } from './rows.ts';
 import { silenceReason, silentNodes } from './silence.ts';
 
-/** What adds an element, by the spec. */
+/** Per spec: the operation that adds an element. */
 const additions = new Map([
   ['append', 'append'],
   ['set', 'add'],
   ['write-order', 'write'],
 ]);
 
-/** Whether elements are added one by one, and read together. */
+/** Whether the spec's elements are added individually and read all at once. */
 export function holdsMembers({ name }: SequentialSpec): boolean {
   return additions.has(name);
 }
 
-/** Judges every key by the last reads of all nodes. O(operations + elements in final reads). */
+/** Checks every key against the last read at each node. O(operations + elements in final reads). */
 export function findLostMembers(
   history: History,
   budget: Budget,
@@ -33,7 +33,7 @@ export function findLostMembers(
   return judgeEachKey(history, spec, (rows) => judgeKey(history, rows, budget, spec, findings));
 }
 
-/** Whether there was a final read; or in words why the key cannot be judged. */
+/** Returns whether there was a final read, or the reason the key cannot be checked. */
 function judgeKey(
   history: History,
   rows: Int32Array,
@@ -52,7 +52,7 @@ function judgeKey(
   return marked.map((row) => check([row], () => [])).find((result) => result !== true) ?? true;
 }
 
-/** Reports the elements that all of the `last` reads miss, unless a silent node may have them. */
+/** Reports the elements that all of the `last` reads miss, unless an unresponsive node may have them. */
 function reportMissing(
   history: History,
   rows: Int32Array,
@@ -66,7 +66,7 @@ function reportMissing(
   const [first, ...rest] = last;
   if (first === undefined) return false;
   const elements = new Elements();
-  /** By element: how often the read shows it that shows it most often. */
+  /** Per element: its highest count in any of the reads. */
   const shown: number[] = [];
   for (const row of last) {
     const list = listAnswered(events.values.get(operations.output[row] ?? 0));
@@ -89,7 +89,7 @@ function reportMissing(
   return true;
 }
 
-/** The acknowledged additions that are not shown: in a list, each takes an occurrence of its own. */
+/** The acknowledged additions that the reads miss. In a list, each addition needs its own occurrence. */
 function unshown(
   { operations, events }: History,
   rows: Int32Array,

@@ -1,7 +1,7 @@
 /**
- * Messages that a log lost: they were acknowledged, and the final polls of every node pass over their offsets. A poll
- * tells of the offsets from where it began to the last one that it shows; one that shows nothing tells of all. Of what
- * no poll reaches nobody knows, unless an earlier one showed it.
+ * Lost log messages: acknowledged, but skipped by the final polls at every node. A poll covers the offsets from its
+ * start to the last one it returns, and an empty poll covers all offsets from its start. If no final poll covers a
+ * message, the result is unknown, unless an earlier poll returned it.
  */
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -16,7 +16,7 @@ import { isMarkedFinal, quiescenceOf } from './quiescence.ts';
 import { judgeEachKey, nodeOf } from './rows.ts';
 import { silenceReason, silentNodes } from './silence.ts';
 
-/** Judges every log. O(n log n) in operations and in messages that polls show. */
+/** Checks every log. O(n log n) in operations and polled messages. */
 export function findLostMessages(
   history: History,
   budget: Budget,
@@ -80,10 +80,10 @@ type Placed = Send & { readonly offset: Offset };
 const messagesIn = (polls: readonly Poll[]): ReadonlySet<number> =>
   new Set(polls.flatMap(({ page }) => page.map(([, message]) => message)));
 
-/** By position in `offsets`, which ascend: the last poll that tells what stands there, if any does. */
+/** Per position in `offsets` (ascending): the last poll that covers it, if any. */
 function tellersOf(polls: readonly Poll[], offsets: readonly Offset[]): readonly (Poll | undefined)[] {
   const tellers = offsets.map((): Poll | undefined => undefined);
-  /** The next position without a teller, or one on the way to it. */
+  /** Union-find links that lead to the next uncovered position. */
   const next = Int32Array.from({ length: offsets.length + 1 }, (_, at) => at);
   const free = (from: number): number => {
     let at = from;

@@ -1,15 +1,16 @@
 /**
- * Values that a register lost. A final read may answer a value unless
+ * Lost register writes. A final read may return any value except:
  *
- * - nobody wrote it; or it is the initial one, though a write was acknowledged;
- * - it was *surely replaced*: some write was acknowledged that began after all writes of the value had ended, and that
- *   came to know of each of them. Knowledge passes from an operation to the later ones of its process at the same
- *   node, and from a write to the reads of its value. (A replicated store may order writes that did not know of each
- *   other as it likes.)
- * Where what replaced it was a deletion, the value has come back (`resurrected`).
- * An answer with several values that nobody decided between (`{values}`) has lost something if all of them are such.
+ * - a value that was never written, or the initial value after an acknowledged write;
+ * - a value that was *certainly overwritten*: an acknowledged write started after all writes of the value had
+ *   completed, and causally follows each of them. Causality passes from an operation to later operations of its
+ *   process at the same node, and from a write to the reads of its value. A replicated store may order causally
+ *   unrelated writes arbitrarily.
  *
- * Only values that one operation wrote pass on knowledge: of the others nobody can tell whose value was read.
+ * If the overwrite was a deletion, the anomaly is `resurrected`. A response with siblings (`{values}`) has lost a
+ * write if none of them is allowed.
+ *
+ * Causality passes only through values with a single writer, since other reads cannot be traced to one write.
  */
 import { garbageRead } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -37,7 +38,7 @@ export interface Caveats {
   reordered?: number;
 }
 
-/** Judges every key by the last reads of all nodes. O(n), and O(n) again for each key that looks suspicious. */
+/** Checks every key against the last read at each node. O(n), plus O(n) for each suspicious key. */
 export function findLostValues(
   history: History,
   budget: Budget,
@@ -58,10 +59,10 @@ export function findLostValues(
   return finder.ranOut ? budgetUsedUp : judged;
 }
 
-/** So many keys that lost a write are looked for. */
+/** The search stops after this many keys with a lost write. */
 const lostMax = 100;
 
-/** How many keys lost a write, a deletion included. */
+/** The number of keys that lost a write or a deletion. */
 export function lostIn(findings: Findings): number {
   return findings.count('lost-write') + findings.count('resurrected');
 }
@@ -93,7 +94,9 @@ class Finder {
     this.silence = silence;
   }
 
-  /** Whether a key had a final read. Once many keys lost a write, no more are looked into: each may take a search. */
+  /**
+   * Returns whether the key had a final read. Skips the check after `lostMax` losses, since each may need a search.
+   */
   judge(own: readonly number[]): boolean {
     const { kind, end } = this.accesses;
     const updates = own.filter((at) => kind[at] === writeAccess || kind[at] === updateAccess);
@@ -149,7 +152,7 @@ class Finder {
     return [...new Map(reads.map((at) => [nodeOf(this.history, row[at] ?? 0), at])).values()];
   }
 
-  /** What is wrong with a final read; undefined if nothing can be said against it. */
+  /** The anomaly in a final read, or undefined if the read is allowed. */
   private faultOf(
     read: number,
     updates: readonly number[],
@@ -182,7 +185,7 @@ class Finder {
     return knowing === undefined ? undefined : { kind: 'lost-write', writers, replacing: knowing };
   }
 
-  /** One of the `later` writes that knows of all `writers`. */
+  /** One of the `later` writes that causally follows all `writers`. */
   private thatKnowsOf(writers: readonly number[], later: readonly number[]): number | undefined {
     this.knowledge ??= new Knowledge(this.history, this.accesses, this.initial);
     let left = later;
@@ -229,8 +232,8 @@ class Finder {
 
 interface Fault {
   readonly kind: 'never-written' | 'lost-write';
-  /** Who wrote the value that was read. */
+  /** The writes of the value that was read. */
   readonly writers: readonly number[];
-  /** The write that should be there instead. */
+  /** The write that the read should have returned instead. */
   readonly replacing?: number;
 }

@@ -1,9 +1,9 @@
 /**
- * Mutual exclusion. A lock is certainly held from when its acquisition was acknowledged until somebody who may release
- * it asks for that: whoever names the same owner, or the process that acquired it. Two such intervals of different
- * holders never overlap. Who holds it at first, holds it until somebody asks for its release in that name.
+ * Mutual exclusion. A lock is certainly held from the acknowledgement of its acquisition until a release is invoked
+ * with the same owner or by the same process. Two such intervals with different holders must not overlap. The initial
+ * owner holds the lock until a release is invoked in its name.
  *
- * A lock with a time to live may be handed on while it is held so; of those, only fencing tokens are judged
+ * A lock with a time to live may change hands during such an interval, so only its fencing tokens are checked
  * (`fencingTokens`).
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -23,12 +23,12 @@ import { Releases } from './releases.ts';
 import { rowsByKey, unsupportedOperation } from './rows.ts';
 import { type Verdict, undecided } from '../../contract/verdict.ts';
 
-/** Locks whose acquisitions are held until somebody releases them. */
+/** Locks that are held until they are explicitly released. */
 const heldLocks: readonly string[] = [lock.name, ownerLock.name, reentrantLock.name];
 
 /**
- * Judges locks that are held by their holders and `fenced-lock` by its tokens. `initial` is the owner that holds every lock at first,
- * null when it is free. O(n log n) in operations.
+ * Checks that holders do not overlap or, for `fenced-lock`, that tokens increase. `initial` is the initial owner of
+ * every lock, or null if locks start free. O(n log n) in operations.
  */
 export function mutualExclusion(
   spec: SequentialSpec,
@@ -49,13 +49,13 @@ function check(history: History, budget: Budget, spec: SequentialSpec, initial: 
   if (!budget.spend(history.operations.length)) return undecided(budgetUsedUp);
   if (isFenced) return checkTokens(history);
   const holders = checkHolders(history, spec, initial);
-  // Who reads tokens relies on them, however well the lock is held.
+  // Clients that receive tokens rely on them, so check tokens even if mutual exclusion holds.
   const tokens =
     spec.name !== reentrantLock.name && namesTokens(history) ? checkTokens(history, 1) : undefined;
   return holders.valid !== false && tokens?.valid === false ? tokens : holders;
 }
 
-/** Whether an answer names a fencing token as such: numbers alone may be anything. */
+/** Whether some response has an explicit fencing token field. A bare number could mean anything. */
 function namesTokens({ operations, events: { values } }: History): boolean {
   return operations.output.some((output) => {
     const answer = values.get(output);
@@ -79,11 +79,11 @@ function checkHolders(history: History, spec: SequentialSpec, initial: Json): Ve
   return findings.verdict({ ...stats, overlapping: findings.count('two-holders') });
 }
 
-/** An interval in which a lock is certainly held: from index `from` to before index `to`. */
+/** An interval `[from, to)` of event indices during which a lock is certainly held. */
 interface Hold {
-  /** The acquisition, or `noRow` of who held the lock before the first operation. */
+  /** The acquisition, or `noRow` for the initial owner. */
   readonly row: number;
-  /** The value that names the owner. */
+  /** The id of the value that identifies the owner. */
   readonly owner: number;
   readonly from: number;
   readonly to: number;
@@ -91,7 +91,7 @@ interface Hold {
 
 const noRow = -1;
 
-/** The acquisitions that succeeded, by start. */
+/** The successful acquisitions, in invocation order. */
 function acquisitions({ operations, events }: History, rows: Int32Array): number[] {
   const acquire = events.fNames.find('acquire');
   return [...rows].filter(
@@ -102,10 +102,10 @@ function acquisitions({ operations, events }: History, rows: Int32Array): number
   );
 }
 
-/** Of a release that names no owner. */
+/** The owner of an operation that does not specify one. */
 const anybody = -1;
 
-/** By row: the id of the owner that the answer names, or `anybody`. */
+/** Per row: the id of the owner in the response, or `anybody`. */
 function ownersAnswered({ operations, events: { values } }: History): Int32Array {
   return operations.output.map((output) => {
     const owner = ownerIn(values.get(output));
@@ -113,7 +113,7 @@ function ownersAnswered({ operations, events: { values } }: History): Int32Array
   });
 }
 
-/** By `from`. */
+/** Sorted by `from`. */
 function holdsOf(
   { operations, events }: History,
   rows: Int32Array,
@@ -149,12 +149,12 @@ function holdsOf(
 }
 
 /**
- * Sweeps over the holds and keeps the last one to end. That is enough: if a hold overlaps an earlier one of another
- * holder that ends sooner, then either it overlaps the last one to end as well, or those two overlapped already.
+ * Scans the holds, tracking only the one that ends last. That is enough: if a hold overlaps another holder's earlier
+ * hold that ends sooner, then either it also overlaps the tracked hold, or those two already overlapped.
  */
 function reportOverlaps(history: History, holds: readonly Hold[], findings: Findings): void {
   const { process } = history.operations;
-  /** Owners without a name are told apart by their processes. */
+  /** Anonymous owners are distinguished by process. */
   const isSameHolder = (a: Hold, b: Hold): boolean =>
     a.owner === b.owner && (a.owner !== nullId || process[a.row] === process[b.row]);
   let last: Hold | undefined;

@@ -1,8 +1,7 @@
 /**
- * Never oversold: at no time was more sold than there can have been. What was acknowledged as sold by an instant has
- * been taken from what was there in the beginning and what was asked to be added before that instant; that is exact,
- * for if it holds at every instant, then additions take effect as they are asked for and sales as they are
- * acknowledged. A read of less than nothing is a proof as well.
+ * Never oversold: at every instant, acknowledged sales must not exceed the initial stock plus all additions invoked
+ * so far. This check is exact: if it holds, a valid order applies each addition at its invocation and each sale at
+ * its acknowledgement. A read of a negative stock is also a violation.
  */
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -18,11 +17,11 @@ import { inOrderOfEnd } from './rows.ts';
 import { hasStocks, stocksOf, type Stock } from './stocks.ts';
 
 export interface StockOptions {
-  /** What is there before the first operation. */
+  /** The stock before the first operation. */
   readonly initial?: Json;
 }
 
-/** Judges inventories, by product, and bounded counters. O(n log n) in operations. */
+/** Checks inventories, per product, and bounded counters. O(n log n) in operations. */
 export function neverOversold(spec: SequentialSpec, options: StockOptions = {}): Checker {
   return objectChecker(
     { name: 'never-oversold', meaning: 'sales never exceed the stock' },
@@ -38,7 +37,7 @@ export function neverOversold(spec: SequentialSpec, options: StockOptions = {}):
   );
 }
 
-/** How much was sold. The first sale that cannot have been is told; those that follow from it are not. */
+/** Returns the amount sold. Reports only the first impossible sale, since later ones follow from it. */
 function checkStock(history: History, stock: Stock, findings: Findings): number {
   const { operations } = history;
   const { start, end, outcome } = operations;
@@ -75,7 +74,7 @@ function checkStock(history: History, stock: Stock, findings: Findings): number 
   return sold;
 }
 
-/** ` of product 7`; nothing where keys name the products. */
+/** ` of product 7`, or empty if the key identifies the product. */
 function of({ shelf }: Stock): string {
   return shelf === '' ? '' : ` of product ${described(JSON.parse(shelf) as Json)}`;
 }

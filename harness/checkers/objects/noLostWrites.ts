@@ -1,14 +1,13 @@
 /**
- * Nothing acknowledged is lost. A key is judged by its final reads, those that began after the last operation that may
- * have changed it had ended, and after the last act of the nemesis (quiescence.ts); whoever records histories of replicated
- * stores lets them converge before. If the last final reads of all nodes miss a write that was acknowledged, and that
- * nothing can have replaced, it was lost. Where a node gave no answer in the end, it may still have it (silence.ts); and
- * where every final read of a key was refused, nobody knows (unreadKeys.ts).
+ * Checks that no acknowledged write is lost. Each key is checked against its final reads, which start after its last
+ * possible update has completed and after the last nemesis event (quiescence.ts). A test of a replicated store must
+ * let it converge first. An acknowledged write is lost if nothing can have replaced it and the last final read at
+ * every node misses it. The result is unknown if an unresponsive node may still have the write (silence.ts), or if
+ * every final read of a key failed (unreadKeys.ts).
  *
- * What that is depends on the object: `lostValues` of registers, `lostMembers` of lists and sets, `lostMessages` of
- * logs, `lostAmounts` of
- * counters and inventories, the lost elements of queues. Each is implied by regularity, hence by linearizability: one
- * final read that misses an acknowledged write violates both.
+ * The exact rule depends on the object: `lostValues` for registers, `lostMembers` for lists and sets, `lostMessages`
+ * for logs, `lostAmounts` for counters and inventories, and `lostElements` for queues. Each is implied by regularity,
+ * and hence by linearizability: a single final read that misses an acknowledged write violates both.
  */
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -32,7 +31,9 @@ export interface LostOptions {
   readonly initial?: Json;
 }
 
-/** Decides whether acknowledged writes were lost. Near-linear in operations, but for the search of lost values. */
+/**
+ * Decides whether acknowledged writes were lost. Near-linear in operations, except for the search in `lostValues`.
+ */
 export function noLostWrites(spec: SequentialSpec, options: LostOptions = {}): Checker {
   return {
     name: 'no-lost-writes',
@@ -96,7 +97,7 @@ function find(
   return findLostValues(history, budget, spec, initial, findings, caveats);
 }
 
-/** A queue loses elements that were acknowledged, never came out, and were not there when it was found empty. */
+/** A queue element is lost if it was acknowledged, never dequeued, and absent when the queue was found empty. */
 function checkQueue(history: History, budget: Budget, spec: SequentialSpec, options: LostOptions): Verdict {
   const { anomalies, ...verdict } = queueChecker(spec, options).check(history, budget);
   const gone = anomalies.length === 0 ? [] : goneNodes(history);

@@ -1,4 +1,4 @@
-/** What all object checkers do before and after their own check. */
+/** Setup and verdict handling shared by the object checkers. */
 import { undecided, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';

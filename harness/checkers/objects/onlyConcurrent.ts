@@ -1,11 +1,11 @@
 /**
- * Values that stand side by side (`{values}`) are those of writers that did not know of each other. A write replaces
- * what its client had seen: what the newest answer about that key, to that process, showed or acknowledged. So a write
- * whose client had seen a value at the very node that then took the write never stands beside that value, anywhere.
+ * Siblings (`{values}`) must come from concurrent writes. A write replaces the values in its client's context: those
+ * that the process's latest response for the key returned or acknowledged. So if a client saw a value at the node
+ * that then accepted its write, the two must never appear as siblings at any node.
  *
- * At that very node, because one that has not heard of a value may be unable to replace it. Sound only where clients
- * give back with a write the context of their newest answer about its key (a claim with `siblings` says so), and only
- * for values that one operation wrote: of others nobody can tell which copy is shown.
+ * The node must be the same, because a node that has not received a value may be unable to replace it. The check is
+ * sound only if clients send the context of their latest response for the key with each write, which a `siblings`
+ * claim asserts. It covers only values with a single writer, since other values cannot be traced to one write.
  */
 import { never } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
@@ -20,7 +20,7 @@ import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { nodeOf } from './rows.ts';
 
-/** Judges registers. O(n), and O(s²) for every distinct answer of s siblings. */
+/** Checks registers. O(n), plus O(s²) for each distinct response with s siblings. */
 export function onlyConcurrent(spec: SequentialSpec): Checker {
   return objectChecker(
     {

@@ -1,7 +1,7 @@
 /**
- * Nothing is read that nobody wrote. This holds in every consistency model: a value comes from an operation that was
- * invoked before the read ended, and not from one that certainly never took effect (Adya's G1a, aborted read). Of lists
- * every element is looked at, of registers the value, or all values that nobody decided between (`{values}`).
+ * Every value that is read must have been written. This holds in every consistency model: a value comes from an
+ * operation that was invoked before the read completed and that did not definitely fail (Adya's G1a, aborted read).
+ * The check covers each element of a list, and the value or each sibling (`{values}`) of a register.
  */
 import { explainUnwritten } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -22,11 +22,11 @@ import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 
 export interface OnlyWrittenOptions {
-  /** What every key holds before the first operation. */
+  /** The value of every key before the first operation. */
   readonly initial?: Json;
 }
 
-/** Judges registers, and lists that are appended to. O(values read and written). */
+/** Checks registers and append-only lists. O(values read and written). */
 export function onlyWritten(spec: SequentialSpec, options: OnlyWrittenOptions = {}): Checker {
   const { initial } = options;
   const isList = spec.name === append.name;
@@ -56,7 +56,7 @@ function checkValues(accesses: Accesses, initial: number, findings: Findings): v
   const reported = new Set<number>();
   for (let at = 0; at < length; at++) {
     const value = seen[at] ?? noValue;
-    // An update without a response saw nothing for sure.
+    // An update without a response may not have seen the value it expected.
     const isUnsure = kind[at] === mismatchAccess || (kind[at] === updateAccess && end[at] === never);
     if (value === noValue || value === initial || isUnsure) continue;
     const isWritten = (id: number): boolean =>
@@ -71,7 +71,7 @@ function checkValues(accesses: Accesses, initial: number, findings: Findings): v
   }
 }
 
-/** Whether the budget was enough. */
+/** Returns false if the budget runs out. */
 function checkList(
   history: History,
   rows: Int32Array,
@@ -83,7 +83,7 @@ function checkList(
   const { f, outcome, input, start, end } = operations;
   const append = events.fNames.find('append');
   const elements = new Elements();
-  /** By element: when an append of it was first invoked. */
+  /** Per element: when its first append was invoked. */
   const appendedFrom: number[] = [];
   for (const element of elementsRead(initial)) appendedFrom[elements.idOf(element)] = -1;
   for (const row of rows) {

@@ -1,18 +1,18 @@
-/** First in, first out: of two elements that went in one after the other, the later one came out for sure first. */
+/** FIFO violations: of two elements enqueued in sequence, the later one was certainly dequeued first. */
 import type { History } from '../../history/columns/history.ts';
 import { described } from './answers.ts';
 import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
-/** An element that went in once and came out once. */
+/** An element that was enqueued once and dequeued once. */
 interface Passage {
   readonly enqueue: number;
   readonly dequeue: number;
 }
 
 /**
- * Looks for x and y with: x was enqueued before y's enqueue began, and y was dequeued before x's dequeue began. One
- * sweep over the enqueues in order keeps the x that came out last. O(n log n).
+ * Finds x and y such that x's enqueue completed before y's started, and y's dequeue completed before x's started. A
+ * single pass over the enqueues tracks the x that was dequeued last. O(n log n).
  */
 export function reportOvertaking(history: History, queue: QueueRows, findings: Findings): void {
   const { start, end, input } = history.operations;
@@ -20,7 +20,7 @@ export function reportOvertaking(history: History, queue: QueueRows, findings: F
   const byEnd = [...passages].sort((a, b) => (end[a.enqueue] ?? 0) - (end[b.enqueue] ?? 0));
   let next = 0;
   let last: Passage | undefined;
-  // By start, as rows are.
+  // Passages are in invocation order, like rows.
   for (const passage of passages) {
     for (; next < byEnd.length; next++) {
       const earlier = byEnd[next];
@@ -40,7 +40,7 @@ export function reportOvertaking(history: History, queue: QueueRows, findings: F
   }
 }
 
-/** The elements that were enqueued once, acknowledged, and dequeued once, by the start of their enqueue. */
+/** The elements that were enqueued once and dequeued once, ordered by the start of the enqueue. */
 function passagesOf({ operations }: History, queue: QueueRows): Passage[] {
   const { input, output, end, start } = operations;
   const once = (rows: readonly number[], column: Int32Array): Map<number, number> => {
@@ -54,7 +54,7 @@ function passagesOf({ operations }: History, queue: QueueRows): Passage[] {
   return queue.enqueues.flatMap((enqueue) => {
     const dequeue = dequeued.get(input[enqueue] ?? 0) ?? -1;
     const isOnce = enqueued.get(input[enqueue] ?? 0) === enqueue && dequeue !== -1;
-    // What came out before it went in is another anomaly.
+    // A dequeue that precedes its enqueue is a different anomaly.
     return isOnce && (start[enqueue] ?? 0) < (end[dequeue] ?? 0) ? [{ enqueue, dequeue }] : [];
   });
 }

@@ -9,11 +9,11 @@ import { nodeOf } from './rows.ts';
 
 /** The final phase of a key. */
 export interface Quiescence {
-  /** The completed observers that began in it; rows of `history.operations`, by start. */
+  /** The successful reads that started in this phase, as rows of `history.operations` in invocation order. */
   readonly finalReads: readonly number[];
-  /** The observers that began in it and were refused, or got no answer. */
+  /** The reads that started in this phase and failed or got no response. */
   readonly refusedReads: readonly number[];
-  /** How many operations without a response may change the key. */
+  /** The number of updates with an unknown outcome, which may still change the key. */
   readonly openUpdates: number;
 }
 
@@ -41,7 +41,7 @@ export function quiescenceOf(history: History, rows: Int32Array, spec: Sequentia
   };
 }
 
-/** The event after which reads are final: the last event of these updates, or of the nemesis. */
+/** The event after which reads are final: the last event of these updates or of the nemesis, whichever is later. */
 export function lastChangeBy({ operations, lastNemesisEvent }: History, updates: readonly number[]): number {
   let last = lastNemesisEvent;
   for (const row of updates)
@@ -64,15 +64,15 @@ export function isMarkedFinal({ events, operations }: History, row: number): boo
 }
 
 /**
- * Of these completed reads, the last one of each process that the history marks as final. The test waited for the
- * replicas to converge before them, so each must be correct on its own.
+ * Each process's last read among `reads` that the history marks as final. The test waited for the replicas to
+ * converge before these reads, so each must be correct on its own.
  */
 export function markedFinal(history: History, reads: readonly number[]): number[] {
   const marked = reads.filter((row) => isMarkedFinal(history, row));
   return [...new Map(marked.map((row) => [history.operations.process[row], row])).values()];
 }
 
-/** Of these reads, the last one to begin at each node; those without a node are taken as one node's. */
+/** The latest-starting read at each node. Reads without a node are grouped as one node. */
 export function lastPerNode(history: History, reads: readonly number[]): Map<number, number> {
   return new Map(reads.map((row) => [nodeOf(history, row), row]));
 }

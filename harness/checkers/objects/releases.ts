@@ -1,4 +1,4 @@
-/** When a lock can have been released, by who may release it. */
+/** Finds the earliest time at which an owner may have released a lock. */
 import { firstWhere } from '../../history/columns/sorted.ts';
 import { appendTo } from '../graph/groups.ts';
 
@@ -7,10 +7,10 @@ interface Interval {
   readonly end: number;
 }
 
-/** Releases by owner; added in ascending order of start, then asked. */
+/** Releases by owner. Add them all, in invocation order, before the first query. */
 export class Releases {
   private readonly of = new Map<number, Interval[]>();
-  /** By owner: releases by end, with the earliest start of each and all that end later. */
+  /** Per owner: releases sorted by end, with each start replaced by the minimum start from that release onward. */
   private readonly sorted = new Map<number, readonly Interval[]>();
 
   add(owner: number, start: number, end: number): void {

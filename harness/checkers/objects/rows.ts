@@ -1,4 +1,4 @@
-/** Rows of `history.operations`: by key, by operation, and the node that answered each. */
+/** Helpers for rows of `history.operations`: grouping by key or operation, and finding the node that responded. */
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
@@ -10,7 +10,9 @@ import type { Judged } from './findings.ts';
 /** No row. */
 export const noRow = -1;
 
-/** The rows of each key, ascending, in the order of first use; one part if the spec has no keys. O(operations). */
+/**
+ * The rows of each key, ascending, with keys in order of first use. One group if the spec has no keys. O(operations).
+ */
 export function rowsByKey(history: History, spec: SequentialSpec): Int32Array[] {
   const { length, key } = history.operations;
   if (length === 0) return [];
@@ -27,7 +29,9 @@ export function idsOf({ events: { fNames } }: History, operations: readonly stri
   return new Set(operations.map((name) => fNames.find(name)));
 }
 
-/** The id of the node that answered a row, or else was asked; `noName` when the history does not name it. */
+/**
+ * The id of the node that responded to a row, or else of the node it was sent to. `noName` if neither is recorded.
+ */
 export function nodeOf({ operations, events }: History, row: number): number {
   const completion = operations.completion[row] ?? noEvent;
   const answered = completion === noEvent ? noName : (events.node[completion] ?? noName);
@@ -46,29 +50,29 @@ export function unsupportedOperation(
   return row === -1 ? undefined : `${spec.name} has no operation ${fNames.get(operations.f[row] ?? 0)}`;
 }
 
-/** The positions of these rows by the ends of their operations; open ones last. O(n log n). */
+/** Positions in `rows`, sorted by completion, with open operations last. O(n log n). */
 export function inOrderOfEnd({ end }: Pick<Operations, 'end'>, rows: readonly number[]): Uint32Array {
   const order = Uint32Array.from(rows, (_, at) => at);
   return order.sort((a, b) => (end[rows[a] ?? 0] ?? 0) - (end[rows[b] ?? 0] ?? 0));
 }
 
-/** The operations of one queue that may have taken effect, in columns; rows of `history.operations`, by start. */
+/** The operations on one queue that may have taken effect, as rows of `history.operations` in invocation order. */
 export interface QueueRows {
   /** Enqueues that did not fail. */
   readonly enqueues: readonly number[];
-  /** Dequeues that answered an element. */
+  /** Dequeues that returned an element. */
   readonly dequeues: readonly number[];
   /** Dequeues that found the queue empty. */
   readonly empties: readonly number[];
   /** Dequeues without a response. */
   readonly open: readonly number[];
-  /** Ids of the elements that were there at the beginning. */
+  /** The ids of the initial elements. */
   readonly initial: readonly number[];
 }
 
 /**
- * Judges the rows of each key. `judge` answers whether there was anything to judge, or in words why nothing can be said, which
- * then holds of the whole history. Answers how many keys were judged.
+ * Calls `judge` on the rows of each key and returns the number of keys checked. `judge` returns whether the key had
+ * anything to check, or a reason that makes the result unknown for the whole history.
  */
 export function judgeEachKey(
   history: History,

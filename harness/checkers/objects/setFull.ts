@@ -1,14 +1,14 @@
 /**
- * Sets, element by element (Jepsen's `set-full`): an element is *known* once its add was acknowledged or a read showed
- * it. An element that the last read shows is stable; if it was missed by a read that began after it was known, it was
- * stale in between. An element that was known before the last read began, which misses it, is lost: of a linearizable
- * set at once; of any other, in which reads may be late, only if it is missing from the last reads of all nodes after
- * the last change had ended. Until then it is just missing, and nothing is decided.
+ * Checks sets element by element (Jepsen's `set-full`). An element is *known* once its add is acknowledged or a read
+ * returns it. It is stable if the last read contains it, and also stale if a read that started after it was known
+ * missed it. An element that was known before the last read started and is absent from that read is lost if the set
+ * is linearizable. Otherwise reads may lag, so it is lost only if the last final read at every node misses it. Until
+ * then it is merely missing, and the result is unknown.
  *
- * Beyond the original: what nobody added (phantom), what was only added by operations that failed, elements listed
- * twice, and removes. Adds of an element that was removed may be missing for that reason, so such elements are neither
- * lost nor stale; but a removal that is known to have found the element, which was added once only, is for good, and
- * who shows it again in the end resurrects it.
+ * Beyond Jepsen's checker, this one finds elements that were never added (phantoms), elements added only by failed
+ * operations, and duplicates, and it supports removes. A removed element is expected to be missing, so it is never
+ * lost or stale. But if an element was added only once and a remove certainly found it, the removal is permanent, and
+ * the element is resurrected if it reappears at the end.
  */
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -28,7 +28,7 @@ export interface SetOptions extends SetRules {
   readonly initial?: Json;
 }
 
-/** Judges sets that are added to, removed from and read. O(elements read), near enough. */
+/** Checks sets with add, remove and read operations. Roughly O(elements read). */
 export function setFull(spec: SequentialSpec, options: SetOptions = {}): Checker {
   return objectChecker(
     { name: 'set-full', meaning: 'a set contains every added element and no others', requires: spec },

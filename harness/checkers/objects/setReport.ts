@@ -1,4 +1,4 @@
-/** From the fates of a set's elements to verdicts on each, in words. */
+/** Classifies each element of a set by its fate, and explains the anomalies. */
 import { garbageRead } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
@@ -10,9 +10,9 @@ import type { Latencies } from './latencies.ts';
 import type { Fates } from './fates.ts';
 
 export interface SetRules {
-  /** Whether reads must show what was known before they began, as those of linearizable sets do. */
+  /** Whether a read must contain every element that was known before it started. */
   readonly linearizable?: boolean;
-  /** Whether an add that was never acknowledged may be read and then rolled back, which `no-lost-writes` alone allows. */
+  /** Whether an unacknowledged add may be read and then rolled back. Only `no-lost-writes` allows this. */
   readonly mayRollBack?: boolean;
 }
 
@@ -22,16 +22,16 @@ export interface Tally {
   stable: number;
   stale: number;
   removed: number;
-  /** Known before the last read, which misses them, but not surely lost. */
+  /** Elements that were known before the last read and are absent from it, but are not certainly lost. */
   missing: number;
   neverRead: number;
-  /** From when an element was known to when the last read missed it. */
+  /** Time from when an element became known to the last read that missed it. */
   readonly stableLatencies: Latencies;
-  /** From when a lost element was known to when the last read showed it. */
+  /** Time from when a lost element became known to the last read that contained it. */
   readonly lostLatencies: Latencies;
 }
 
-/** Judges every element; of linearizable sets the last read has the last word. O(elements). */
+/** Checks every element. For a linearizable set, the last read is decisive. O(elements). */
 export function reportElements(
   history: History,
   fates: Fates,
@@ -67,7 +67,7 @@ function reportPhantom(fates: Fates, findings: Findings, row: number, id: number
   );
 }
 
-/** Whether an element was shown before anybody can have added it. */
+/** Reports an element that was read before it can have been added. Returns whether it was. */
 function reportUnadded({ operations }: History, fates: Fates, findings: Findings, id: number): boolean {
   const shown = fates.firstShownRow[id] ?? noRow;
   const shownAt = operations.end[shown] ?? never;
@@ -84,7 +84,7 @@ function reportUnadded({ operations }: History, fates: Fates, findings: Findings
   return true;
 }
 
-/** An element that was added once, found and removed, and that the last read shows all the same. */
+/** Reports an element that was added once and certainly removed, but is still in the last read. */
 function reportResurrected(
   { operations }: History,
   fates: Fates,
@@ -108,7 +108,7 @@ function reportResurrected(
   );
 }
 
-/** An element that nobody removes: stable, lost, or not yet read. */
+/** Classifies an element that was never removed: stable, lost, missing, or not yet read. */
 function reportKept(
   history: History,
   fates: Fates,
@@ -144,7 +144,7 @@ function reportKept(
   } else tally.missing++;
 }
 
-/** A read misses what was known before it began. */
+/** Reports a read that misses an element that was known before it started. */
 function reportMissed(
   kind: 'lost' | 'stale',
   fates: Fates,

@@ -1,6 +1,6 @@
 /**
- * How long replicas took to agree: from the last act of the nemesis (everything is healed) to the first answer with
- * which every node shows what all nodes show from then on. Nobody sees more than the answers: it may have been sooner.
+ * The time that replicas took to converge: from the last nemesis event, when all faults are healed, until every node
+ * has returned the final value. This is an upper bound, since convergence is only observed through reads.
  */
 import type { History } from '../../history/columns/history.ts';
 import { noEvent } from '../../history/columns/operations.ts';
@@ -10,8 +10,8 @@ import { lastPerNode, quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
 
 /**
- * Nanoseconds; null when no key was read at two nodes after its last change, when nodes disagree in the end, or when
- * nothing was ever healed. O(n log n) in operations.
+ * In nanoseconds. Null if no key was read at two nodes after its last update, if the nodes disagree at the end, or if
+ * there were no faults. O(n log n) in operations.
  */
 export function settledNs(history: History, spec: SequentialSpec): number | null {
   const healed = healedAt(history);
@@ -30,7 +30,7 @@ export function settledNs(history: History, spec: SequentialSpec): number | null
   return latest === null ? null : Math.max(0, latest);
 }
 
-/** The time of the first answer after which no read shows anything else, and every node has shown this. */
+/** The earliest time by which every node has returned the agreed value and no later read returns another. */
 function agreementOf(history: History, names: AnswerNames, reads: readonly number[], agreed: number): number {
   const { completion } = history.operations;
   const inOrder = [...reads].sort((a, b) => (completion[a] ?? 0) - (completion[b] ?? 0));
@@ -41,7 +41,7 @@ function agreementOf(history: History, names: AnswerNames, reads: readonly numbe
   return timeOf(history, Math.max(...firstOfNode.values()));
 }
 
-/** When the nemesis acted last: null when it never did. */
+/** The time of the last nemesis event, or null if there was none. */
 function healedAt(history: History): number | null {
   const last = history.lastNemesisEvent;
   return last === noEvent ? null : timeOf(history, last);

@@ -1,4 +1,4 @@
-/** When the elements of a set were first known: at all, and where there are removes, at each node. */
+/** Tracks when each set element was first seen: overall and, if the history has removes, per node. */
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
 import type { Answer } from './answers.ts';
@@ -6,7 +6,7 @@ import { nodeOf, noRow } from './rows.ts';
 import type { Fates } from './fates.ts';
 
 export class Sightings {
-  /** Whether it matters which node an element was seen at: only to removes. */
+  /** Whether per-node tracking is needed. Only removes depend on it. */
   readonly matter: boolean;
   private readonly history: History;
   private readonly fates: Fates;
@@ -19,7 +19,7 @@ export class Sightings {
     this.matter = remove >= 0 && history.operations.f.includes(remove);
   }
 
-  /** A read showed an element. */
+  /** Records that a read returned an element. */
   show(id: number, { firstRow }: Answer): void {
     const { firstShownRow } = this.fates;
     const { end } = this.history.operations;
@@ -28,7 +28,7 @@ export class Sightings {
     this.note(id, firstRow);
   }
 
-  /** The node that answered this row has the element from its end on. */
+  /** Records that the node serving this row had the element by the time the row completed. */
   note(id: number, row: number): void {
     if (!this.matter) return;
     const place = this.placeOf(id, row);
@@ -36,7 +36,7 @@ export class Sightings {
     if (end < (this.atNode.get(place) ?? never)) this.atNode.set(place, end);
   }
 
-  /** From when on the node that answered this row was known to have the element; `never` if it was not. */
+  /** When the node serving this row was first known to have the element, or `never`. */
   firstAt(id: number, row: number): number {
     return this.atNode.get(this.placeOf(id, row)) ?? never;
   }

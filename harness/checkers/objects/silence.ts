@@ -1,6 +1,6 @@
 /**
- * Nodes that gave no answer at the end of a history: final reads were refused there, or the nemesis says that the node
- * never came back. What such a node has on its disk is unknown, not lost.
+ * Nodes that were unresponsive at the end of a history: their final reads failed, or a nemesis event records that
+ * they never recovered. The data on such a node is unknown, not lost.
  */
 import type { History } from '../../history/columns/history.ts';
 import { nemesisProcess, okType } from '../../history/columns/events.ts';
@@ -11,7 +11,7 @@ import { listed } from '../describe.ts';
 import { quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
 
-/** Looked into only where something seems lost: nothing is computed before. */
+/** Computed lazily, since it is needed only when a write appears to be lost. */
 export class Silence {
   private readonly history: History;
   private readonly spec: SequentialSpec;
@@ -22,7 +22,7 @@ export class Silence {
     this.spec = spec;
   }
 
-  /** The nodes that may have more of the key of this row than its final reads show. O(operations) the first time. */
+  /** The unresponsive nodes that may hold more data for this row's key. The first call is O(operations). */
   about(row: number): readonly string[] {
     const { operations } = this.history;
     const keyOf = (of: number): number => (this.spec.byKey ? (operations.key[of] ?? noName) : noName);
@@ -31,7 +31,10 @@ export class Silence {
   }
 }
 
-/** The nodes that answered no final read of the key with these rows, though they were asked, or were gone. O(rows). */
+/**
+ * The nodes that served no final read of the key with these rows, because the reads failed or the node was down.
+ * O(rows).
+ */
 export function silentNodes(history: History, rows: Int32Array, spec: SequentialSpec): readonly string[] {
   const { finalReads, refusedReads } = quiescenceOf(history, rows, spec);
   const nodesOf = (reads: readonly number[]): string[] =>
@@ -43,7 +46,7 @@ export function silentNodes(history: History, rows: Int32Array, spec: Sequential
   return [...silent].filter((node) => !answered.has(node)).sort();
 }
 
-/** The nodes that never answered after everything was healed, or ended after that, as the nemesis tells it. */
+/** The nodes that, according to nemesis events, exited or never responded after the last heal. */
 export function goneNodes(history: History): readonly string[] {
   const { process } = history.events;
   const gone: (Json | undefined)[] = [];
@@ -61,14 +64,14 @@ export function goneNodes(history: History): readonly string[] {
     : names.filter((node) => !answersAfter(history, history.lastNemesisEvent, node));
 }
 
-/** Whether a node answered after this event, as one does that took long to start. */
+/** Whether a node responded after this event, as a slow-starting node might. */
 function answersAfter({ events }: History, event: number, name: string): boolean {
   const id = events.nodeNames.find(name);
   if (id === noName) return false;
   return events.node.some((node, index) => index > event && node === id && events.type[index] === okType);
 }
 
-/** Why nothing can be said of what no other node shows. One text for all checkers, so that people are told once. */
+/** The reason for an unknown result. All checkers share this text so that it is displayed only once. */
 export function silenceReason(nodes: readonly string[]): string {
   return `${listed(nodes, 'and')} did not respond to the final reads, so data stored there could not be checked`;
 }

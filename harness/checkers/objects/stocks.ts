@@ -1,8 +1,8 @@
 /**
- * Counters and inventories are the same thing to a checker: a stock to which amounts are added and from which amounts
- * are taken, and that is read. A counter is one stock a key; an inventory one for each product.
+ * Models counters and inventories alike as stocks that can be increased, decreased and read. A counter has one stock
+ * per key, and an inventory one per product.
  *
- * Only whole numbers are judged: sums of fractions depend on the order in which they are rounded, which nobody knows.
+ * Only integers are checked, because a floating-point sum depends on the unknown order of the additions.
  */
 import type { History } from '../../history/columns/history.ts';
 import { falseId } from '../../history/columns/interner.ts';
@@ -14,37 +14,37 @@ import { describeOperation } from '../describe.ts';
 import { described } from './answers.ts';
 import { rowsByKey, unsupportedOperation } from './rows.ts';
 
-/** A stock, and what was done to it. Rows are of `history.operations`, by start. */
+/** A stock and its operations. Rows refer to `history.operations` and are in invocation order. */
 export interface Stock {
-  /** Of an inventory: which product. */
+  /** For an inventory: the product. */
   readonly shelf: string;
   readonly initial: number;
-  /** The operations that may have added or taken something: those that did not fail and were not refused. */
+  /** The updates that may have taken effect: those that neither failed nor were rejected. */
   readonly moves: readonly number[];
-  /** By the position in `moves`: what it adds, negative if it takes. */
+  /** Per entry of `moves`: the amount added, negative for a decrease. */
   readonly amounts: readonly number[];
   /** The completed reads. */
   readonly reads: readonly number[];
-  /** By the position in `reads`: what it answered. */
+  /** Per entry of `reads`: the value returned. */
   readonly seen: readonly number[];
 }
 
-/** A stock in the making. */
+/** A mutable stock under construction. */
 type Growing<T> = { -readonly [name in keyof T]: T[name] extends readonly (infer E)[] ? E[] : T[name] };
 
-/** What one operation does to which stock; `move` of 0 is a read. */
+/** The stock that one operation accesses, and its effect. The amount of a read is 0. */
 interface Deed {
   readonly shelf: string;
   readonly amount: number;
   readonly isRead: boolean;
 }
 
-/** Specs whose operations move amounts. */
+/** Whether the spec's objects are stocks. */
 export function hasStocks({ name }: SequentialSpec): boolean {
   return name === 'counter' || name === 'bounded-counter' || name === 'inventory';
 }
 
-/** The stocks of a history, or in words why it cannot be counted. O(operations). */
+/** The stocks of a history, or the reason it cannot be checked. O(operations). */
 export function stocksOf(history: History, spec: SequentialSpec, initial?: Json): Stock[] | string {
   const unsupported = unsupportedOperation(history, spec);
   if (unsupported !== undefined) return unsupported;
@@ -98,7 +98,7 @@ function seenBy({ name }: SequentialSpec, answer: Json): number | undefined {
   return typeof answer === 'number' ? answer : undefined;
 }
 
-/** A sale, or an addition to a bounded counter, that was answered with false saw too little, and changed nothing. */
+/** A sale or bounded-counter update that returned false found too little stock and changed nothing. */
 function isRefused({ name }: SequentialSpec, { operations, events }: History, row: number): boolean {
   if (operations.outcome[row] !== okOutcome || operations.output[row] !== falseId) return false;
   return name === 'bounded-counter' || operations.f[row] === events.fNames.find('sell');

@@ -1,14 +1,14 @@
 /**
- * Queues as bags (Jepsen's `total-queue`): everything that was enqueued comes out exactly once. Elements are counted, so
- * they need not be unique.
+ * Checks queues as multisets (Jepsen's `total-queue`): every enqueued element is dequeued exactly once. Elements are
+ * counted, so they need not be unique.
  *
- * - Invented, duplicated: every dequeue of an element needs an enqueue of its own that began before the dequeue ended.
- *   (Matching the dequeues by end to the enqueues by start decides that exactly.)
- * - Lost: a dequeue that found the queue empty says that everything acknowledged before it began was taken. What is
- *   never dequeued was then lost, but for one element for each dequeue without a response that began before that.
- *   What stays in a queue that was not found empty afterwards is undecided.
- * - Overtaking: two elements come out in the order in which they went in. This can only add violations; it is looked for
- *   where a queue promises an order.
+ * - Unexpected, duplicated: every dequeue needs its own enqueue of the same element that started before the dequeue
+ *   completed. Matching dequeues in completion order to enqueues in invocation order decides this exactly.
+ * - Lost: a dequeue that finds the queue empty implies that every element acknowledged before it started was taken.
+ *   Those that are never dequeued are lost, minus one for each earlier dequeue without a response. If the queue is
+ *   not found empty afterwards, the result for the remaining elements is unknown.
+ * - Overtaking: elements must be dequeued in the order they were enqueued. This check can only add violations, and
+ *   applies only to queues that guarantee an order.
  */
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
@@ -27,18 +27,17 @@ import { reportUnmatched } from './unmatchedDequeues.ts';
 import { type QueueRows, rowsByKey } from './rows.ts';
 
 export interface QueueOptions {
-  /** The elements before the first operation, first out first. */
+  /** The elements before the first operation, head first. */
   readonly initial?: Json;
-  /** Whether elements come out in the order in which they went in (default: they do). */
+  /** Whether the queue is FIFO. Default: true. */
   readonly isOrdered?: boolean;
 }
 
-/** Whether elements go in and come out. */
 export function isQueue({ name }: SequentialSpec): boolean {
   return [queueSpec, unorderedQueue, atLeastOnceQueue].some((spec) => spec.name === name);
 }
 
-/** Judges queues whose elements are not null. O(n log n) in operations. */
+/** Checks queues whose elements are not null. O(n log n) in operations. */
 export function totalQueue(spec: SequentialSpec, options: QueueOptions = {}): Checker {
   return queueChecker(spec, options, (history, queue, findings) => {
     reportUnmatched(history, queue, findings, spec.name === atLeastOnceQueue.name);

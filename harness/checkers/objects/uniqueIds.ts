@@ -1,4 +1,4 @@
-/** Unique ids (Jepsen's `unique-ids`): no id is given out twice. */
+/** Unique ids (Jepsen's `unique-ids`): no id is generated twice. */
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -7,7 +7,7 @@ import type { Checker } from '../checker.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 
-/** Every id that was given out is another one. O(operations). */
+/** Checks that all generated ids are distinct. O(operations). */
 export function uniqueIds(): Checker {
   return objectChecker({ name: 'unique-ids', meaning: 'no id is generated twice' }, check);
 }

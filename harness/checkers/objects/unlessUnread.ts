@@ -1,8 +1,8 @@
 /**
- * A level that includes that nothing is lost, as linearizability does, has not held where acknowledged data cannot be got back,
- * though no search for an order sees that: it takes a read that failed for one that never was. Whether nodes refuse or keep
- * silent makes no difference. But a node that is merely down is none that has lost something: tries count where a node was
- * asked that gives answers, or where none does any more.
+ * A level that implies durability, such as linearizability, cannot be confirmed if acknowledged data cannot be read
+ * back. A search for an order misses this, because it ignores failed reads. Errors and timeouts both count as
+ * failures. But a node that is merely down has not lost anything, so failed reads count only if one went to a
+ * responsive node, or if no node responds any more.
  */
 import type { History } from '../../history/columns/history.ts';
 import { noEvent, okOutcome } from '../../history/columns/operations.ts';
@@ -11,10 +11,10 @@ import type { Checker } from '../checker.ts';
 import { idsOf, nodeOf } from './rows.ts';
 import { unreadKeys, unreadReason } from './unreadKeys.ts';
 
-/** Reads fail now and then. A key that nobody can read is one that was tried so often, at least. */
+/** Reads fail occasionally, so a key counts as unreadable only after this many attempts. */
 const triesMin = 3;
 
-/** The same checker, undecided instead of valid where a key with acknowledged data was tried again and again in vain. */
+/** Wraps a checker so that valid becomes unknown if a key with acknowledged data repeatedly failed to be read. */
 export function unlessUnread(checker: Checker, spec: SequentialSpec): Checker {
   return {
     ...checker,
@@ -24,7 +24,7 @@ export function unlessUnread(checker: Checker, spec: SequentialSpec): Checker {
       const { keys, isAnyRead } = unreadKeys(history, spec);
       if (keys.length === 0) return verdict;
       const { start } = history.operations;
-      // A run that breaks off in the middle has no end: its last reads are followed by other changes.
+      // Ignore reads before the last update. A run that was cut short has no final reads.
       const endsAfter = lastChangeAsked(history, spec);
       const alive = answeringAfter(history, endsAfter);
       const givenUp = keys.filter(({ tries }) => {
@@ -38,14 +38,14 @@ export function unlessUnread(checker: Checker, spec: SequentialSpec): Checker {
   };
 }
 
-/** When a client last asked for any change. */
+/** The index of the last invocation of any update. */
 function lastChangeAsked(history: History, { observers }: SequentialSpec): number {
   const looks = idsOf(history, observers);
   const { f, start } = history.operations;
   return f.reduce((last, id, row) => (looks.has(id) ? last : Math.max(last, start[row] ?? 0)), noEvent);
 }
 
-/** The nodes that answered anything that was asked after this event, if only with a refusal. */
+/** The nodes that responded, even with an error status, to any request invoked after this event. */
 function answeringAfter(history: History, event: number): ReadonlySet<number> {
   const { outcome, start, completion } = history.operations;
   const hasStatus = (row: number): boolean =>

@@ -1,4 +1,4 @@
-/** Elements that came out of a queue more often than they can have gone in. */
+/** Finds elements that were dequeued more often than they can have been enqueued. */
 import { explainUnwritten } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import { describeWithAnswer, listed } from '../describe.ts';
@@ -8,9 +8,8 @@ import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
 /**
- * Matches each dequeue to an enqueue of the same element that began before the dequeue ended, one to one: the j-th
- * dequeue by end needs j enqueues that began before it ended. Where elements may come out again, one is enough for all.
- * O(n log n).
+ * Matches dequeues one to one with enqueues of the same element: the j-th dequeue to complete needs j enqueues that
+ * started before it completed. If redelivery is allowed, one enqueue is enough for all. O(n log n).
  */
 export function reportUnmatched(
   history: History,
@@ -22,7 +21,7 @@ export function reportUnmatched(
   const startsOf = new Map<number, number[]>();
 
   for (const id of queue.initial) appendTo(startsOf, id, -1);
-  // By start, as rows are.
+  // Rows are in invocation order.
   for (const row of queue.enqueues) appendTo(startsOf, input[row] ?? 0, start[row] ?? 0);
   const taken = new Map<number, number>();
   for (const row of [...queue.dequeues].sort((a, b) => (end[a] ?? 0) - (end[b] ?? 0))) {
@@ -44,11 +43,11 @@ function reportUnexpected(history: History, findings: Findings, row: number): vo
   );
 }
 
-/** The element came out before, as often as it can have gone in. */
+/** Reports a dequeue whose element had already been dequeued as often as it can have been enqueued. */
 function reportDuplicated(history: History, queue: QueueRows, findings: Findings, row: number): void {
   const { output, end, start, input } = history.operations;
   const id = output[row] ?? 0;
-  // Looking for the other operations is linear in all.
+  // Finding the related operations takes a full scan, and only an explanation needs them.
   const isExplained = findings.explains('duplicated');
   const same = (other: number, column: Int32Array): boolean => isExplained && column[other] === id;
   const earlier = queue.dequeues.filter(

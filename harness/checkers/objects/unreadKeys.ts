@@ -1,8 +1,8 @@
 /**
- * Acknowledged data that nobody can get back: keys of which every final read failed. A quorum that is not there may
- * refuse, and a cluster that has not recovered answers nothing, so this alone is no violation. But that nothing is
- * lost has not been seen either, nor anything that includes it (unlessUnread.ts). Where all nodes say that there is nothing
- * (404), and are known to answer reads, the data is lost.
+ * Finds acknowledged data that cannot be read back: keys whose final reads all failed. This alone is not a violation,
+ * since a store may reject reads without a quorum or before it has recovered. But durability is then unconfirmed, and
+ * so is every level that implies it (unlessUnread.ts). The data is lost if all nodes return 404 and are known to
+ * serve reads.
  */
 import type { History } from '../../history/columns/history.ts';
 import { falseId } from '../../history/columns/interner.ts';
@@ -16,11 +16,11 @@ import { idsOf, nodeOf, rowsByKey } from './rows.ts';
 import { goneNodes } from './silence.ts';
 
 interface UnreadKey {
-  /** An acknowledged change whose effect nobody can see any more. */
+  /** An acknowledged update whose effect can no longer be read. */
   readonly write: number;
-  /** The final reads, which all failed, in their order. */
+  /** The final reads, all of which failed, in order. */
   readonly tries: readonly number[];
-  /** The last of them at each node. */
+  /** The last of those reads at each node. */
   readonly last: readonly number[];
   /** `k1 (20 attempts)`. */
   readonly name: string;
@@ -28,7 +28,7 @@ interface UnreadKey {
 
 export interface Unread {
   readonly keys: readonly UnreadKey[];
-  /** Whether other keys were answered. */
+  /** Whether a final read of any other key succeeded. */
   readonly isAnyRead: boolean;
 }
 
@@ -61,7 +61,7 @@ export function unreadKeys(history: History, spec: SequentialSpec): Unread {
   return { keys, isAnyRead };
 }
 
-/** Why nobody can say that nothing is lost. */
+/** The reason that durability could not be confirmed. */
 export function unreadReason({ keys, isAnyRead }: Unread): string {
   const which = listed(
     keys.map(({ name }) => name),
@@ -73,14 +73,14 @@ export function unreadReason({ keys, isAnyRead }: Unread): string {
 }
 
 /**
- * How many keys cannot be read back. What every node says it does not have, while it has other keys, is lost; of the rest
- * nobody knows.
+ * Returns the number of keys that cannot be read back. A key is lost if every node returns 404 for it while serving
+ * other reads. Otherwise the result is unknown.
  */
 export function reportUnread(history: History, spec: SequentialSpec, findings: Findings): number {
   const unread = unreadKeys(history, spec);
   const readers = unread.keys.length === 0 ? new Set<number>() : readersIn(history, spec);
   for (const { write, last } of unread.keys)
-    // A single front may have lost sight of what stands behind it.
+    // A single front end that returns 404 for every key may have lost contact with its back ends.
     if ((unread.isAnyRead || last.length > 1) && isNowhere(history, last, readers))
       findings.add('lost-write', [write, ...last], (written) => {
         const nodes = last.map((row) => history.operation(row).completion?.node ?? 'the service');
@@ -90,7 +90,7 @@ export function reportUnread(history: History, spec: SequentialSpec, findings: F
   return unread.keys.length;
 }
 
-/** The nodes that have ever answered a read: what they do not find is not for want of a route. */
+/** The nodes that have served at least one read, so that a 404 from them does not mean a missing route. */
 function readersIn(history: History, { observers }: SequentialSpec): ReadonlySet<number> {
   const { f, outcome } = history.operations;
   const looks = idsOf(history, observers);
@@ -101,7 +101,7 @@ function readersIn(history: History, { observers }: SequentialSpec): ReadonlySet
   return readers;
 }
 
-/** Whether all nodes were asked, and each said that there is nothing. */
+/** Whether every node was queried and returned 404. */
 function isNowhere(history: History, reads: readonly number[], readers: ReadonlySet<number>): boolean {
   const { events, operations } = history;
   return (
@@ -112,18 +112,18 @@ function isNowhere(history: History, reads: readonly number[], readers: Readonly
   );
 }
 
-/** The last change that was acknowledged and left something, which nothing can have removed since. */
+/** The last acknowledged update that stored data which no operation can have removed since. */
 function dataOf(
   { operations, events }: History,
   rows: Int32Array,
   observers: ReadonlySet<number>,
 ): number | undefined {
   const { f, input, output, outcome, start, end } = operations;
-  // What was answered with false had a condition that did not hold.
+  // An update that returned false failed its precondition.
   const changes = rows.filter(
     (row) => !observers.has(f[row] ?? 0) && outcome[row] !== failOutcome && output[row] !== falseId,
   );
-  /** When the last removal had ended: by element, and of everything. */
+  /** When the last removal completed, per element and for `everything`. */
   const removedUntil = new Map<number, number>();
   for (const row of changes) {
     const element = removedBy(
@@ -143,7 +143,7 @@ function dataOf(
 
 const everything = -1;
 
-/** What an operation may remove: the id of an element, `everything`, or nothing. */
+/** The target of a removal: an element id or `everything`. Undefined if the operation removes nothing. */
 function removedBy(f: string, id: number, value: Json): number | undefined {
   if (f === 'remove') return id;
   const left = f === 'cas' && Array.isArray(value) ? (value as readonly Json[])[1] : value;

@@ -1,9 +1,9 @@
 /**
- * Versions of registers. No two writes of a key are given the same one.
+ * Register versions: no two writes of a key may get the same version.
  *
- * Where versions count the writes of a key (etcd's), one that no write was given means that a write took effect twice.
- * Other stores number the writes of all keys together, and then skip as they like. So a skipped version is no violation;
- * but nobody knows that there is none.
+ * If versions count the writes of a key, as in etcd, a version that no write received means that a write took effect
+ * twice. Other stores number the writes of all keys together, so a key's versions may have gaps. A skipped version is
+ * therefore not a proven violation, but it makes the result unknown.
  */
 import type { History } from '../../history/columns/history.ts';
 import { falseId, noName } from '../../history/columns/interner.ts';
@@ -15,7 +15,7 @@ import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 
-/** Judges `versioned-register`. O(operations). */
+/** Checks `versioned-register`. O(operations). */
 export function versions(spec: SequentialSpec): Checker {
   return objectChecker(
     { name: 'versions', meaning: 'no two writes of a key get the same version' },
@@ -33,11 +33,11 @@ export function versions(spec: SequentialSpec): Checker {
 
 interface Versions {
   readonly key: number;
-  /** The versions that writes were given. */
+  /** The versions that writes received. */
   readonly given: ReadonlySet<number>;
-  /** How many writes there can be besides. */
+  /** The number of possible writes whose version is unknown. */
   readonly untold: number;
-  /** The largest version that anybody saw. */
+  /** The highest version observed. */
   readonly last: number;
 }
 
@@ -67,7 +67,7 @@ function versionsOf(history: History, rows: Int32Array, findings: Findings): Ver
   return { key: key[rows[0] ?? 0] ?? noName, given: new Set(writeWith.keys()), untold, last };
 }
 
-/** How many versions no write can have been given, of a key whose first one is 0 or 1. */
+/** The number of versions that no write can account for, if the key's first version is 0 or 1. */
 function skippedOf({ given, untold, last }: Versions): number {
   const first = given.has(0) ? 0 : 1;
   return given.has(first) ? last - first + 1 - given.size - untold : 0;

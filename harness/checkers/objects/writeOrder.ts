@@ -1,7 +1,7 @@
 /**
- * Writes in order (Jepsen's `comments` and `causal-reverse`): who sees a write sees all that had been acknowledged
- * before it began. Values stay where they are written, so each read is judged alone: its latest value names those that
- * it must show as well.
+ * Write order (Jepsen's `comments` and `causal-reverse`): a read that sees a write must see every write acknowledged
+ * before that write started. Values are never removed, so each read is checked on its own: its latest value
+ * determines which others it must contain.
  */
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
@@ -14,7 +14,7 @@ import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { inOrderOfEnd, rowsByKey } from './rows.ts';
 
-/** Judges `write-order`. O(writes) for each different answer. */
+/** Checks `write-order`. O(writes) per distinct response. */
 export function writeOrder(spec: SequentialSpec): Checker {
   return objectChecker(
     {
@@ -45,9 +45,9 @@ export function writeOrder(spec: SequentialSpec): Checker {
 
 interface Writes {
   readonly values: Elements;
-  /** By value: its first write. */
+  /** Per value: its first write. */
   readonly first: readonly number[];
-  /** Rows of the acknowledged writes, by end. */
+  /** Rows of the acknowledged writes, in completion order. */
   readonly acknowledged: readonly number[];
 }
 
@@ -58,7 +58,7 @@ function writesOf({ operations, events }: History, rows: Int32Array): Writes {
   );
   const values = new Elements();
   const first: number[] = [];
-  // By start, as rows are.
+  // Rows are in invocation order.
   for (const row of tried) first[values.idOf(events.values.get(operations.input[row] ?? 0))] ??= row;
   const acknowledged = tried.filter((row) => operations.outcome[row] === okOutcome);
   return {
@@ -68,7 +68,7 @@ function writesOf({ operations, events }: History, rows: Int32Array): Writes {
   };
 }
 
-/** Reports the first write that a read misses though it shows one that began later. */
+/** Reports the first write that a read misses even though it contains a later one. */
 function reportMissing(
   history: History,
   findings: Findings,
