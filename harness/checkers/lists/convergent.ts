@@ -1,10 +1,11 @@
 /**
- * Causal convergence (CCv) of lists, exactly. One order of all appends, which extends causality, explains every read: it
- * shows the appends to its key in its causal past, in that order (Bouajjani et al., POPL 2017, for their reads of single
- * values).
+ * An exact check of causal convergence (CCv) for lists. There must be one order of all appends that extends causality
+ * and explains every read: a read returns the appends to its key in its causal past, in that order (Bouajjani et al.,
+ * POPL 2017, who define it for registers).
  *
- * Causality is the order of sessions with "appended, then seen". A read has to show what is in its causal past; what it
- * shows is in its past anyhow. Then the order exists if causality and the orders of the lists have no cycle together.
+ * Causality is session order plus an edge from each append to the reads that contain it. Everything a read contains
+ * is in its causal past by definition, so only the converse needs checking. The order then exists if the union of
+ * causality and the list orders is acyclic.
  */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
@@ -16,12 +17,12 @@ import { act, element, strangeness, type Finding } from './finding.ts';
 import { none, type Lists } from './lists.ts';
 import { ordersOf } from './orders.ts';
 
-/** Clocks take a number for each node and session; more than this do not fit. */
+/** Memory limit for the vector clocks, which take one entry per node and session. */
 const clockEntriesMax = 1 << 26;
 
 /**
- * What refutes causal convergence, if anything does; a sentence when that could not be found out.
- * O(elements read + nodes * sessions).
+ * A violation of causal convergence, undefined if there is none, or the reason the result is unknown. O(elements read
+ * + nodes * sessions).
  */
 export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefined | string {
   const orders = ordersOf(lists);
@@ -42,10 +43,10 @@ export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefi
   return withOrders.unordered.length === 0 ? undefined : findingOfCycle(lists, withOrders, 'CyclicCF');
 }
 
-/** The order of sessions, and from every append to the first read of each session that shows it. */
+/** Session order, plus an edge from every append to the first read that contains it in each session. */
 function causalityOf({ length, session, next, elements }: Lists): Edges {
   const graph = new Edges();
-  /** The last session whose read has shown an append, and all of them once there are several. */
+  /** The (append, session) pairs that already have an edge. */
   const known = new Set<number>();
   for (let node = 0; node < length; node++) {
     const after = next[node] ?? none;
@@ -60,7 +61,7 @@ function causalityOf({ length, session, next, elements }: Lists): Edges {
   return graph;
 }
 
-/** Of each node and session: how many operations of the session are before the node in causality, or are the node. */
+/** Vector clocks: per node and session, how many of the session's operations causally precede or equal the node. */
 function clocksOf({ length, session, sessionCount, next, elements }: Lists, sorted: Int32Array): Int32Array {
   const clocks = new Int32Array(length * sessionCount);
   const merge = (from: number, into: number): void => {
@@ -76,7 +77,7 @@ function clocksOf({ length, session, sessionCount, next, elements }: Lists, sort
     if (before !== none) merge(before, node);
     const own = node * sessionCount + (session[node] ?? 0);
     const seen = elements[node];
-    // What the session saw before is in its past already: only appends whose session is known less far add something.
+    // Merge only appends that are not already in the node's causal past.
     for (const append of seen ?? []) {
       const at = session[append] ?? 0;
       const position = clocks[append * sessionCount + at] ?? 0;
@@ -87,7 +88,7 @@ function clocksOf({ length, session, sessionCount, next, elements }: Lists, sort
   return clocks;
 }
 
-/** A read that does not show an append to its key in its causal past. */
+/** Finds a read that misses an append to its key from its causal past. */
 function firstIncomplete(lists: Lists, clocks: Int32Array): Finding | undefined {
   const { length, session, sessionCount, key, elements } = lists;
   const appends = appendsBySession(lists, clocks);
@@ -114,7 +115,7 @@ function firstIncomplete(lists: Lists, clocks: Int32Array): Finding | undefined 
 
 interface Appends {
   readonly nodes: number[];
-  /** Their numbers in their session, from 1, ascending. */
+  /** Their 1-based positions in the session, ascending. */
   readonly positions: number[];
 }
 

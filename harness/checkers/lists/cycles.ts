@@ -1,11 +1,11 @@
-/** A cycle of operations of which each has to be before the next, as sentences. */
+/** Explains a cycle of operations in which each must precede the next. */
 import type { Digraph } from '../graph/cycles.ts';
 import { act, action, element, type Finding } from './finding.ts';
 import type { Lists } from './lists.ts';
 
-/** Why one operation is before another. */
+/** Why one operation precedes another. */
 export const reasons = {
-  /** They are of one process. */
+  /** They belong to the same process. */
   session: 0,
   /** The read saw the append. */
   saw: 1,
@@ -15,7 +15,10 @@ export const reasons = {
   listOrder: 3,
 } as const;
 
-/** The finding that a short cycle of the graph makes. Nodes beyond those of the history only stand between others. */
+/**
+ * Builds a finding from a short cycle in the graph. Auxiliary nodes, numbered after those of the history, are
+ * omitted.
+ */
 export function findingOfCycle(lists: Lists, graph: Digraph, kind: string): Finding {
   const { before, because } = graph.edges;
   const steps = graph

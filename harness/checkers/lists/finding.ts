@@ -1,4 +1,4 @@
-/** What refutes a level, and operations on lists in words. */
+/** Violations of list consistency levels, and helpers that describe list operations. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { garbageRead, anomalyOfRows } from '../explain.ts';
@@ -7,7 +7,7 @@ import { none, type Lists } from './lists.ts';
 import type { Orders } from './orders.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** The nodes that refute a level, and a sentence about them. */
+/** The nodes that violate a level, with an explanation. */
 export interface Finding {
   readonly kind: string;
   readonly nodes: readonly number[];
@@ -36,7 +36,9 @@ export function element({ history, row }: Lists, node: number): string {
   return describeValue(history.operation(row[node] ?? 0).invocation.value);
 }
 
-/** A read of what was never appended, or of an element twice, if there is one: no order of any appends explains it. */
+/**
+ * Reports a read that contains a garbage or duplicate element, if there is one. No order of appends can explain it.
+ */
 export function strangeness(lists: Lists, { strange }: Orders): Finding | undefined {
   if (strange === undefined) return undefined;
   const appends = lists.elements[strange] ?? new Int32Array(0);
@@ -56,7 +58,7 @@ export function strangeness(lists: Lists, { strange }: Orders): Finding | undefi
   };
 }
 
-/** Two reads that cannot be of one list that grows, if there are such. */
+/** Reports two reads of which neither is a prefix of the other, if there are any. */
 export function incompatibility(lists: Lists, { incompatible }: Orders): Finding | undefined {
   if (incompatible === undefined) return undefined;
   const [a, b] = incompatible;

@@ -1,4 +1,4 @@
-/** Consistency levels of lists that are appended to and read whole: the checkers of these levels. */
+/** Checkers for the consistency levels of append-only lists that are read in full. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget, Checker } from '../checker.ts';
@@ -22,12 +22,14 @@ const meanings: Readonly<Record<ListLevel, string>> = {
     'in every read, an element follows all elements that its writer had read before appending it',
 };
 
-/** Whether lists have a checker of this level. */
+/** Whether there is a list checker for this level. */
 export function isListLevel(level: Guarantee): level is ListLevel {
   return Object.hasOwn(meanings, level);
 }
 
-/** Decides a level of histories in which every element is appended once. O(elements read), but for `ccv` * sessions. */
+/**
+ * Checks a level on histories in which every element is appended once. O(elements read), times sessions for `ccv`.
+ */
 export function listLevel(level: ListLevel): Checker {
   return { name: level, meaning: meanings[level], check: (history, budget) => check(level, history, budget) };
 }

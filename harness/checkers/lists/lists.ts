@@ -1,9 +1,9 @@
 /**
- * Histories of lists that are appended to and read whole, as nodes in columns. Every element is appended once, so a read
- * tells which appends it saw, and in which order.
+ * Histories of append-only lists, as graph nodes in columnar form. Every element is appended once, so a read shows
+ * which appends it saw and in what order.
  *
- * Left out is what constrains nothing: operations that failed, reads without a response, and appends without a response
- * whose element nobody read.
+ * Operations that constrain nothing are omitted: failed operations, reads without a response, and appends without a
+ * response whose element was never read.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -13,12 +13,12 @@ import type { Budget } from '../checker.ts';
 import { sessionNumbers } from '../sessionNumbers.ts';
 import { budgetUsedUp } from '../undecided.ts';
 
-/** No node, no key, or an element that nobody appended. */
+/** No node, no key, or an element that was never appended. */
 export const none = -1;
 
 export interface Lists {
   readonly history: History;
-  /** Nodes are numbered in the order of invocations. */
+  /** Nodes are numbered in invocation order. */
   readonly length: number;
   /** The row in `history.operations`. */
   readonly row: Int32Array;
@@ -28,13 +28,13 @@ export interface Lists {
   readonly sessionCount: number;
   /** The next node of the same session, or `none`. */
   readonly next: Int32Array;
-  /** Of reads the nodes that appended what they saw, `none` for what nobody appended; undefined of appends. */
+  /** For a read: the node that appended each element, or `none` for a garbage element. Undefined for an append. */
   readonly elements: readonly (Int32Array | undefined)[];
 }
 
 /**
- * The nodes of a history; a sentence when it is none of unique appends and reads of lists, or the budget was used up.
- * O(elements read).
+ * The nodes of a history, or the reason it cannot be checked: it has operations other than unique appends and list
+ * reads, or the budget ran out. O(elements read).
  */
 export function listsOf(history: History, budget: Budget): Lists | string {
   const { length, outcome } = history.operations;
@@ -58,7 +58,7 @@ export function listsOf(history: History, budget: Budget): Lists | string {
   return columnsOf(history, Int32Array.from({ length }, (_, row) => row).filter(counts), shown);
 }
 
-/** By the name of an element at its key, the row that appended it; a sentence when that cannot be told. */
+/** Maps each (key, element) name to the row that appended it. Returns a reason if the history is unsuitable. */
 function appendsOf(history: History, names: ElementNames): Map<number, number> | string {
   const { length, key, input } = history.operations;
   const appends = new Map<number, number>();
@@ -73,7 +73,7 @@ function appendsOf(history: History, names: ElementNames): Map<number, number> |
   return appends;
 }
 
-/** One number for each key with each value of the history. */
+/** Assigns a number to each pair of a key and a value in the history. */
 class ElementNames {
   private readonly valueCount: number;
 
@@ -81,13 +81,16 @@ class ElementNames {
     this.valueCount = events.values.size;
   }
 
-  /** `none` for a value that stands nowhere in the history but inside of others. */
+  /** Returns `none` for a value that occurs in the history only nested inside other values. */
   of(key: number, value: number): number {
     return value < this.valueCount ? (key + 1) * this.valueCount + value : none;
   }
 }
 
-/** What reads show, as rows that appended it. Reads that show the same share it, so that memory is linear in the input. */
+/**
+ * Maps the elements of each read to the rows that appended them. Identical reads share one array, so memory is linear
+ * in the input.
+ */
 class Reader {
   private readonly history: History;
   private readonly names: ElementNames;
@@ -100,7 +103,7 @@ class Reader {
     this.appends = appends;
   }
 
-  /** Undefined for what is no read that was answered; null when the answer is no list. */
+  /** Undefined if the row is not a successful read. Null if the response is not a list. */
   shown(row: number): Int32Array | undefined | null {
     const { outcome, key, output } = this.history.operations;
     if (nameOf(this.history, row) !== 'read' || outcome[row] !== okOutcome) return undefined;

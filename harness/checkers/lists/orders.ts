@@ -1,6 +1,6 @@
 /**
- * The orders in which reads show the elements of each key. Where there is one list that grows, every read shows a
- * beginning of the longest one.
+ * The element orders that reads show for each key. If there is a single growing list, every read is a prefix of the
+ * longest.
  */
 import { none, type Lists } from './lists.ts';
 
@@ -9,11 +9,11 @@ export interface Orders {
   readonly longest: readonly Int32Array[];
   /** The node that read it, or `none` where nothing was read. */
   readonly reader: Int32Array;
-  /** A read that shows what nobody appended, or an element twice. */
+  /** A read that contains a garbage or duplicate element. */
   readonly strange: number | undefined;
-  /** Two reads of a key of which neither shows the beginning of the other. */
+  /** Two reads of a key of which neither is a prefix of the other. */
   readonly incompatible: readonly [number, number] | undefined;
-  /** All orders that reads show, those left out that are beginnings of the longest one of their key. */
+  /** The longest read of each key, and every read that is not a prefix of it. */
   readonly distinct: readonly Int32Array[];
 }
 

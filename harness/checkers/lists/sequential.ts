@@ -1,10 +1,10 @@
 /**
- * Sequential consistency of lists, exactly: reads tell the order of what they saw, so all that has to be before something
- * else is known, and the history is sequentially consistent if no operation has to be before itself.
+ * An exact check of sequential consistency for lists. Reads reveal the order of the appends that they saw, so every
+ * precedence constraint is known, and the history is sequentially consistent if the constraints are acyclic.
  *
- * An append is after the one whose element stands before its own. A read is after the append of its last element, and
- * before the append of the next one. Where a read shows all that was ever read, the appends that nobody read come after
- * it; they may have any order.
+ * An append follows the append of the preceding element. A read follows the append of its last element and precedes
+ * the append of the next. If a read contains every element that was ever read, the unread appends follow it in any
+ * order.
  */
 import { Digraph } from '../graph/cycles.ts';
 import { Edges } from '../graph/edges.ts';
@@ -13,7 +13,7 @@ import { findingOfCycle, reasons } from './cycles.ts';
 import { none, type Lists } from './lists.ts';
 import { ordersOf, type Orders } from './orders.ts';
 
-/** What refutes sequential consistency, if anything does. O(elements read). */
+/** A violation of sequential consistency, if there is one. O(elements read). */
 export function refuteSequential(lists: Lists): Finding | undefined {
   const orders = ordersOf(lists);
   const impossible = strangeness(lists, orders) ?? incompatibility(lists, orders);
@@ -22,7 +22,7 @@ export function refuteSequential(lists: Lists): Finding | undefined {
   return graph.unordered.length === 0 ? undefined : findingOfCycle(lists, graph, 'CyclicOrder');
 }
 
-/** The nodes, and for each key one more that stands between the reads of everything and the appends that nobody read. */
+/** The precedence graph. Each key has an auxiliary node between its longest reads and its unread appends. */
 function precedence(lists: Lists, { longest }: Orders): Edges {
   const { length, next, key, elements } = lists;
   const graph = new Edges();

@@ -1,13 +1,13 @@
 /**
- * The session guarantees of lists (Terry et al. 1994), key by key: what a read has to show.
+ * Session guarantees for lists (Terry et al. 1994), checked per key. A read must contain:
  *
- *     read your writes      the elements that its session appended before
- *     monotonic reads       the elements that earlier reads of its session showed
- *     monotonic writes      before each element those that its session had appended before it
- *     writes follow reads   before each element those that its session had seen before it appended it
+ *     read your writes      the elements that its session appended earlier
+ *     monotonic reads       the elements that its session read earlier
+ *     monotonic writes      before each element, those that the element's writer had appended earlier
+ *     writes follow reads   before each element, those that the element's writer had read earlier
  *
- * What a session appended and saw at a key is kept in the order in which it did so; what it had done by then is a
- * beginning of that.
+ * Each session's appends and observed elements are recorded per key, in order, so its past at any operation is a
+ * prefix of those records.
  */
 import type { Budget } from '../checker.ts';
 import type { SessionLevel } from '../sessions/sessionGuarantee.ts';
@@ -16,7 +16,7 @@ import { act, action, element, type Finding } from './finding.ts';
 import type { Lists } from './lists.ts';
 import { ordersOf } from './orders.ts';
 
-/** What refutes a session guarantee, if anything does; a sentence when the budget was used up. */
+/** A violation of a session guarantee, undefined if there is none, or a reason if the budget ran out. */
 export function refuteSession(
   level: SessionLevel,
   lists: Lists,
@@ -28,7 +28,7 @@ export function refuteSession(
     : refuteOrder(level, lists, past, budget);
 }
 
-/** What each node could build on at its key: beginnings of what its session appended there, and of what it saw there. */
+/** Per node: the prefixes of its session's appends and observed elements, on its key, that precede it. */
 interface Past {
   readonly appended: readonly (readonly number[])[];
   readonly appendedCount: Int32Array;
@@ -62,7 +62,7 @@ function pastOf({ length, key, keyCount, session, elements }: Lists): Past {
   return { appended, appendedCount, seen, seenCount };
 }
 
-/** A read that does not show what its own session appended, or saw, before. */
+/** Finds a read that misses an element that its own session appended or read earlier. */
 function refuteOwn(
   level: 'read-your-writes' | 'monotonic-reads',
   lists: Lists,
@@ -95,14 +95,14 @@ function firstMissing(expected: readonly number[], count: number, shown: Int32Ar
   return undefined;
 }
 
-/** The read of the same session before `read` that showed an append. */
+/** The first read in the session of `read` that contained `append`. */
 function earlierRead({ session, elements }: Lists, append: number, read: number): number {
   const by = session[read];
   const earlier = elements.findIndex((shown, node) => session[node] === by && shown?.includes(append));
   return Math.max(0, earlier);
 }
 
-/** A read in which an element stands before, or without, what its session had appended, or seen, before it. */
+/** Finds a read in which an element is not preceded by everything that its writer had appended or read earlier. */
 function refuteOrder(
   level: 'monotonic-writes' | 'writes-follow-reads',
   lists: Lists,
@@ -111,7 +111,7 @@ function refuteOrder(
 ): Finding | undefined | string {
   const isOfWrites = level === 'monotonic-writes';
   const [due, count] = isOfWrites ? [past.appended, past.appendedCount] : [past.seen, past.seenCount];
-  /** Where each element stands in the read that is looked at; -1 if nowhere. */
+  /** The position of each element in the current read, or -1. */
   const position = new Int32Array(lists.length).fill(-1);
   for (const [read, shown] of readsToProbe(lists)) {
     for (let at = shown.length - 1; at >= 0; at--) if ((shown[at] ?? -1) >= 0) position[shown[at] ?? 0] = at;
@@ -132,7 +132,7 @@ function refuteOrder(
   return undefined;
 }
 
-/** The reads that need to be looked at: where they are beginnings of each other, the longest ones show it all. */
+/** The reads that need checking. If all reads are prefixes of the longest, the longest of each key is enough. */
 function readsToProbe(lists: Lists): (readonly [number, Int32Array])[] {
   const { longest, reader, strange, incompatible } = ordersOf(lists);
   if (strange === undefined && incompatible === undefined)
