@@ -1,6 +1,6 @@
 /**
- * One operation of a directed test, with all its attempts: each is an operation of the history. A write whose outcome was
- * left open is tried again with another value, so that every value is written once.
+ * One operation of a directed test and its attempts, each of which is a separate operation in the history. A write
+ * with an unknown outcome is retried with a new value, so that every value is written once.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
@@ -12,19 +12,19 @@ import type { Ask } from './directedTest.ts';
 
 export interface AskingOptions {
   readonly step: Ask;
-  /** Who is asked, in turn. */
+  /** The target nodes, tried in turn. */
   readonly nodes: readonly NodeId[];
   readonly value: Json;
-  /** What is waited for; undefined where any answer will do. */
+  /** The result to wait for, or undefined if any result will do. */
   readonly until: Json | undefined;
   readonly deadlineNs: number;
-  /** Invokes an operation at once; it is heard of as it is recorded. */
+  /** Invokes an operation immediately. Its events are passed to `hear` as they are recorded. */
   readonly invoke: (attempt: { readonly node: NodeId; readonly value: Json }) => void;
   readonly expected: (expected: Expected) => void;
 }
 
 const pauseNs = 50e6;
-/** Far from the values that tests use. */
+/** Added to a retried write's value, to keep it clear of the values that tests use. */
 const freshBy = 100;
 
 export class Asking {
@@ -47,12 +47,12 @@ export class Asking {
     return this.options.step.ask === 'write';
   }
 
-  /** Whether the last attempt has ended. */
+  /** Whether the last attempt has completed. */
   get hasCompleted(): boolean {
     return this.completion !== undefined;
   }
 
-  /** The value that the test gave. */
+  /** The value specified by the test. */
   get meant(): Json {
     return this.options.step.value ?? null;
   }
@@ -66,7 +66,7 @@ export class Asking {
     return step.isLeftOpen === true ? 'done' : { untilNs: null };
   }
 
-  /** An event of the history. */
+  /** Receives an event of the history. */
   hear(op: Op): void {
     const { invocation } = this;
     if (invocation === undefined && op.type === 'invoke') this.invocation = op;
@@ -92,7 +92,7 @@ export class Asking {
     const { expect = 'done' } = step;
     if (expect === 'refusal' || expect === 'anything' || nowNs >= deadlineNs) return true;
     if (type === 'ok') return until === undefined || nameOf(value) === nameOf(until);
-    // Anything else than a write would count twice.
+    // After an unknown outcome, only a numeric write is safe to retry. Anything else might be applied twice.
     return type === 'info' && (step.ask !== 'write' || typeof this.value !== 'number');
   }
 
@@ -107,7 +107,7 @@ export class Asking {
   }
 }
 
-/** Equal for answers that say the same: the elements of a set have no order. */
+/** A canonical name for a response, ignoring the order of a set's elements. */
 function nameOf(answer: Json): string {
   return Array.isArray(answer) ? (answer as readonly Json[]).map(nameOf).sort().join() : nameOfValue(answer);
 }

@@ -1,4 +1,4 @@
-/** A run that a directed test leads, and what is judged of it. */
+/** Sets up a run that is driven by a directed test, and selects its checks. */
 import type { Claim, NodeModel, System } from '../../nodes/kernel/model.ts';
 import { expectations } from '../checkers/expectations.ts';
 import type { Workload } from '../generator/workload.ts';
@@ -7,16 +7,19 @@ import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { repeats, type DirectedTest } from './directedTest.ts';
 import { Script } from './script.ts';
 
-/** The workload of a test: what the test expects of single operations decides, too, or alone. */
+/**
+ * Adds the test's per-operation expectations to a workload's checks. At level `none`, no consistency level is
+ * checked.
+ */
 export function expecting(workload: Workload, { level }: Pick<DirectedTest, 'level'>): Workload {
   const always = [...workload.always, expectations];
   return level === 'none' ? { ...workload, always, checker: () => null } : { ...workload, always };
 }
 
-/** An operation of a directed test is alone with its program: it may take its time. */
+/** A directed test puts no other load on the program, so timeouts can be generous. */
 const timings = { attemptTimeoutMs: 5_000, operationTimeoutMs: 5_000 };
 
-/** In the simulator invariants look into nodes, which no client can. */
+/** Removes the simulator's invariants, which inspect node state that clients cannot see. */
 export function asClientsSee(model: NodeModel): NodeModel {
   const { front, ...others } = model;
   return {
@@ -28,14 +31,14 @@ export function asClientsSee(model: NodeModel): NodeModel {
 
 const noClaim: Claim = { guarantees: [], because: 'only the expected outcomes of operations are checked' };
 
-/** The run of a test. Requests are sent once, unless it is about that, so that a test does the same each time. */
+/** The runner for a test. For determinism, requests are sent only once unless the test is about duplicates. */
 export function directedRun(test: DirectedTest, options: DirectedOptions): Runner {
   const { model, profile, leader } = options;
   const isTold = leader !== undefined || profile?.leader !== undefined;
   const leadership = model.leaderless ? 'none' : isTold ? 'told' : 'untold';
   return new Runner({
     ...options,
-    // Where no level is judged, nobody has to wait until replicas agree.
+    // If no level is checked, the run need not wait for replicas to converge.
     model: {
       ...model,
       ...(!repeats(test) && { deduplicates: false }),

@@ -1,8 +1,9 @@
 /**
- * A directed test: operations and faults in an order that forces one mistake to show, on a fast program as on a slow one. It
- * is plain data. Each step begins when the one before it has ended, so nothing depends on luck.
+ * A directed test is a fixed sequence of operations and faults that exposes one specific bug, however fast or slow
+ * the program is. It is plain data. Each step starts when the previous one has finished, so the outcome does not
+ * depend on luck.
  *
- * Nodes are numbers. Where somebody leads, number 1 is whoever led at the start; else number 1 is n1.
+ * Nodes are referred to by number. If the system has a leader, node 1 is the initial leader. Otherwise it is n1.
  */
 import type { Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
@@ -10,22 +11,22 @@ import type { Boundary } from '../contract/breakpoint.ts';
 
 export interface DirectedTest {
   readonly name: string;
-  /** What a program does that has it, in a sentence without a subject: `answers reads from its own memory`. */
+  /** The bug, as a sentence without its subject: `answers reads from its own memory`. */
   readonly mistake: string;
-  /** The models whose programs it is made for. */
+  /** The models that the test applies to. */
   readonly models: readonly string[];
-  /** How many nodes it takes; `nodesUsual` when absent. */
+  /** The minimum number of nodes. Default: `nodesUsual`. */
   readonly nodesMin?: number;
-  /** Whose operations are used, and whose checkers judge. */
+  /** The workload that supplies the operations and checkers. */
   readonly workload: string;
   /**
-   * The level that the mistake breaks: judged even where it is not claimed. `none`: only what is expected of operations is
-   * judged. Absent where it is about whatever is claimed.
+   * The level that the bug violates, checked even if it is not claimed. With `none`, only the per-operation
+   * expectations are checked. If absent, the claimed levels are checked.
    */
   readonly level?: Guarantee | 'none';
-  /** The steps read all that it is about. What other nodes answer in the end may be wrong for another reason. */
+  /** The steps include all relevant reads. Final reads at other nodes could be wrong for an unrelated reason. */
   readonly readsAll?: true;
-  /** What it needs of the options of the model, as far as that has them. */
+  /** The model options that the test requires. Options that the model lacks are ignored. */
   readonly options?: OptionValues;
   readonly steps: readonly Step[];
 }
@@ -37,21 +38,24 @@ export type Step = Ask | Repeat | Start | Stop | Sweep | Wait;
 /** An operation of the workload. */
 export interface Ask {
   readonly ask: string;
-  /** Default: `x`; null for operations without one. */
+  /** Default: `x`. Null for operations without a key. */
   readonly key?: string | null;
   readonly value?: Json;
-  /** The node that is asked. `each`: all of them, one after the other. */
+  /** The target node. With `each`, every node in turn. */
   readonly at: number | 'each' | AnyOf;
-  /** Each node has a client of its own. This is the number of another one that asks instead. */
+  /** The number of the client that sends the request. Default: the target node's own client. */
   readonly by?: number;
   readonly expect?: Expectation;
-  /** Why that is expected, as the end of a sentence: `a majority was out of reach`. */
+  /** Why the outcome is expected, as the end of a sentence: `a majority was out of reach`. */
   readonly since?: string;
-  /** A read is repeated until it answers this, for as long as replicas may take to agree. */
+  /** Repeats a read until it returns this value, for as long as replicas may take to converge. */
   readonly until?: Json;
-  /** The next step does not wait for its end. */
+  /** The next step starts without waiting for this one to complete. */
   readonly isLeftOpen?: true;
-  /** Starts faults in the middle of the operation, after a message of node 1. `each` is the boundary of the sweep's round. */
+  /**
+   * Starts faults in the middle of the operation, after a message to or from node 1. `each` is the boundary of the
+   * sweep's current round.
+   */
   readonly interrupt?: { readonly after: Boundary | 'each'; readonly by: readonly Start[] };
 }
 
@@ -65,67 +69,72 @@ export interface Sweep {
   readonly seconds: number;
 }
 
-/** They are asked in turn until one has done it: all nodes, or all but number 1. */
+/** Nodes that are tried in turn until one succeeds: all of them, or all except node 1. */
 export type AnyOf = 'any' | 'others';
 
 /**
- * - `done`: asked again until it succeeds; a test in which it never does shows nothing. The default;
- * - `answer`: the same, and the program is wrong if it never succeeds;
- * - `refusal`: asked once, and wrong if it succeeds;
- * - `anything`: asked once. What is answered is judged like any other operation.
+ * - `done` (default): retried until it succeeds. If it never does, the test is inconclusive.
+ * - `answer`: retried likewise, but the test fails if it never succeeds.
+ * - `refusal`: sent once, and the test fails if it succeeds.
+ * - `anything`: sent once. The response is checked like that of any other operation.
  */
 export type Expectation = 'done' | 'answer' | 'refusal' | 'anything';
 
-/** The operation with this value comes once more, as the same request: only where nodes are to notice that. */
+/**
+ * Resends the identical request for the operation with this value. Only for systems that must deduplicate requests.
+ */
 export interface Repeat {
   readonly repeat: Json;
   readonly at: number | AnyOf;
 }
 
-/** A fault (harness/faults) begins. Other members are its parameters, with numbers for nodes. */
+/** Starts a fault (harness/faults). The other fields are its parameters, with nodes given by number. */
 export interface Start {
   readonly start: string;
   readonly nodes?: Group;
-  /** Of a partition: only messages from these nodes to those are cut. */
+  /** For a one-way partition: only messages from the `from` nodes to the `to` nodes are cut. */
   readonly from?: Group;
   readonly to?: Group;
   readonly mode?: 'hold' | 'drop' | 'reset';
   readonly offsetMs?: number;
-  /** Of slow links: all of them, and how much later messages arrive. */
+  /** For `slow`: the affected links (all of them) and the added delay. */
   readonly target?: 'all';
   readonly delayMs?: number;
   readonly jitterMs?: number;
   readonly bytesPerSecond?: null;
 }
 
-/** Nodes by their numbers; `others`: all but number 1. */
+/** Nodes by number. `others` means all except node 1. */
 export type Group = readonly number[] | 'all' | 'others';
 
-/** All that is left of a fault ends: killed nodes are started again, links pass. */
+/** Stops every active instance of a fault: killed nodes are restarted and links are restored. */
 export interface Stop {
   readonly stop: string;
-  /** Only what began first of it ends. */
+  /** Stops only the oldest instance. */
   readonly isFirst?: true;
 }
 
-/** So many milliseconds, or until replicas have exchanged what they have, or until all operations have ended. */
+/**
+ * Waits for a number of milliseconds, for replicas to synchronize (`exchange`), or for all operations to complete
+ * (`answers`).
+ */
 export interface Wait {
   readonly wait: number | 'exchange' | 'answers';
 }
 
-/** Its steps, with those inside sweeps and interruptions. */
+/** A test's steps, including those inside sweeps and interruptions. */
 export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[] {
   return steps
     .flatMap((step) => ('sweep' in step ? step.sweep : [step]))
     .flatMap((step) => [step, ...(('ask' in step ? step.interrupt?.by : undefined) ?? [])]);
 }
 
-/** Whether it sends requests twice. */
+/** Whether a test sends duplicate requests. */
 export function repeats(test: Pick<DirectedTest, 'steps'>): boolean {
   return stepsIn(test).some((step) => 'repeat' in step);
 }
 
-/** The faults of a test, by their names. */
+/** The names of the faults that a test uses. */
 export function faultsIn(test: Pick<DirectedTest, 'steps'>): readonly string[] {
   return [...new Set(stepsIn(test).flatMap((step) => ('start' in step ? [step.start] : [])))];
 }

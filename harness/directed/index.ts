@@ -1,4 +1,4 @@
-/** The registry of directed tests: one file a family. */
+/** The registry of directed tests, with one file per family. */
 import type { Ask, DirectedTest } from './directedTest.ts';
 import { anyStoreTests } from './tests/anyStore.ts';
 import { dataTypeTests } from './tests/dataTypes.ts';
@@ -17,8 +17,8 @@ export { asClientsSee, directedRun, expecting } from './directedRun.ts';
 const another = { key: 'another', value: 71, at: 1 } as const;
 
 /**
- * What comes first, so that nobody passes who answers every read with the same: another key holds another value, and a counter
- * is read before anything is in it.
+ * A step prepended to each test so that a program that always returns the same value cannot pass: another key gets a
+ * different value, or a counter is read while it is still zero.
  */
 const first: Readonly<Record<string, Ask>> = {
   register: { ask: 'write', ...another },

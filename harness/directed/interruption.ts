@@ -19,13 +19,13 @@ export interface InterruptionOptions {
   readonly asking: Asking;
   readonly operation: Pick<BreakpointHit, 'f' | 'key'>;
   readonly node: NodeId;
-  /** If it is null, or the operation completes first, the faults follow the response. */
+  /** If null, or if the operation completes first, the faults follow the response. */
   readonly after: Boundary | null;
   /** Each starts one fault. */
   readonly faults: readonly (() => void)[];
 }
 
-/** Time for the late messages of the previous operation, which would otherwise be counted. */
+/** Time for late messages from the previous operation to arrive, so that they are not counted. */
 const drainMs = 50;
 /** Time for the receiver to act on the last message that was delivered. */
 const reactionMs = 25;

@@ -1,6 +1,6 @@
 /**
- * A write that comes twice, as networks and clients bring it: the same request, with the Request-Id that it had. It is no
- * operation of its own, so the history does not show it, and whoever does it again is seen to.
+ * Sends a duplicate of a write, as a network or a retrying client would: the same request with the same Request-Id.
+ * The duplicate is not recorded in the history, so the checkers catch a program that applies it again.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireRequest } from '../../nodes/kernel/wire.ts';
@@ -9,7 +9,7 @@ import type { BackgroundRequests } from '../run/backgroundRequests.ts';
 
 export interface RepeatingOptions {
   readonly request: WireRequest;
-  /** Who is asked, in turn, until one confirms it. */
+  /** The target nodes, tried in turn until one acknowledges the request. */
   readonly nodes: readonly NodeId[];
   readonly deadlineNs: number;
   readonly requests: BackgroundRequests;

@@ -1,6 +1,7 @@
 /**
- * Leads a run through the steps of a directed test: operations one by one, faults between them. A step ends when its
- * operation has, or when the fault has taken effect. The run heals, reads and judges as always.
+ * Drives a run through the steps of a directed test: one operation at a time, with faults in between. A step ends
+ * when its operation completes or its fault has taken effect. Healing, final reads and checking then proceed as
+ * usual.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
@@ -16,14 +17,14 @@ import { Repeating } from './repeating.ts';
 import { Sweeping } from './sweeping.ts';
 import type { AnyOf, Ask, DirectedTest, Group, Repeat, Start, Step } from './directedTest.ts';
 
-/** Where somebody leads, others may have to notice first that he is gone, and to elect the next one. */
+/** Systems with a leader get extra time to detect its failure and elect a new one. */
 const patienceMs = { none: 8_000, told: 15_000, untold: 15_000 } as const;
 const exchangeMsUsual = 500;
-/** What is sent every interval has arrived after two; and busy machines are late. */
+/** Data that is sent every interval arrives within two intervals. `lateMs` adds slack for busy machines. */
 const exchanges = 2;
 const lateMs = 1_000;
 
-/** Whether somebody leads, and nodes say who. */
+/** Whether the system has a leader and, if so, whether nodes report it (`told`) or not (`untold`). */
 export type Leadership = 'none' | 'told' | 'untold';
 
 export class Script implements Lead {
@@ -32,24 +33,24 @@ export class Script implements Lead {
   private readonly leadership: Leadership;
   readonly readsAll: true | undefined;
   readonly warnings: string[] = [];
-  /** Who plays which number; null while somebody leads, and nobody knows who. */
+  /** The nodes in the order of the test's node numbers. Null while the leader is unknown. */
   private cast: readonly NodeId[] | null = null;
   private asking: Asking | null = null;
   private repeating: Repeating | null = null;
   private interruption: Interruption | null = null;
   private sweeping: Sweeping | null = null;
-  /** The steps that are left of the sweep's current round. */
+  /** The remaining steps of the sweep's current round. */
   private round: Step[] = [];
   private sweptKeys = 0;
   /** The node that served the last successful operation. */
   private served: NodeId | null = null;
-  /** The next operation that succeeds shows who leads. */
+  /** Whether the next successful operation identifies the leader. */
   private isRecasting = false;
   private untilNs = 0;
   private isWaitingForAnswers = false;
-  /** The values that were written instead of those of the test. */
+  /** Maps each value in the test to the value that was actually written. */
   private readonly written = new Map<Json, Json>();
-  /** What was sent, by the value of the test. */
+  /** Maps each value in the test to the request that was sent for it. */
   private readonly sent = new Map<Json, WireRequest>();
 
   constructor(
@@ -108,7 +109,7 @@ export class Script implements Lead {
     this.sweptKeys += 1;
     this.round = [{ wait: 'answers' }, ...steps];
     if (this.leadership === 'none' || sweeping.isRecording) return;
-    // Number 1 may have been deposed without knowing it yet.
+    // Node 1 may have been deposed without knowing it yet.
     const { leader } = this.run.faults;
     this.recast(leader === null || leader === this.cast?.[0] ? this.served : leader);
     this.isRecasting = true;
@@ -129,7 +130,7 @@ export class Script implements Lead {
     else this.untilNs = port.inMs(step.wait === 'exchange' ? this.exchangeMs : step.wait);
   }
 
-  /** In a small cluster there may be none of the nodes that are meant. */
+  /** Skips the fault if the cluster is too small to have any of its target nodes. */
   private start(step: Start): void {
     const params = this.paramsOf(step);
     if (Object.values(params).some((value) => Array.isArray(value) && value.length === 0)) return;
@@ -150,7 +151,7 @@ export class Script implements Lead {
       return;
     }
     const nodes = this.nodesAt(at);
-    // Behind a proxy the node that answers may be another one.
+    // Behind a proxy, a different node may serve the request, so a rejection cannot be required.
     const isOpen = step.expect === 'refusal' && nodes.some((node) => !this.run.members.includes(node));
     const asking = new Asking({
       step: isOpen ? { ...step, expect: 'anything' } : step,
@@ -183,7 +184,7 @@ export class Script implements Lead {
     this.interruption = new Interruption({ run: this.run, asking, operation, node, after, faults });
   }
 
-  /** A program that recovers slowly from a sweep's many faults ends the sweep, and the earlier rounds still count. */
+  /** If a program is slow to recover from a sweep's many faults, the sweep ends early. Earlier rounds still count. */
   private expect(expected: Expected): void {
     const { sweeping, run } = this;
     if (sweeping === null || sweeping.isRecording || expected.outcome !== 'done')
@@ -197,7 +198,7 @@ export class Script implements Lead {
     this.interruption = null;
   }
 
-  /** Without a Request-Id nobody could tell that it comes again. */
+  /** Skips requests without a Request-Id, since a node could not recognize them as duplicates. */
   private repeat({ repeat, at }: Repeat): void {
     const request = this.sent.get(repeat);
     if (request === undefined) return;
@@ -214,14 +215,14 @@ export class Script implements Lead {
     const { identified } = this.run.clients;
     if (identified !== undefined) this.sent.set(asking.meant, identified);
     if (asking.isWrite) this.written.set(asking.meant, asking.value);
-    // Where nobody says who leads, whoever takes the first operation does.
+    // If nodes do not report the leader, the node that serves the first operation is assumed to be it.
     this.served = asking.success.completion.node ?? null;
     this.cast ??= this.castBy(this.served);
     if (this.isRecasting) this.recast(this.served);
     this.isRecasting = false;
   }
 
-  /** Whether the parts are given out, or nobody will say any more who leads. */
+  /** Returns true once node numbers are assigned, or once it is pointless to keep waiting for a reported leader. */
   private findLeader(nowNs: number): boolean {
     const { faults, port } = this.run;
     const { leader, isLeaderUntold } = faults;
@@ -235,7 +236,7 @@ export class Script implements Lead {
     return leader === null ? members : [leader, ...members.filter((node) => node !== leader)];
   }
 
-  /** Whom an operation is asked of, in turn. As long as nobody is known to lead, anybody may. */
+  /** The target nodes of an operation, to be tried in turn. While the leader is unknown, all nodes are targets. */
   private nodesAt(at: number | AnyOf): readonly NodeId[] {
     const { members, entrances } = this.run;
     if (this.cast === null) return entrances;
@@ -244,7 +245,7 @@ export class Script implements Lead {
     return numbers.map((number) => this.entranceOf(number));
   }
 
-  /** Behind proxies, numbers are those of the proxies, and there may be fewer. */
+  /** Behind proxies, numbers refer to the proxies, of which there may be fewer. */
   private entranceOf(number: number): NodeId {
     const { entrances } = this.run;
     const node = this.cast?.[number - 1];
@@ -266,7 +267,7 @@ export class Script implements Lead {
     };
   }
 
-  /** A value as it was written in the end, also inside of a cas. */
+  /** Replaces a value in the test with the one that was actually written, including inside a cas. */
   private asWritten(value: Json): Json {
     return Array.isArray(value)
       ? (value as readonly Json[]).map((one) => this.asWritten(one))

@@ -1,4 +1,4 @@
-/** Which directed tests a program has to pass. */
+/** Selects the directed tests that apply to a program. */
 import type { System, OptionValues } from '../../nodes/kernel/model.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import { serviceOf } from '../client/profile.ts';
@@ -10,17 +10,17 @@ import { implies } from '../verdict/levels.ts';
 import { faultsIn, nodesUsual, repeats, stepsIn, type DirectedTest } from './directedTest.ts';
 import { directedTests } from './index.ts';
 
-/** A program, as the model that it is or follows, with its own options. */
+/** A program, described by the model that it implements and its own options. */
 export interface Suited {
   readonly model: System;
   readonly options: OptionValues;
   readonly nodes: number;
   readonly profile: ApiProfile;
-  /** Operations that it is known to have, though not every program of its model has them. */
+  /** Optional operations that the program is known to support. */
   readonly offered?: readonly ActionKind[];
 }
 
-/** Who has none says so. */
+/** Assumed by default. A program without cas must declare that. */
 const offeredUsual: readonly ActionKind[] = ['cas'];
 
 /** A requirement of a test that a program does not meet. */
@@ -56,7 +56,7 @@ export function mismatches(
   const { deduplicates } = model;
   const isRepeatable = typeof deduplicates === 'function' ? deduplicates(options) : deduplicates;
   const needed = neededOptions(test, model);
-  // It throws if the needed options contradict the program's, such as w=3 with one replica.
+  // `sized` throws if the needed options contradict the program's, such as w=3 with one replica.
   const sized =
     orElse(() => model.sized?.({ ...options, ...needed }, Math.max(nodes, nodesMin)), undefined) ?? {};
   const found: Mismatch[] = [];
@@ -81,7 +81,7 @@ export function neededOptions({ options = {} }: DirectedTest, model: Pick<System
   return Object.fromEntries(Object.entries(options).filter(([name]) => known.has(name)));
 }
 
-/** What its clients do. */
+/** The kinds of action that a test's clients perform. */
 function kindsIn({ workload, steps }: DirectedTest, service: Service): readonly ActionKind[] {
   return stepsIn({ steps }).flatMap((step) => {
     if (!('ask' in step)) return [];

@@ -5,7 +5,7 @@
 import type { Boundary } from '../contract/breakpoint.ts';
 import type { Step, Sweep } from './directedTest.ts';
 
-/** For each direction. */
+/** Maximum number of boundaries per direction. */
 const boundariesMax = 6;
 
 export class Sweeping {
@@ -29,7 +29,7 @@ export class Sweeping {
     return this.boundaries?.[this.rounds - 2] ?? null;
   }
 
-  /** How many of its boundaries it has swept. */
+  /** How many of the boundaries have been swept. */
   get coverage(): { readonly swept: number; readonly total: number } {
     return { swept: this.rounds - (this.isAbandoned ? 2 : 1), total: this.boundaries?.length ?? 0 };
   }
@@ -38,7 +38,7 @@ export class Sweeping {
     this.boundaries ??= boundariesOf(messages);
   }
 
-  /** Gives up the current round and all later ones. */
+  /** Abandons the current round and all later ones. */
   abandon(): void {
     this.isAbandoned = true;
   }

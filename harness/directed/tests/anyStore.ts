@@ -1,4 +1,4 @@
-/** What every store owes that takes reads and writes. */
+/** Tests that apply to every read/write store. */
 import type { DirectedTest } from '../directedTest.ts';
 
 const stores = ['quorum', 'raft', 'leader-follower', 'eventual', 'causal'] as const;
@@ -10,12 +10,12 @@ export const anyStoreTests: readonly DirectedTest[] = [
     models: stores,
     nodesMin: 1,
     workload: 'register',
-    // Nodes that do not know of each other yet have started all the same.
+    // Nodes that have not discovered each other yet still count as started.
     level: 'none',
-    // No number that a program answers before it stores anything.
+    // 17 is unlikely to be returned by a program that has not stored anything.
     steps: [
       { ask: 'write', value: 17, at: 1, expect: 'answer', since: 'all nodes were up' },
-      // A write that shows late is a matter for other tests.
+      // Other tests cover writes that become visible late.
       { ask: 'read', at: 1, until: 17, expect: 'answer', since: 'all nodes were up' },
     ],
   },
@@ -29,7 +29,7 @@ export const anyStoreTests: readonly DirectedTest[] = [
     readsAll: true,
     steps: [
       { ask: 'write', value: 1, at: 1 },
-      // So that nobody takes "there is nothing" for "there is no such route" afterwards.
+      // Shows that the read route exists, so that a later 404 means a missing value.
       { ask: 'read', at: 1 },
       { start: 'kill', nodes: 'all' },
       { stop: 'kill' },

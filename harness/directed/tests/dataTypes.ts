@@ -1,14 +1,14 @@
-/** Counters, sets and stocks that every node changes on its own. */
+/** Tests for counters, sets and inventories that every node updates independently. */
 import type { DirectedTest, Step } from '../directedTest.ts';
 
-/** Some programs have a single counter, which has no name. */
+/** Some programs have only a single, unnamed counter. */
 const key = 'counter';
 const alone = 'a replica should respond on its own';
 
-/** So many units of a product. */
+/** A quantity of one product. */
 const lot = (cantidad: number) => ({ producto_id: 'p', cantidad, region: 'EU-WEST' });
 
-/** One client of each node, all at the first node. */
+/** Concurrent increments at node 1, one from each node's client. */
 const atOnce: readonly Step[] = [1, 2, 3].map((by) => ({
   ask: 'add',
   key,
@@ -18,7 +18,7 @@ const atOnce: readonly Step[] = [1, 2, 3].map((by) => ({
   isLeftOpen: true,
   expect: 'anything',
 }));
-/** Whoever has no lock loses one of these now and then. */
+/** Enough rounds for a program without locking to lose an increment. */
 const rounds = 30;
 
 export const dataTypeTests: readonly DirectedTest[] = [
@@ -28,7 +28,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
     models: ['crdt'],
     nodesMin: 1,
     workload: 'counter',
-    // Nodes that do not know of each other yet have started all the same.
+    // Nodes that have not discovered each other yet still count as started.
     level: 'none',
     steps: [
       { ask: 'add', key, value: 1, at: 1, expect: 'answer', since: alone },
@@ -70,11 +70,11 @@ export const dataTypeTests: readonly DirectedTest[] = [
     workload: 'counter',
     level: 'no-lost-writes',
     steps: [
-      // Whoever hears no answer tells it again.
+      // Node 1 gets no acknowledgements, so it retransmits.
       { start: 'partition', from: 'others', to: [1], mode: 'reset' },
       { ask: 'add', key, value: 5, at: 1 },
       { ask: 'read', key, at: 2, until: 5 },
-      // What is told then holds the first one as well.
+      // The next message from node 1 also includes the first increment.
       { ask: 'add', key, value: 3, at: 1 },
       { wait: 'exchange' },
       { stop: 'partition' },
@@ -151,7 +151,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
       { ask: 'read', at: 2, until: [1, 2] },
       { ask: 'remove', value: 2, at: 1 },
       { ask: 'read', at: 2, until: [1] },
-      // Nobody tells it what it had given to others.
+      // Isolate node 1 so that peers cannot remind it of what it had sent them.
       { start: 'partition', nodes: [1], mode: 'reset' },
       { start: 'kill', nodes: [1] },
       { stop: 'kill' },
@@ -168,7 +168,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
     steps: [
       { ask: 'restock', key: lot(0).producto_id, value: lot(10), at: 1 },
       { ask: 'read', key: lot(0).producto_id, value: lot(0), at: 2, until: lot(10) },
-      // Whoever sells may have to be given units by the others first.
+      // The seller may first need a transfer of units from other nodes.
       { ask: 'sell', key: lot(0).producto_id, value: lot(4), at: 2 },
       { start: 'partition', nodes: [1], mode: 'reset' },
       { ask: 'sell', key: lot(0).producto_id, value: lot(8), at: 1, expect: 'anything' },

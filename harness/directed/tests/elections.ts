@@ -1,8 +1,8 @@
-/** What goes wrong around a change of leaders, while messages of the old one are still on their way. */
+/** Tests for leader changes while the old leader's messages are still in flight. */
 import type { DirectedTest, Step } from '../directedTest.ts';
 import { failover, readByMajority, slow, writtenByOthers } from './oneCopy.ts';
 
-/** Writes that node 1 takes, though it cannot replicate them. Nobody waits for them. */
+/** Writes that node 1 accepts but cannot replicate. The test does not wait for them. */
 export const unheard = (...values: readonly number[]): readonly Step[] =>
   values.map((value, at) => ({
     ask: 'write',
@@ -24,7 +24,7 @@ export const electionTests: readonly DirectedTest[] = [
     steps: [
       { ask: 'leader', key: null, at: 'each' },
       { start: 'kill', nodes: 'all' },
-      // Somebody else has to lead now.
+      // Forces a different node to become leader.
       { start: 'partition', nodes: [1], mode: 'reset' },
       { stop: 'kill' },
       { wait: 1500 },
@@ -46,7 +46,7 @@ export const electionTests: readonly DirectedTest[] = [
       { start: 'partition', from: 'others', to: [1], mode: 'reset' },
       ...unheard(1, 2, 3),
       writtenByOthers(2),
-      // Node 1 is heard again, and does not hear yet that somebody else leads.
+      // Node 1's messages get through again, but it cannot yet learn of the new leader.
       { stop: 'partition', isFirst: true },
       { wait: 500 },
       readByMajority('others'),
@@ -61,10 +61,10 @@ export const electionTests: readonly DirectedTest[] = [
     level: 'regular',
     steps: [
       { ask: 'write', value: 1, at: 1 },
-      // Step by step: a longer silence would make others lead.
+      // Add the delay gradually, since a longer gap would trigger an election.
       ...[slow(100), slow(100), slow(100)].flatMap((more) => [more, { wait: 150 }]),
       { start: 'partition', from: [1], to: 'others', mode: 'drop' },
-      // Confirmations of what came before are still on their way.
+      // Acknowledgements of earlier entries are still in flight.
       { ask: 'write', value: 2, at: 1, expect: 'anything' },
       { start: 'kill', nodes: [1] },
       { stop: 'slow' },
@@ -80,7 +80,7 @@ export const electionTests: readonly DirectedTest[] = [
     level: 'regular',
     steps: [
       { ask: 'write', value: 1, at: 1 },
-      // The others hear node 1, and what they acknowledge is held.
+      // The others still receive node 1's messages, but their acknowledgements are held.
       { start: 'partition', from: 'others', to: [1], mode: 'hold' },
       { wait: 1500 },
       { start: 'partition', from: [1], to: 'others', mode: 'drop' },

@@ -1,11 +1,11 @@
-/** Logs that follow a leader: who may lead, what becomes of entries, and requests that are done once. */
+/** Tests for leader-based logs: election restrictions, the fate of entries, and exactly-once requests. */
 import type { DirectedTest, Step } from '../directedTest.ts';
 import { unheard } from './elections.ts';
 import { failover, readByMajority, writtenByOthers } from './oneCopy.ts';
 
 /**
- * All start again but the one that was not killed, and reach nobody but that one: so of five nodes no other one can be elected,
- * and of three it asks first as a rule. Who must not lead leads nobody then.
+ * Restarts all nodes but one, and lets them reach only that survivor. With five nodes no other node can be elected,
+ * and with three the survivor usually campaigns first. If it is not eligible, it must not win.
  */
 const aroundOne = (killed: readonly number[]): readonly Step[] => [
   { start: 'kill', nodes: killed },
@@ -19,7 +19,10 @@ const aroundOne = (killed: readonly number[]): readonly Step[] => [
   { stop: 'partition' },
 ];
 
-/** Only one node of a majority has the last entry, so it has to lead. All others that have it are killed. */
+/**
+ * Leaves a majority in which only one node has the last entry, so that node must become leader. All other nodes with
+ * the entry are killed.
+ */
 const onlyOneCanLead = (
   away: readonly number[],
   killed: readonly number[],
@@ -43,7 +46,7 @@ export const leaderTests: readonly DirectedTest[] = [
     steps: [
       { ask: 'write', value: 1, at: 1 },
       { ask: 'read', at: 1 },
-      // It hears of no other leader before it is asked.
+      // Node 1 cannot learn of a new leader before it receives the read.
       { start: 'partition', nodes: [1], mode: 'reset' },
       { start: 'pause', nodes: [1] },
       writtenByOthers(2),
@@ -97,14 +100,14 @@ export const leaderTests: readonly DirectedTest[] = [
       { start: 'partition', nodes: [1], mode: 'reset' },
       ...unheard(1, 2),
       writtenByOthers(2),
-      // Who leads now knows nothing of node 1.
+      // After the restart, the new leader knows nothing about node 1's log.
       { start: 'kill', nodes: 'others' },
       { stop: 'kill' },
       writtenByOthers(1, 'y'),
       { stop: 'partition' },
       { ask: 'write', key: 'y', value: 2, at: 'any' },
       { wait: 'exchange' },
-      // Node 1, that is.
+      // Only node 1 can become leader.
       ...onlyOneCanLead([2, 4], [3, 5], 'any'),
     ],
   },
@@ -142,7 +145,7 @@ export const leaderTests: readonly DirectedTest[] = [
       { stop: 'partition' },
       { ask: 'write', key: 'y', value: 2, at: 1 },
       { wait: 'exchange' },
-      // Node 2, that is.
+      // Only node 2 can become leader.
       ...onlyOneCanLead([3, 4], [1, 5], 1),
     ],
   },
@@ -195,7 +198,7 @@ export const leaderTests: readonly DirectedTest[] = [
     level: 'linearizable',
     steps: [
       { ask: 'append', value: 1, at: 1 },
-      // Of another client, and enough for a snapshot.
+      // Appends from another client, enough to trigger a snapshot.
       ...[2, 3, 4, 5, 6].map((value): Step => ({ ask: 'append', value, at: 1, by: 2 })),
       { start: 'kill', nodes: 'all' },
       { stop: 'kill' },

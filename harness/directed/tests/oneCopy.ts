@@ -1,21 +1,21 @@
-/** Registers that act as one copy: quorums, and whoever follows a leader. */
+/** Tests for registers that must behave as a single copy: quorum and leader-based systems. */
 import type { AnyOf, Ask, DirectedTest, Step } from '../directedTest.ts';
 
 const isMajority = 'a majority of nodes was up and connected';
 const isMinority = 'it was partitioned from the majority';
 
-/** Reads and writes ask a majority, as each of these models says it. */
+/** Majority reads and writes, expressed in each model's own options. */
 export const majority = { r: 0, w: 0, level: 'QUORUM', ack: 'majority' } as const;
-/** Without failover nobody takes the place of a leader. */
+/** Without failover, a failed leader is never replaced. */
 export const failover = { ...majority, failover: 'highest-log' } as const;
 
-/** What a majority owes, whoever is gone. */
+/** A read that must succeed as long as a majority is available. */
 export const readByMajority = (at: AnyOf): Ask => ({ ask: 'read', at, expect: 'answer', since: isMajority });
 export const writtenByOthers = (value: number, key: string = 'x'): Ask => ({
   ...{ ask: 'write', key, value, at: 'others', expect: 'answer', since: isMajority },
 });
 
-/** Every message between nodes takes so much longer. */
+/** Delays every message between nodes. */
 export const slow = (delayMs: number): Step => ({
   ...{ start: 'slow', target: 'all', delayMs, jitterMs: 0, bytesPerSecond: null },
 });
@@ -80,7 +80,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
       { ask: 'write', value: 1, at: 1 },
       slow(100),
       { ask: 'write', value: 2, at: 1, expect: 'anything' },
-      // What is still on its way to the others never arrives.
+      // Drops the messages that are still in flight to the other nodes.
       { start: 'partition', nodes: [1], mode: 'drop' },
       { stop: 'slow' },
       readByMajority('others'),
@@ -123,7 +123,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
     steps: [
       { ask: 'write', value: 1, at: 1 },
       { start: 'partition', nodes: [1, 2], mode: 'reset' },
-      // Whoever asks again before there can be an answer gets two.
+      // A node that retransmits before the first response can arrive gets two responses.
       slow(100),
       { ask: 'write', value: 2, at: 1, expect: 'refusal', since: isMinority },
       { stop: 'slow' },
@@ -156,7 +156,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
     steps: [
       { ask: 'write', value: 1, at: 1 },
       { start: 'kill', nodes: 'others' },
-      // Nobody tells them again.
+      // Isolate node 1 so that it cannot resend the write.
       { start: 'partition', nodes: [1], mode: 'reset' },
       { stop: 'kill' },
       readByMajority('others'),

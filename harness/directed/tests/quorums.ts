@@ -1,4 +1,4 @@
-/** What only quorums have: levels, hints, reads that write back. */
+/** Tests specific to quorum systems: consistency levels, hinted handoff and read repair. */
 import type { DirectedTest } from '../directedTest.ts';
 import { readsAfterPartialWrite } from './sweeps.ts';
 
@@ -11,7 +11,7 @@ export const quorumTests: readonly DirectedTest[] = [
     level: 'linearizable',
     steps: [
       { ask: 'write', value: 1, at: 1 },
-      // Only node 1 stores this one.
+      // Only node 1 stores this write.
       { start: 'partition', nodes: [1], mode: 'reset' },
       { ask: 'write', value: 2, at: 1, expect: 'anything' },
       { stop: 'partition' },
@@ -21,7 +21,7 @@ export const quorumTests: readonly DirectedTest[] = [
       { start: 'partition', nodes: [1], mode: 'reset' },
       { ask: 'read', at: 3, expect: 'anything' },
       { stop: 'partition' },
-      // If writes query a majority first, not even node 1 has stored that one.
+      // If writes query a majority first, not even node 1 stored the write above.
       readsAfterPartialWrite,
     ],
   },
@@ -107,7 +107,7 @@ export const quorumTests: readonly DirectedTest[] = [
     steps: [
       { start: 'partition', nodes: [3], mode: 'reset' },
       { ask: 'write', value: 1, at: 1 },
-      // Until no message is on its way that the end of the cut would let through.
+      // Wait until no message is in flight that healing the partition would let through.
       { wait: 300 },
       { stop: 'partition' },
       { ask: 'read', at: 3, until: 1 },
@@ -141,7 +141,7 @@ export const quorumTests: readonly DirectedTest[] = [
       { ask: 'write', value: 1, at: 1 },
       { start: 'pause', nodes: [1] },
       { stop: 'partition' },
-      // Node 1 never hears of the second write, but hands over the first.
+      // Node 1 never receives the second write, but hands off its hint for the first.
       { start: 'partition', from: [2], to: [1], mode: 'drop' },
       { ask: 'write', value: 2, at: 2 },
       { stop: 'pause' },

@@ -1,4 +1,4 @@
-/** Replicas that answer alone, and agree in the end. */
+/** Tests for replicas that respond independently and converge eventually. */
 import type { DirectedTest, Step } from '../directedTest.ts';
 
 export const replicaTests: readonly DirectedTest[] = [
@@ -28,7 +28,7 @@ export const replicaTests: readonly DirectedTest[] = [
       { ask: 'write', value: 2, at: 1 },
       { wait: 'exchange' },
       { stop: 'partition' },
-      // What comes next must not hide that something is missing before it.
+      // A later write must not hide the gap before it.
       { ask: 'write', key: 'y', value: 1, at: 1 },
       { ask: 'read', at: 2, until: 2 },
     ],
@@ -40,7 +40,7 @@ export const replicaTests: readonly DirectedTest[] = [
     workload: 'register',
     level: 'convergence',
     steps: [
-      // All have seen the same, so whoever counts gives the next writes the same number.
+      // All nodes start from the same state, so logical clocks give the next writes equal timestamps.
       { ask: 'read', key: 'another', at: 2, until: 71 },
       { ask: 'read', key: 'another', at: 3, until: 71 },
       { start: 'partition', nodes: [1], mode: 'reset' },
@@ -63,7 +63,7 @@ export const replicaTests: readonly DirectedTest[] = [
     workload: 'register',
     level: 'convergence',
     steps: [
-      // Node 2 hears nothing, and is heard once the others have settled theirs.
+      // Node 2 receives nothing, and writes only after the others have resolved their conflict.
       { start: 'partition', from: [1, 3, 4, 5], to: [2], mode: 'reset' },
       { ask: 'write', value: 1, at: 1 },
       { ask: 'write', value: 3, at: 3 },
@@ -97,7 +97,7 @@ export const replicaTests: readonly DirectedTest[] = [
     steps: [
       { ask: 'write', value: 1, at: 1 },
       { ask: 'read', at: 2, until: 1 },
-      // The others send node 1 what they have, and do not hear that it has something newer.
+      // The others keep sending node 1 their old value, and do not receive its newer one.
       { start: 'partition', from: [1], to: 'others', mode: 'reset' },
       { ask: 'write', value: 2, at: 1 },
       { wait: 'exchange' },
@@ -110,7 +110,7 @@ export const replicaTests: readonly DirectedTest[] = [
     workload: 'register',
     level: 'no-lost-writes',
     steps: [
-      // Node 1 does not hear what the others make of its value.
+      // Node 1 does not learn how the others versioned its value.
       { start: 'partition', from: 'others', to: [1], mode: 'reset' },
       { ask: 'write', value: 1, at: 1 },
       { ask: 'read', at: 2, until: 1 },
@@ -183,10 +183,10 @@ export const replicaTests: readonly DirectedTest[] = [
     workload: 'register',
     level: 'no-lost-writes',
     steps: [
-      // Enough for a journal that is written anew.
+      // Enough writes to trigger a journal rewrite.
       ...[1, 2, 3, 4, 5, 6, 7].map((value): Step => ({ ask: 'write', value, at: 1 })),
       { ask: 'read', at: 2, until: 7 },
-      // Nobody tells it how far it was.
+      // Isolate node 1 so that it cannot recover its sequence number from peers.
       { start: 'partition', nodes: [1], mode: 'reset' },
       { start: 'kill', nodes: [1] },
       { stop: 'kill' },
@@ -200,7 +200,7 @@ export const replicaTests: readonly DirectedTest[] = [
     models: ['causal'],
     workload: 'session',
     level: 'read-your-writes',
-    // Whoever is heard first loses nothing: so more than once, at other moments of their interval.
+    // The node whose state is delivered first loses nothing, so repeat at different phases of the sync interval.
     steps: ['a', 'b', 'c', 'd', 'e', 'f'].flatMap((key, round): readonly Step[] => [
       { ask: 'write', key, value: 1, at: 1 },
       { ask: 'read', key, at: 2, until: 1 },

@@ -1,4 +1,4 @@
-/** What locks and queues owe whose service was killed. */
+/** Guarantees that locks and queues must keep across a crash. */
 import type { DirectedTest } from '../directedTest.ts';
 
 const leading = ['raft', 'leader-follower'] as const;

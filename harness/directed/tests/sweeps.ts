@@ -4,7 +4,9 @@ import { failover, majority } from './oneCopy.ts';
 
 const isolate = (node: number): Start => ({ start: 'partition', nodes: [node], mode: 'reset' });
 const heal: Stop = { stop: 'partition' };
-/** The next partition starts before the last one ends, so that retries cannot complete a partial write in between. */
+/**
+ * The next partition starts before the previous one ends, so that retries cannot complete a partial write in between.
+ */
 const healFirst: Stop = { ...heal, isFirst: true };
 const initialWrite: Ask = { ask: 'write', value: 1, at: 'any' };
 const secondWrite: Ask = { ask: 'write', value: 2, at: 1, expect: 'anything' };
@@ -25,7 +27,7 @@ export const readsAfterPartialWrite: Sweep = {
   ],
 };
 
-/** `partialWrite` isolates node 1, which then is the only one to have the new value. */
+/** `partialWrite` isolates node 1, leaving it as the only node with the new value. */
 const interruptedRead = (...partialWrite: Sweep['sweep']): Sweep => ({
   seconds: 2,
   sweep: [

@@ -1,10 +1,10 @@
-/** What is done as a whole, or not at all. */
+/** Tests for transaction atomicity. */
 import type { DirectedTest } from '../directedTest.ts';
 
-/** The accounts of the workload, as it opens them. */
+/** The initial balances of the bank workload. */
 const opened = { a0: 20, a1: 20, a2: 20, a3: 20, a4: 20 } as const;
 
-/** All accounts are one object. */
+/** All accounts form a single object. */
 const key = null;
 
 export const transactionTests: readonly DirectedTest[] = [
