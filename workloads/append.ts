@@ -1,6 +1,6 @@
 /**
- * Lists that are appended to and read. A read shows the whole past of its key: what was lost, what came in another
- * order, and what was applied twice.
+ * Append-only lists. A read returns the whole history of its key, which reveals lost, reordered and duplicated
+ * appends.
  */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { fromState, type Generator } from '../harness/generator/index.ts';
@@ -10,7 +10,7 @@ import { assert } from '../nodes/kernel/assert.ts';
 import { appliedOnce, onlyWritten } from '../harness/checkers/objects/index.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 
-/** A key retires after about so many operations; about half of them are appends, so lists stay short. */
+/** A key is retired after about this many operations, which keeps lists short. */
 const operationsMax = 120;
 
 export const append: Workload = {

@@ -1,6 +1,6 @@
 /**
- * A bank: money moves between accounts, and all balances are read at one moment. Transfers that are done by half, and
- * reads that see them by half: the total changes.
+ * A bank: money is transferred between accounts, and all balances are read atomically. A transfer that is half
+ * applied, or half visible to a read, changes the total.
  */
 import type { Checker } from '../harness/checkers/checker.ts';
 import { bank as books } from '../harness/checkers/objects/bank.ts';
@@ -18,7 +18,7 @@ import type { Workload } from '../harness/generator/workload.ts';
 import type { Json } from '../nodes/kernel/wire.ts';
 
 const accounts = ['a0', 'a1', 'a2', 'a3', 'a4'];
-/** Little enough that some transfers are refused. */
+/** Low enough that some transfers are rejected. */
 const balanceAtFirst = 20;
 const amountMax = 8;
 const opened: Json = Object.fromEntries(accounts.map((account) => [account, balanceAtFirst]));
@@ -34,7 +34,7 @@ export const bank: Workload = {
     ['transfer', 'balances', 'open'],
   ],
   spec: bankSpec.name,
-  // To open the accounts again changes no total, so it is tried until it succeeds.
+  // Reopening the accounts does not change the total, so `open` is retried until it succeeds.
   generator: () => concat([untilOk(delay(retryMs, repeat({ f: 'open', value: opened }))), business]),
   precondition: ({ f }, acknowledged) => f === 'open' || acknowledged.some((op) => op.f === 'open'),
   finalGenerator: () => untilOk(limit(finalAttempts, delay(retryMs, repeat({ f: 'read', value: null })))),
@@ -51,16 +51,16 @@ export const bank: Workload = {
   },
   completed: ({ f, value }, result) => {
     if (f !== 'read') return value;
-    // No accounts at all: none of them has a balance.
+    // If no accounts exist, every balance is null.
     return result ?? Object.fromEntries(accounts.map((account) => [account, null]));
   },
   checker: (level) => (level === 'snapshot-isolation' ? steadyTotal : null),
   always: [],
-  // Once accounts are open, nobody finds that they are not: snapshots alone may be from before.
+  // Once the accounts are open, every read must find them. Snapshot isolation alone allows an older snapshot.
   entails: { 'strict-serializable': [books({ overdraft: 'forbidden' })] },
 };
 
-/** What snapshots owe to a bank: every one of them shows the same total, and no account is overdrawn. */
+/** Snapshot isolation for a bank: every snapshot has the same total, and no account is overdrawn. */
 const steadyTotal: Checker = {
   ...books({ overdraft: 'forbidden', reads: 'past' }),
   name: 'snapshot-isolation',

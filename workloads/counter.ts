@@ -1,4 +1,4 @@
-/** Counters: amounts are added and taken away, sums are read. Additions that are lost, or counted twice. */
+/** Counters that are incremented, decremented and read. Detects updates that are lost or counted twice. */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { counterBounds } from '../harness/checkers/objects/index.ts';
 import { fromFunction, type Generator } from '../harness/generator/index.ts';
@@ -7,7 +7,7 @@ import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts
 import { assert } from '../nodes/kernel/assert.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 
-/** A key retires after about so many operations. */
+/** A key is retired after about this many operations. */
 const operationsMax = 120;
 
 export const counter: Workload = {
@@ -34,7 +34,7 @@ export const counter: Workload = {
   checker: (level) => checkerOf(level, { spec: counterSpec }),
   always: [],
   entails: {
-    // A replica counts what was acknowledged there, and nothing that nobody asked for.
+    // A replica must count every update that it acknowledged, and none that was never requested.
     own: [counterBounds(counterSpec)],
     linearizable: [counterBounds(counterSpec, { scope: 'global' })],
   },

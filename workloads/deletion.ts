@@ -1,6 +1,6 @@
 /**
- * Keys that are written, read and deleted. What was deleted must not come back: from a replica that has not heard of it,
- * a journal, or a snapshot. Every written value is used once for its key, so that a read tells which write it saw.
+ * Keys that are written, read and deleted. A deleted value must not be resurrected by a stale replica, a journal or a
+ * snapshot. Values are unique per key, so a read identifies the write that it saw.
  */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { onlyConcurrent, onlyWritten } from '../harness/checkers/objects/index.ts';
@@ -15,15 +15,15 @@ import type { FinalRead } from './settlingReads.ts';
 import { finalReads, onKeys, rareExchangeMs } from './singleKey.ts';
 
 /**
- * So many keys at a time that each is in use for a second or so: then replicas have exchanged a value before it is
- * deleted, and have something that could come back. Where exchanges are rare, keys wait for them (singleKey.ts).
+ * Enough concurrent keys that each is in use for about a second. Values are then replicated before they are deleted,
+ * so there is something to resurrect. If replicas sync rarely, keys wait for a sync instead (singleKey.ts).
  */
 const keysAtATime = 20;
 const operationsMax = 100;
 
 const read: FinalRead = { f: 'get', value: () => null };
 
-/** Deletions leave nothing that could be told apart, so levels that follow a value to its writer decide nothing. */
+/** All deletions leave the same value, so levels that trace a value to its writer cannot be checked. */
 const levels: ReadonlySet<Guarantee> = new Set([
   'strict-serializable',
   'linearizable',
@@ -54,7 +54,7 @@ export const deletion: Workload = {
 
 interface State {
   readonly slots: KeySlots;
-  /** The values 1 … written were used, each for one key. */
+  /** The values 1 … written have been used, each for one key. */
   readonly written: number;
 }
 
@@ -74,7 +74,7 @@ function onManyKeys(): Generator {
   );
 }
 
-/** The operations on a key; the state counts the values that were used. */
+/** The operations on a key. The state counts the values used so far. */
 function oneKey(): Generator {
   return fromState(0, {
     next: (written, { prng, free }) => {
@@ -85,7 +85,7 @@ function oneKey(): Generator {
   });
 }
 
-/** Somewhat more writes than deletions, lest most reads find nothing. */
+/** Slightly more writes than deletions, so that reads usually find a value. */
 function drawKind(prng: Prng): 'get' | 'put' | 'delete' {
   const fraction = prng.next();
   if (fraction < 0.4) return 'get';

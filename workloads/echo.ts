@@ -1,4 +1,4 @@
-/** Nodes are told values that are used once, and have to answer the same. */
+/** Nodes are sent unique values and must return them unchanged. */
 import { echoes } from '../harness/checkers/objects/index.ts';
 import { exhausted, fromState } from '../harness/generator/index.ts';
 import type { Workload } from '../harness/generator/workload.ts';

@@ -1,4 +1,4 @@
-/** The registry of workloads: one line each. */
+/** The registry of workloads. */
 import type { Workload } from '../harness/generator/workload.ts';
 import { append } from './append.ts';
 import { bank } from './bank.ts';
@@ -36,7 +36,6 @@ export const workloads: readonly Workload[] = [
   uniqueIds,
 ];
 
-/** The workload of this name, or undefined. */
 export function workloadNamed(name: string): Workload | undefined {
   return workloads.find((workload) => workload.name === name);
 }

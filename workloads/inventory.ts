@@ -1,8 +1,9 @@
 /**
- * Stock of products that is sold in several regions at the same time. Regions that are cut off from each other sell the
- * same unit twice, unless somebody decides who may sell it.
+ * Product stock that is sold in several regions concurrently. Without coordination, partitioned regions sell the same
+ * unit twice.
  *
- * A service that cannot sell at one stroke sells as applications do: the stock is read, and less is written.
+ * If the service has no atomic sale, the client does what an application would: it reads the stock and writes back a
+ * lower value.
  */
 import { checkerOf, implies } from '../harness/verdict/levels.ts';
 import { fromState, perKeyGroups, type Generator } from '../harness/generator/index.ts';
@@ -14,7 +15,7 @@ import type { Json } from '../nodes/kernel/wire.ts';
 import { crashesMax, finalReads, groupsOf } from './singleKey.ts';
 import type { Action, Service } from '../harness/contract/action.ts';
 
-/** A product retires after about so many operations: its stock is sold out by half of them. */
+/** A product is retired after about this many operations. It sells out about halfway through. */
 const operationsMax = 70;
 const stockMin = 20;
 const stockMax = 50;
@@ -56,7 +57,7 @@ export const inventory: Workload = {
   },
   completed: ({ f, value }, result, results = [result]) => {
     if (f === 'read') return { ...lotIn(value), cantidad: unitsOf(result) };
-    // One action was enough, and it did not say that it sold: so there was too little.
+    // The sale ended after one action without reporting success, so there was too little stock.
     return f === 'sell' && results.length === 1 && result !== true ? false : value;
   },
   checker: (level) => (levels.has(level) ? checkerOf(level, { spec: inventorySpec }) : null),
@@ -83,7 +84,7 @@ function firstAction({ f, key, value }: { f: string; key?: string; value: Json }
   return { kind: 'stock', key };
 }
 
-/** The units in a stock that was read: of several values between which nobody decided, the least. */
+/** The units in a stock that was read. If there are siblings, takes the minimum. */
 function unitsOf(stock: Json): number {
   if (typeof stock === 'number') return stock;
   const siblings = (stock as { readonly values?: readonly Json[] } | null)?.values ?? [];
@@ -91,7 +92,7 @@ function unitsOf(stock: Json): number {
   return units.length === 0 ? 0 : Math.min(...units);
 }
 
-/** `none`: it has to be stocked first; `coming`: it is being stocked. */
+/** `none`: not stocked yet. `coming`: a restock is in flight. */
 type Shelf = 'none' | 'coming' | 'stocked';
 
 function oneProduct(product: string): Generator {
@@ -99,7 +100,7 @@ function oneProduct(product: string): Generator {
     next: (shelf, { prng, free, threads }) => {
       if (shelf === 'coming') return 'pending';
       const thread = prng.pick(free);
-      // A client lives in a region.
+      // Each client belongs to one region.
       const region = regions[threads.indexOf(thread) % regions.length] ?? '';
       const lot = (cantidad: number): Json => ({ producto_id: product, cantidad, region });
       if (shelf === 'none')

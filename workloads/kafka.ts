@@ -1,6 +1,7 @@
 /**
- * Logs with offsets, as Kafka has them: unique messages are sent, and consumers poll on from where they are, or from what
- * was committed. Messages that are lost, skipped, out of order, or at two offsets; offsets that are committed, and forgotten.
+ * Kafka-style logs with offsets. Unique messages are sent, and consumers poll from their current or the committed
+ * offset. Detects messages that are lost, skipped, reordered or stored at two offsets, and committed offsets that are
+ * forgotten.
  */
 import { logOffsets } from '../harness/checkers/objects/index.ts';
 import { fromState, perKeyGroups, type Generator, type Invocation } from '../harness/generator/index.ts';
@@ -13,7 +14,7 @@ import type { Json } from '../nodes/kernel/wire.ts';
 import { pollsToTheEnd } from './pollsToTheEnd.ts';
 import { groupsOf } from './singleKey.ts';
 
-/** Some logs are kept as one value, which every send writes anew: they may not get long. */
+/** Some programs store a log as one value and rewrite it on every send, so logs must stay short. */
 const operationsMax = 200;
 
 export const kafka: Workload = {
@@ -41,7 +42,7 @@ export const kafka: Workload = {
   always: [logOffsets()],
 };
 
-/** Where the consumer of a thread is: it polls from there on, and commits what lies before. */
+/** `next` is each thread's consumer position: it polls from that offset and commits the one before. */
 interface Progress {
   readonly sent: number;
   readonly next: ReadonlyMap<number, Offset>;

@@ -1,16 +1,18 @@
-/** Keys that are drawn at random, so many at a time; one that was used often enough gives its place to the next. */
+/**
+ * A fixed number of active keys, chosen at random. A key that has been used often enough is replaced by a fresh one.
+ */
 import type { GeneratorContext } from '../harness/generator/index.ts';
 
 interface Slot {
   readonly key: number;
-  /** When it was first drawn; null before. */
+  /** When the key was first chosen, or null if it has not been. */
   readonly sinceNs: number | null;
   readonly operations: number;
 }
 
 export interface KeySlots {
   readonly slots: readonly Slot[];
-  /** The keys 0 … keys − 1 were given a slot. */
+  /** The keys 0 … keys − 1 have been assigned a slot. */
   readonly keys: number;
 }
 
@@ -21,14 +23,14 @@ export function firstSlots(atATime: number): KeySlots {
   };
 }
 
-/** When a key gives its place to the next one. */
+/** When a key is replaced by a fresh one. */
 export interface Retirement {
   readonly operationsMax: number;
-  /** It stays at least so long, however many operations it gets meanwhile. */
+  /** The key's minimum lifetime, regardless of how many operations it gets. */
   readonly livesMs?: number;
 }
 
-/** A key for one operation, and the slots after it. */
+/** Picks a key for one operation, and returns it with the updated slots. */
 export function drawKey(
   { slots, keys }: KeySlots,
   { prng, timeNs }: Pick<GeneratorContext, 'prng' | 'timeNs'>,

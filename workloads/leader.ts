@@ -1,4 +1,4 @@
-/** Who leads: every node is asked again and again who leads, and in which term. A term that had two leaders. */
+/** Repeatedly queries every node for the current leader and term. Detects a term with two leaders. */
 import { leaderTerms } from '../harness/checkers/objects/leaderTerms.ts';
 import { fromFunction, list, type Generator } from '../harness/generator/index.ts';
 import { leader as leaderSpec } from '../harness/specs/leader.ts';
@@ -15,7 +15,7 @@ export const leader: Workload = {
   finalGenerator: everyNode,
   action: () => ({ kind: 'leader' }),
   completed: (_invocation, result) => result,
-  // No level speaks of terms: that there is one leader in each is what everybody owes who has any.
+  // No consistency level covers terms. One leader per term is required of every system that has them.
   checker: () => null,
   always: [leaderTerms()],
 };

@@ -1,6 +1,6 @@
 /**
- * Transactions over several keys that hold lists: elements are appended, whole lists are read. Lists show the order of
- * all appends, so that cycles between transactions can be found (Kingsbury & Alvaro 2020, "Elle").
+ * Multi-key transactions that append elements to lists and read whole lists. Lists reveal the order of all appends,
+ * which makes it possible to find dependency cycles (Kingsbury & Alvaro 2020, "Elle").
  */
 import type { Workload } from '../harness/generator/workload.ts';
 import { listAppend as spec } from '../harness/specs/txn.ts';

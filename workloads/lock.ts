@@ -1,6 +1,6 @@
 /**
- * Locks without a time to live: acquired and released, each acquisition with a fencing token. Two holders at a time, and
- * tokens that do not grow.
+ * Locks without a time to live, where each acquisition returns a fencing token. Detects simultaneous holders and
+ * tokens that do not increase.
  */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import type { Checker } from '../harness/checkers/checker.ts';
@@ -13,9 +13,9 @@ import { assert } from '../nodes/kernel/assert.ts';
 import type { Guarantee } from '../nodes/kernel/model.ts';
 import { groupsOf } from './singleKey.ts';
 
-/** A lock retires after about so many operations. */
+/** A lock is retired after about this many operations. */
 const operationsMax = 100;
-/** A lock whose holder crashed stays locked: it is of no more use. */
+/** A lock whose holder crashed stays locked, so it is retired. */
 const crashesMax = 1;
 
 export const lock: Workload = {
@@ -38,7 +38,7 @@ export const lock: Workload = {
     return { kind: f === 'acquire' ? 'acquire' : 'release', key, owner: value };
   },
   completed: ({ f, value }, token) => (f === 'acquire' && token !== null ? { owner: value, token } : value),
-  // Nobody reads a lock: that nodes agree on it, or lost it, is never seen.
+  // Locks are never read, so convergence and lost writes cannot be observed.
   checker: (level) => (unseen.includes(level) ? null : checkerOf(level, { spec: lockSpec })),
   always: [],
   entails: { 'mutual-exclusion': [fencingTokens()] },
@@ -46,7 +46,7 @@ export const lock: Workload = {
 
 const unseen: readonly Guarantee[] = ['convergence', 'no-lost-writes'];
 
-/** Judges the tokens, of a service that gives any. */
+/** Checks fencing tokens, if the service issues any. */
 function fencingTokens(): Checker {
   const tokens = mutualExclusion(fencedLock);
   return {
@@ -59,7 +59,7 @@ function fencingTokens(): Checker {
   };
 }
 
-/** Who holds the lock, as far as its clients know: processes by name. A process acquires, then releases. */
+/** Each process acquires and then releases. The state lists the processes that believe they hold the lock. */
 function oneLock(): Generator {
   return fromState<readonly string[]>([], {
     next: (holders, context) => {

@@ -1,6 +1,7 @@
 /**
- * Final polls of logs: each is read at every node, from its beginning until nothing new comes, since logs answer in pages.
- * Nodes may lag behind, so all are asked again after a while, until they have come to the same end and had no news.
+ * Final polls of logs. Polls return pages, so each log is read at every node from the beginning until nothing new
+ * arrives. Nodes may lag, so all are polled again after a pause, until they reach the same end and return nothing
+ * new.
  */
 import type { Op } from '../harness/contract/event.ts';
 import type { Generator, GeneratorContext, Step } from '../harness/generator/index.ts';
@@ -10,27 +11,27 @@ import type { NodeId } from '../nodes/kernel/ids.ts';
 import type { Settling } from '../nodes/kernel/model.ts';
 
 const settlingUsual: Settling = { intervalMs: 250, deadlineMs: 10_000 };
-/** Nodes that disagree, or give no answer, for so many rounds without any news are left to it. */
+/** Gives up on nodes that disagree or do not respond after this many rounds without new messages. */
 const quietRoundsMax = 5;
 
-/** A log at a node, and how far it was read. */
+/** The read position in one log at one node. */
 interface Reader {
   readonly key: string;
   readonly node: NodeId;
   readonly next: Offset;
-  /** What this round has brought. */
+  /** The result of the current round. */
   readonly found: 'news' | 'nothing' | 'no-answer';
 }
 
 interface State {
-  /** Who polls in this round, next or again. */
+  /** The readers that still have to poll in this round. */
   readonly due: readonly Reader[];
-  /** By thread, whose poll is in flight. */
+  /** Per thread: the reader whose poll is in flight. */
   readonly asked: ReadonlyMap<number, Reader>;
-  /** Who has come to an end in this round. */
+  /** The readers that have finished this round. */
   readonly done: readonly Reader[];
   readonly quietRounds: number;
-  /** When this round may begin. */
+  /** The earliest start of this round. */
   readonly startNs: number;
   readonly deadlineNs: number;
 }
@@ -80,7 +81,7 @@ function nextStep(settling: Settling, state: State, { timeNs, free }: GeneratorC
   };
 }
 
-/** What was answered: more may follow a page, and nothing follows an empty one. */
+/** Handles a response. A page with messages may be followed by more, and an empty page ends the reader's round. */
 function learned(state: State, { type, process, value }: Op, context: GeneratorContext): State {
   if (type === 'invoke' || process === 'nemesis') return state;
   const thread = context.threadOf(process);
@@ -95,7 +96,7 @@ function learned(state: State, { type, process, value }: Op, context: GeneratorC
   return { ...state, asked, done: [...state.done, done] };
 }
 
-/** Logs of which all nodes showed the same and nothing new are done; the others are polled again. */
+/** A log is done once all nodes are at the same offset and returned nothing new. The others are polled again. */
 function nextRound({ intervalMs }: Settling, state: State, nowNs: number): State {
   const ofKey = new Map<string, Reader[]>();
   for (const reader of state.done) ofKey.set(reader.key, [...(ofKey.get(reader.key) ?? []), reader]);

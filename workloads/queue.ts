@@ -1,6 +1,6 @@
 /**
- * Queues: unique elements are enqueued and dequeued, and every queue is emptied in the end. Elements that are lost, come
- * out twice, or overtake each other.
+ * Queues: unique elements are enqueued and dequeued, and every queue is drained at the end. Detects lost, duplicated
+ * and reordered elements.
  */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { totalQueue } from '../harness/checkers/objects/index.ts';
@@ -10,9 +10,9 @@ import type { UsedKey, Workload, WorkloadOptions } from '../harness/generator/wo
 import { assert } from '../nodes/kernel/assert.ts';
 import { crashesMax, finalKeys, groupsOf } from './singleKey.ts';
 
-/** After so many operations a queue is only emptied, and then retires. */
+/** After this many operations, a queue is drained and then retired. */
 const mixedOperations = 90;
-/** A queue that never turns out empty retires all the same. */
+/** A queue is retired after this many operations even if it is never found empty. */
 const operationsMax = 150;
 
 export const queue: Workload = {
@@ -33,7 +33,7 @@ export const queue: Workload = {
     return f === 'dequeue' ? { kind: 'dequeue', key } : { kind: 'enqueue', key, value };
   },
   completed: ({ f, value }, result) => (f === 'dequeue' ? result : value),
-  // An order of everything is not sought: open dequeues make that exponential. total-queue knows who overtook whom.
+  // No search for a total order: open dequeues make it exponential, and total-queue already detects reordering.
   checker: (level) => (level === 'no-lost-writes' ? checkerOf(level, { spec: queueSpec }) : null),
   always: [],
   entails: { linearizable: [totalQueue(queueSpec)] },
@@ -43,7 +43,7 @@ interface Progress {
   readonly enqueued: number;
   readonly operations: number;
   readonly crashes: number;
-  /** Enqueues in flight: a queue that is found empty meanwhile may not stay so. */
+  /** Enqueues in flight. While there are any, a queue that is found empty may not stay empty. */
   readonly enqueueing: number;
   readonly isEmpty: boolean;
 }
@@ -73,7 +73,7 @@ function oneQueue(): Generator {
   });
 }
 
-/** Takes out of each queue until it says that it is empty: what never came out then is lost. The last ones first. */
+/** Dequeues from each queue, newest first, until it is empty. Any element not dequeued by then is lost. */
 function drained({ concurrency }: WorkloadOptions, keys: readonly UsedKey[]): Generator {
   const chosen = finalKeys(keys).toReversed();
   return perKeyGroups({

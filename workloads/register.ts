@@ -1,6 +1,6 @@
 /**
- * Registers that are read, written, and compared and set. Every written value is used once, so that a read tells which
- * write it saw.
+ * Registers with read, write and compare-and-set. Every written value is unique, so a read identifies the write that
+ * it saw.
  */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import {
@@ -17,7 +17,7 @@ import type { Json } from '../nodes/kernel/wire.ts';
 import { onlyConcurrent, onlyWritten } from '../harness/checkers/objects/index.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 
-/** A key retires after about so many operations, so that its check stays cheap. */
+/** A key is retired after about this many operations, so that checking it stays cheap. */
 const operationsMax = 150;
 
 export const register: Workload = {
@@ -48,18 +48,18 @@ export const register: Workload = {
   entails: { siblings: [onlyConcurrent(casRegister)] },
 };
 
-/** A value that the key may have: it was seen, or a write of it is in flight. */
+/** A value that the key may hold, because it was observed or a write of it is in flight. */
 interface Candidate {
   readonly value: Json;
   /** The invocation that wrote or saw it. Operations that were invoked later tend to take effect later. */
   readonly invokedAt: number;
 }
 
-/** What the generator of a key knows. */
+/** The generator's state for one key. */
 interface Knowledge {
-  /** The values 1 … written were used. */
+  /** The values 1 … written have been used. */
   readonly written: number;
-  /** The newest first. */
+  /** Newest first. */
   readonly candidates: readonly Candidate[];
   /** The invocations in flight. */
   readonly open: readonly Op[];
@@ -88,7 +88,7 @@ function oneRegister(onlyReads: OnlyReads, drawKind: DrawKind): Generator {
   });
 }
 
-/** The knowledge after an event on the key. */
+/** Updates the state with an event on the key. */
 function learn(state: Knowledge, event: Op): Knowledge {
   const { type, f, value, process, index } = event;
   const { written } = state;
@@ -103,7 +103,7 @@ function learn(state: Knowledge, event: Op): Knowledge {
     const candidates = withCandidate(state, f === 'cas' ? casOf(value)[1] : value, invokedAt);
     return { written, open, candidates };
   }
-  // A write that failed leaves no value; one that crashed may, but nobody should count on it.
+  // A failed write leaves no value. A crashed write might, but is too unlikely to keep as a candidate.
   const isLost = ({ value: candidate }: Candidate): boolean => f === 'write' && candidate === value;
   return { written, open, candidates: state.candidates.filter((candidate) => !isLost(candidate)) };
 }
@@ -120,9 +120,9 @@ type Kind = 'read' | 'write' | 'cas';
 type DrawKind = (context: GeneratorContext) => Kind;
 
 /**
- * Where only reads stay at one node, a cas goes to any other one and tells its process something newer than that node
- * knows. As a cas is a read too, nothing that is claimed for reads could hold; so there is none. Nor is there where the
- * service has none.
+ * No cas is generated if the service lacks it, or if only reads are pinned to one node. In the latter case a cas may
+ * go to another node and observe a newer value. A cas is also a read, so that would violate every guarantee claimed
+ * for reads.
  */
 function kindsFor({ sessions, service }: WorkloadOptions): DrawKind {
   const hasCas = service?.knows('cas') ?? true;
@@ -147,7 +147,7 @@ function operation(
     case 'write':
       return { f, value: newValue, thread };
     case 'cas': {
-      // Mostly the newest candidate, so that many succeed; sometimes an older one, which should not.
+      // Usually expect the newest candidate, so that many succeed. Sometimes expect an older one, which should fail.
       const at = prng.chance(0.9) ? 0 : prng.int(0, candidatesMax);
       return { f, value: [candidates[at]?.value ?? null, newValue], thread };
     }

@@ -1,6 +1,6 @@
 /**
- * Transactions over several keys that hold one value each. Most read a key before they write it, as applications do: so
- * two of them can overwrite each other's work, and a history shows which value replaced which.
+ * Multi-key transactions on registers. Most read a key before writing it, as applications do. This lets transactions
+ * overwrite each other's updates, and lets the history show which value replaced which.
  */
 import type { Workload } from '../harness/generator/workload.ts';
 import { rwRegister as spec } from '../harness/specs/txn.ts';

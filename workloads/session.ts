@@ -1,6 +1,6 @@
 /**
- * Sessions: processes that read and write a few registers, and go from node to node while they do, unless the claim is
- * made for processes that stay. What a process saw or wrote is missing where it comes next.
+ * Sessions: processes read and write a few registers while moving between nodes, unless the claim covers only sticky
+ * sessions. Detects a node that lacks something the process has already read or written.
  */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { onlyConcurrent, onlyWritten } from '../harness/checkers/objects/index.ts';
@@ -13,13 +13,13 @@ import type { Guarantee } from '../nodes/kernel/model.ts';
 import { drawKey, firstSlots, type KeySlots } from './keySlots.ts';
 import { finalReads, rareExchangeMs } from './singleKey.ts';
 
-/** How many keys there are at a time, and after how many operations the next one takes the place of one. */
+/** The number of active keys, and the number of operations after which a key is replaced. */
 const keysAtATime = 4;
 const operationsMax = 300;
-/** Where exchanges are rare, a key stays until there were so many. */
+/** If replicas sync rarely, a key stays active for at least this many sync intervals. */
 const exchangesMin = 3;
 
-/** What a process that goes from node to node is owed. */
+/** The session guarantees, which matter to a process that moves between nodes. */
 const ofSessions: readonly Guarantee[] = [
   'read-your-writes',
   'monotonic-reads',
@@ -49,7 +49,7 @@ export const session: Workload = {
 
 interface State {
   readonly slots: KeySlots;
-  /** The values 1 … written were used, each for one key. */
+  /** The values 1 … written have been used, each for one key. */
   readonly written: number;
 }
 
@@ -69,7 +69,7 @@ function roaming(options: WorkloadOptions): Generator {
           key: `x${key}`,
           value: isRead ? null : written,
           thread: prng.pick(free),
-          // A system with a leader may send the client on: that is where it goes in this session, then.
+          // Only the entry node is chosen: a system with a leader may redirect the client from there.
           ...(sessions === 'roaming' && { entry: nodeId(1 + prng.int(0, nodes)) }),
         };
         return { op, state: { slots: rest, written } };

@@ -1,6 +1,6 @@
 /**
- * Sets: every element is added once, some are removed, whole sets are read. What was lost, what comes back after it was
- * removed, and what nobody added.
+ * Sets: every element is added once, some are removed, and whole sets are read. Detects lost, resurrected and phantom
+ * elements.
  */
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { setFull } from '../harness/checkers/objects/index.ts';
@@ -11,7 +11,7 @@ import { assert } from '../nodes/kernel/assert.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 import type { Service } from '../harness/contract/action.ts';
 
-/** A key retires after about so many operations; about half of them are adds, so sets stay small. */
+/** A key is retired after about this many operations, which keeps sets small. */
 const operationsMax = 120;
 
 export const set: Workload = {
@@ -44,11 +44,11 @@ export const set: Workload = {
   entails: { 'no-lost-writes': [setFull(setSpec, { mayRollBack: true })], linearizable: [setFull(setSpec)] },
 };
 
-/** What a generator knows of its set. */
+/** The generator's state for one set. */
 interface Knowledge {
-  /** The elements 1 … added were used. */
+  /** The elements 1 … added have been used. */
   readonly added: number;
-  /** Whose add was acknowledged, and nobody has tried to remove. Nothing is removed twice. */
+  /** Elements with an acknowledged add and no attempted remove. No element is removed twice. */
   readonly present: readonly number[];
 }
 

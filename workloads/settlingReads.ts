@@ -1,12 +1,14 @@
 /**
- * Final reads of replicas that are claimed to converge: every key is read at every node, in rounds, until all nodes
- * agree in two of them. A key on which they disagree is given up when nothing has changed for five intervals (and in as
- * many rounds as it takes to prove that nothing will: harness/checkers/objects, convergence), or at the deadline.
+ * Final reads for replicas that claim to converge. Every key is read at every node, in rounds, until all nodes agree
+ * in two consecutive rounds. A key on which they disagree is abandoned at the deadline, or once nothing has changed
+ * for five sync intervals and for enough rounds to prove divergence (harness/checkers/objects/convergence.ts).
  *
- * One place that answers for all, such as a proxy, may ask another node each time: it has to say the same for five intervals.
+ * A single endpoint, such as a proxy, may reach a different node each time, so it must return the same value for five
+ * intervals.
  *
- * A round reads all keys that are not settled, whoever is free; the next one begins when all of it has been answered.
- * So the time of the first round in which the nodes agree is the time they took, up to an interval.
+ * Each round reads all unsettled keys on whichever threads are free, and the next round starts after all of its reads
+ * have completed. The first round in which the nodes agree therefore gives the convergence time, to within one
+ * interval.
  */
 import type { Generator, GeneratorContext, Invocation } from '../harness/generator/index.ts';
 import type { Op } from '../harness/contract/event.ts';
@@ -16,7 +18,7 @@ import type { NodeId } from '../nodes/kernel/ids.ts';
 import type { Settling } from '../nodes/kernel/model.ts';
 import type { Json } from '../nodes/kernel/wire.ts';
 
-/** The read of a key, and whether its answer is a list in any order. */
+/** How to read a key, and whether the response is an unordered list. */
 export interface FinalRead {
   readonly f: string;
   readonly value: (key: string) => Json;
@@ -26,14 +28,14 @@ export interface FinalRead {
 const agreeingRounds = 2;
 const quietIntervals = 5;
 
-/** What is known of a key. Names are of answers, by node. */
+/** The state of an unsettled key. `names` holds the canonical name of each node's last response. */
 interface Watched {
   readonly key: string;
-  /** So many rounds without a change prove something. */
+  /** The number of unchanged rounds needed to prove divergence. */
   readonly quietRoundsMin: number;
   readonly names: ReadonlyMap<NodeId, string>;
   readonly agreed: number;
-  /** Complete rounds without a change, and since when. */
+  /** The number of complete rounds without a change, and the time of the last change. */
   readonly quietRounds: number;
   readonly quietSinceNs: number;
 }
@@ -46,13 +48,13 @@ interface ReadTarget {
 interface State {
   readonly startNs: number;
   readonly watched: readonly Watched[];
-  /** What this round still has to ask. */
+  /** The reads that this round has yet to send. */
   readonly targets: readonly ReadTarget[];
   /** How many reads are in flight. */
   readonly open: number;
-  /** The names of this round's answers, by key and node. */
+  /** The canonical names of this round's responses, by key and node. */
   readonly answers: ReadonlyMap<string, ReadonlyMap<NodeId, string>>;
-  /** When the next round may begin. */
+  /** The earliest start of the next round. */
   readonly nextNs: number;
 }
 
@@ -60,7 +62,7 @@ interface Plan {
   readonly read: FinalRead;
   readonly settling: Settling;
   readonly nodes: readonly NodeId[];
-  /** Whether sessions may not go from node to node. */
+  /** Whether each session must stay at one node. */
   readonly isSticky: boolean;
 }
 
@@ -79,7 +81,8 @@ export function settlingReads(
   };
   const watched = keys.map(({ key, crashes }) => ({
     key,
-    // A change may be what an operation without an answer did: there must be more rounds than of those.
+    // Each operation with an unknown outcome may explain one change, so there must be more rounds than such
+    // operations.
     quietRoundsMin: Math.max(quietIntervals + 1, crashes + 2),
     names: new Map<NodeId, string>(),
     agreed: 0,
@@ -120,7 +123,7 @@ function settlingIn(plan: Plan, state: State): Generator {
   };
 }
 
-/** The state with the targets of another round. */
+/** Starts a new round. */
 function roundOf({ nodes }: Plan, state: State): State {
   const targets = state.watched.flatMap(({ key }) => nodes.map((node) => ({ key, node })));
   return { ...state, targets, answers: new Map() };
@@ -138,7 +141,7 @@ function nextTarget(
     const target = hasOwnNode ? targets.find(({ node }) => node === own) : targets[0];
     if (target === undefined) continue;
     const { key, node } = target;
-    // With fewer threads than nodes, a session that must stay is over after one read.
+    // With fewer threads than nodes, a sticky session must end after each read.
     const endsSession = isSticky && !hasOwnNode;
     return { target, op: { f: read.f, key, value: read.value(key), node, thread, endsSession } };
   }
@@ -154,7 +157,7 @@ function learned(plan: Plan, state: State, event: Op): State {
   return after.open > 0 || after.targets.length > 0 ? after : judged(plan, after, event.timeNs);
 }
 
-/** The state after a round: settled keys are left out, and the next round has a time. */
+/** Finishes a round: drops the settled keys and schedules the next round. */
 function judged(plan: Plan, state: State, nowNs: number): State {
   const intervalNs = plan.settling.intervalMs * 1e6;
   const watched = state.watched
@@ -167,7 +170,7 @@ function judged(plan: Plan, state: State, nowNs: number): State {
   return { ...state, watched, nextNs: nowNs + (quietIntervals * intervalNs) / (rounds - 1) };
 }
 
-/** What is known of a key after a round. One in which a node did not answer shows nothing, and refutes nothing. */
+/** Updates a key's state after a round. The round is ignored if some node did not respond. */
 function seen(key: Watched, names: ReadonlyMap<NodeId, string>, nodes: number, nowNs: number): Watched {
   if (names.size < nodes) return key;
   const isSame = [...names].every(([node, name]) => key.names.get(node) === name);
@@ -180,7 +183,7 @@ function seen(key: Watched, names: ReadonlyMap<NodeId, string>, nodes: number, n
   };
 }
 
-/** Equal for answers that say the same. Values between which nobody decided have no order. */
+/** A canonical name for a response, ignoring the order of siblings and of unordered lists. */
 function answerName(answer: Json, isUnordered: boolean): string {
   const isSiblings = typeof answer === 'object' && answer !== null && Object.hasOwn(answer, 'values');
   const list = isSiblings ? (answer as { readonly values: Json }).values : answer;

@@ -1,6 +1,6 @@
 /**
- * What the workloads have in common whose operations concern one key each: how threads share keys, when keys retire,
- * and which keys are read at the end.
+ * Shared code for single-key workloads: how threads share keys, when keys are retired, and which keys get final
+ * reads.
  */
 import {
   delay,
@@ -16,39 +16,39 @@ import type { UsedKey, WorkloadOptions } from '../harness/generator/workload.ts'
 import { settlingReads, type FinalRead } from './settlingReads.ts';
 
 /**
- * Every crashed operation of a key stays open for ever and doubles the work of its check, so that a key retires after
- * this many. Those in flight at that moment may still be added.
+ * Every crashed operation stays open forever and doubles the cost of checking its key, so a key is retired after this
+ * many. Operations in flight at that point may add a few more.
  */
 export const crashesMax = 8;
 
-/** The keys of a workload, and what is done to each. */
+/** The keys of a workload, and the operations on each. */
 export interface KeyedWork {
   /** The name of key number `index`. */
   readonly key: (index: number) => string;
-  /** The operations on a key: there is always another one. */
+  /** An endless generator of operations on a key. */
   readonly generator: (onlyReads: OnlyReads) => Generator;
-  /** A key retires after about so many operations, so that its check stays cheap. */
+  /** A key is retired after about this many operations, so that checking it stays cheap. */
   readonly operationsMax: number;
   /** How a key is read. */
   readonly read?: FinalRead;
-  /** For a service with a single unnamed object: its name in the history. It never retires. */
+  /** For a service with a single unnamed object: its name in the history. It is never retired. */
   readonly onlyKey?: string | null;
 }
 
 /**
- * Replicas that exchange what they have at least so often do that several times while a key is in use, at the usual rate.
- * Others would be asked for the next keys before they have heard of the last ones.
+ * At the default rate, replicas that sync at least this often do so several times while a key is in use. With a
+ * longer interval, the workload would move on before a key had been replicated.
  */
 const frequentMs = 1000;
 
-/** How often replicas exchange what they have, if that is so seldom that workloads must wait for it; else null. */
+/** The sync interval, if it is so long that workloads must wait for it. Otherwise null. */
 export function rareExchangeMs({ converges }: Pick<WorkloadOptions, 'converges'>): number | null {
   return converges !== undefined && converges.intervalMs > frequentMs ? converges.intervalMs : null;
 }
 
 /**
- * Groups of threads that work on a key each. Where exchanges are rare, a key is left for a while and taken up again, and
- * all threads write, so that every node has something to tell.
+ * Assigns each key to a group of threads. If replicas sync rarely, each key is set aside and revisited later, and all
+ * threads write so that every node has something to replicate.
  */
 export function onKeys(work: KeyedWork, options: WorkloadOptions): Generator {
   const { key, generator, operationsMax, read = plainRead, onlyKey = null } = work;
@@ -73,9 +73,9 @@ export function onKeys(work: KeyedWork, options: WorkloadOptions): Generator {
 }
 
 /**
- * How many keys are worked on at a time. A group has about as many threads as there are nodes, and not under three if
- * there are so many, so that every key is asked for at every node, by clients that race each other. But there are
- * several keys as soon as two threads can share each.
+ * The number of keys in use at a time. A group has about one thread per node, and at least three if available, so
+ * that racing clients access every key at every node. However, there are always at least two keys if each can get two
+ * threads.
  */
 export function groupsOf({ nodes, concurrency }: WorkloadOptions): number {
   const severalIfPossible = Math.min(2, Math.floor(concurrency / 2));
@@ -88,8 +88,8 @@ export type OnlyReads = (thread: number, context: GeneratorContext) => boolean;
 const nobody: OnlyReads = () => false;
 
 /**
- * Who only reads key number `index`: a third of the group's threads, others for every key. A reader is never stuck in a
- * write, so it goes on asking a node that was cut off (where stale reads come from).
+ * Makes a third of the group's threads read-only, with a different third for each key. A reader never blocks in a
+ * write, so it keeps querying a partitioned node, which is where stale reads come from.
  */
 function readersOf(index: number): OnlyReads {
   return (thread, { threads }) => {
@@ -98,20 +98,20 @@ function readersOf(index: number): OnlyReads {
   };
 }
 
-/** At most so many keys are read at the end … */
+/** Maximum number of keys that get a final read. */
 const finalKeysMax = 400;
-/** … among them the keys used last, where what was in flight during the last faults would be missing. */
+/** The most recent keys are always included, since they would reveal writes lost during the last faults. */
 const finalLastKeys = 100;
-/** A final read is tried again until it succeeds, at most so often. */
+/** Maximum number of attempts per final read. */
 const finalAttempts = 20;
 const finalRetryMs = 250;
 
 const plainRead: FinalRead = { f: 'read', value: () => null };
 
 /**
- * Reads keys until each read succeeded once, so that a write that was acknowledged and lost shows, however late it was
- * lost. A key that was retired long ago can lose its value to a bad snapshot or a truncated log, so old keys are read
- * too: all of them, or a sample evenly spread over the run.
+ * Reads each key until one read succeeds, to reveal lost writes however late they were lost. A long-retired key can
+ * lose its value to a bad snapshot or a truncated log, so old keys are read too: all of them, or a sample spread
+ * evenly over the run.
  */
 export function finalReads(
   keys: readonly UsedKey[],
@@ -119,7 +119,7 @@ export function finalReads(
   read: FinalRead = plainRead,
 ): Generator {
   const { concurrency, converges } = options;
-  // All keys: the last reads of one that is left out would be those of the run, when nodes had no time to converge.
+  // Read all keys. For a skipped key, reads made before the nodes could converge would count as final.
   if (converges !== undefined) return settlingReads(keys, options, converges, read);
   const chosen = finalKeys(keys);
   return perKeyGroups({
@@ -130,12 +130,12 @@ export function finalReads(
   });
 }
 
-/** The keys to read at the end, in the order of their use. */
+/** The keys to read at the end, in order of use. */
 export function finalKeys<Key>(keys: readonly Key[]): readonly Key[] {
   return sampled(keys, finalKeysMax, finalLastKeys);
 }
 
-/** So many of these keys: the last ones, and of the others a sample that is evenly spread. In their order. */
+/** At most `max` keys, in their original order: the `last` most recent ones and an even sample of the rest. */
 function sampled<Key>(keys: readonly Key[], max: number, last: number): readonly Key[] {
   if (keys.length <= max) return keys;
   const older = keys.slice(0, -last);

@@ -1,4 +1,4 @@
-/** What workloads of transactions have in common: which keys are in use, and how all of them are read at the end. */
+/** Shared code for transactional workloads: key selection and final reads. */
 import { fromState, type Generator } from '../harness/generator/index.ts';
 import type { Op } from '../harness/contract/event.ts';
 import type { UsedKey, Workload, WorkloadOptions } from '../harness/generator/workload.ts';
@@ -24,10 +24,10 @@ export const transactionOptions: readonly OptionSpec[] = (
 const keysInFinalRead = 8;
 const finalAttempts = 20;
 
-/** `r` reads; whatever else there is writes a value that the key never had. */
+/** `r` is a read. Any other `f` writes a value that the key has never had. */
 export type Micro = readonly [f: string, key: string, value: Json];
 
-/** What a transaction does with a key in one step, writing the unused value at most once. */
+/** The micro-operations of one step of a transaction on a key. They may write `unused` at most once. */
 export type Step = (key: string, unused: number, prng: Prng) => readonly Micro[];
 
 export function ofTransactions(name: string, meaning: string, spec: SequentialSpec, step: Step): Workload {
@@ -84,14 +84,14 @@ function afterWrite({ slots, keys }: State, at: number, slot: Slot, writesMax: n
   return { slots: slots.with(at, { key: keys, written: 0 }), keys: keys + 1 };
 }
 
-/** What is left to read: groups of keys by number, and which of them each process is reading. */
+/** The numbered groups of keys that remain to be read, and the group that each process is reading. */
 interface Left {
   readonly groups: readonly number[];
   readonly open: ReadonlyMap<Op['process'], number>;
   readonly attempts: number;
 }
 
-/** Transactions that read all keys, some at a time, each until it succeeds. */
+/** Transactions that read the final keys in batches, retrying each batch until it succeeds. */
 function readsOfAll(_options: WorkloadOptions, keys: readonly UsedKey[]): Generator {
   const chosen = finalKeys(keys);
   const count = Math.ceil(chosen.length / keysInFinalRead);

@@ -1,4 +1,4 @@
-/** Nodes are asked for ids, and no two of them may be the same. */
+/** Nodes generate ids, which must all be distinct. */
 import { uniqueIds as areUnique } from '../harness/checkers/objects/index.ts';
 import { exhausted, repeat } from '../harness/generator/index.ts';
 import type { Workload } from '../harness/generator/workload.ts';
