@@ -32,7 +32,8 @@ export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefi
   const co = new Digraph(causality, lists.length);
   if (co.unordered.length > 0) return findingOfCycle(lists, co, 'CyclicCO');
   const entries = lists.length * lists.sessionCount;
-  if (entries > clockEntriesMax) return 'the vector clocks of this many sessions exceed the memory limit';
+  if (entries > clockEntriesMax)
+    return `the vector clocks of ${lists.sessionCount} sessions exceed the memory limit`;
   if (!budget.spend(entries)) return budgetUsedUp;
   const incomplete = firstIncomplete(lists, clocksOf(lists, co.order));
   if (incomplete) return incomplete;

@@ -64,5 +64,5 @@ function checkStock(history: History, stock: Stock, scope: 'replica' | 'global',
 function why(value: number, { least, most }: Bounds, place: string): string {
   return value < least
     ? `but the counter was at least ${least}, counting increments acknowledged${place} before the read and all attempted decrements`
-    : `but the counter was at most ${most}, counting all attempted increments and decrements acknowledged${place} before the read`;
+    : `but the counter was at most ${most}, counting decrements acknowledged${place} before the read and all attempted increments`;
 }

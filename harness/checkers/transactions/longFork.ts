@@ -24,7 +24,7 @@ export function longFork(spec: SequentialSpec): Checker {
     check: (history, budget) =>
       spec.name === 'long-fork' || spec.name === 'rw-register'
         ? judge(history, 'registers', budget, verdictOf)
-        : undecided(`${spec.name} histories have no transactions of reads and writes`),
+        : undecided(`${spec.name} histories have no read/write register transactions`),
   };
 }
 

@@ -80,7 +80,7 @@ export class Explainer {
     const wrote = this.isOfLists ? 'append' : 'write';
     const what =
       key === undefined
-        ? ', which preceded it in its session,'
+        ? `, which preceded ${between[0] ?? 'it'} in its session,`
         : `'s ${wrote} of ${this.written(seen, key)} to ${this.key(key)}`;
     return `${named.of(by)} saw ${named.of(seen)}${what}${through}`;
   }

@@ -308,7 +308,7 @@ p3    |- r y 1, r x null -|`);
     );
     assert.equal(
       judge('p0 |- r x null -|', listAppend).reason,
-      'list-append histories have no transactions of reads and writes',
+      'list-append histories have no read/write register transactions',
     );
   });
 });
