@@ -34,7 +34,7 @@ export const inventory: Workload = {
   misjudges: (service, claims) =>
     isAtomic(service) || !claims.some((level) => implies(level, 'never-oversold'))
       ? null
-      : 'a sale would be a separate read and write, so even a correct store could sell a unit twice',
+      : 'without an atomic sell operation, a sale is a read and then a write, so even a correct store could sell a unit twice',
   spec: inventorySpec.name,
   generator: (options) =>
     perKeyGroups({

@@ -16,8 +16,8 @@ type Shape = typeof defaults;
 export const transactionOptions: readonly OptionSpec[] = (
   [
     ['keyCount', 1000, 'keys in use at a time'],
-    ['maxTxnLength', 100, 'steps of a transaction, each on one key'],
-    ['maxWritesPerKey', 100_000, 'writes before a fresh key replaces a key'],
+    ['maxTxnLength', 100, 'maximum steps per transaction, each on one key'],
+    ['maxWritesPerKey', 100_000, 'writes to a key before it is replaced by a fresh one'],
   ] as const
 ).map(([name, max, meaning]) => ({ name, meaning, type: 'number', min: 1, max, default: defaults[name] }));
 

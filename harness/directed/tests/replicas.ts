@@ -121,7 +121,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'seen-elsewhere',
-    mistake: 'serves a client that has seen newer data on another node',
+    mistake: 'serves stale data to a client that has seen newer data on another node',
     models: ['causal'],
     options: { sessions: 'roaming' },
     workload: 'session',
