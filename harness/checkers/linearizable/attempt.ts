@@ -1,18 +1,21 @@
-/** Searches for the sake of an explanation: bounded ones, which leave undecided what takes too much. */
+/** Bounded searches for building explanations. A search that exceeds its bound ends without a result. */
 import type { Automaton } from './automaton.ts';
 import type { Effort } from './effort.ts';
 import type { Problem } from './problem.ts';
 import { Search, type SearchOptions } from './search.ts';
 
-/** For all searches of one explanation, in words: each may use what there is, but the states that it meets stay. */
+/**
+ * Memory limit for all searches of one explanation, in words. Each search may use all that is left; only what it adds
+ * to the automaton stays allocated afterwards.
+ */
 export const explanationWordsMax = 32 * 1024 * 1024;
 
-/** Setting up a search counts as one node for so many operations. */
+/** Setting up a search costs one node per this many operations. */
 export const operationsPerNode = 64;
-/** The budget is asked at least this often. */
+/** Maximum number of nodes between budget checks. */
 const nodesPerSpend = 4_096;
 
-/** Searches through at most `nodesMax` configurations; undefined when there is no effort left to begin. */
+/** Explores at most `nodesMax` configurations. Returns undefined if there is not enough effort left to start. */
 export function attempt(
   automaton: Automaton,
   problem: Problem,

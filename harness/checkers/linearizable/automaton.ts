@@ -1,7 +1,7 @@
 /**
- * A sequential spec over small integers: states and operations are numbered when they are first seen. What operations
- * do alone (their footprints) stands in columns; every other step is taken once and remembered. A search then compares
- * and hashes integers only.
+ * A sequential spec compiled to small integers. States and operations are numbered on first use. Footprints are
+ * stored in columns, and every other step is computed once and memoised, so a search only compares and hashes
+ * integers.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { Names, Values } from '../../history/columns/interner.ts';
@@ -11,29 +11,31 @@ import { PairMap } from './pairMap.ts';
 import { SpecFault } from './specFault.ts';
 import { lengthened, zeros } from '../graph/arrays.ts';
 
-/** Not a state: the operation cannot have answered that. */
+/** Returned instead of a state when the operation cannot produce its output. */
 export const inconsistent = -1;
 /** No state. */
 export const none = -1;
-/** The state after it is the one before it; one that is built on the one before it. */
+/**
+ * Special values in `leaves`: the operation keeps the state (`unchanged`), or derives a new one from it (`grown`).
+ */
 export const unchanged = -2;
 export const grown = -3;
 
-/** In the column of outputs: the operation is open. */
+/** The output id of an open operation. */
 export const unknownOutput = -1;
 
 /**
- * A state that stands for all that no remaining operation asks for: whatever needs a state does not fit, whatever
- * avoids one does. Only for specs with footprints.
+ * Represents every state that no remaining operation needs or avoids. An operation that needs a state fails on it,
+ * and one that avoids a state succeeds. Used only for specs with footprints.
  */
 export const dead = 0;
 
-/** Words of memory that several searches may still take together. */
+/** Remaining memory in words, shared by several searches. */
 export interface MemoryAllowance {
   wordsLeft: number;
 }
 
-/** Where the names and values of operations stand. */
+/** The intern tables for operation names and values. */
 export interface Tables {
   readonly fNames: Names;
   readonly values: Values;
@@ -41,21 +43,23 @@ export interface Tables {
 
 export class Automaton {
   readonly spec: SequentialSpec;
-  /** The number of the state before the first operation. */
+  /** The number of the initial state. */
   readonly initial: number;
-  /** By code: the state that it needs, avoids, leaves. Without footprints nothing is known: none, none, grown. */
+  /**
+   * Per code, the state that it needs, avoids and leaves. Without footprints these are `none`, `none` and `grown`.
+   */
   needs = zeros(64);
   avoids = zeros(64);
   leaves = zeros(64);
-  /** By code: 1 if the operation changes no state, whatever it answers. */
+  /** Per code, 1 if the operation never changes the state, whatever its output. */
   observes = new Uint8Array(64);
   readonly hasFootprints: boolean;
-  /** Whether some code leaves a state that is built on the one before it. */
+  /** Whether any code derives its next state from the previous one. */
   grows = false;
   private readonly tables: Tables;
-  /** What states, codes and steps are taken from. */
+  /** The allowance that states, codes and steps are charged to. */
   readonly allowance: MemoryAllowance;
-  /** How many words they have taken. */
+  /** Words charged so far. */
   words = 0;
   private readonly states: unknown[] = [undefined];
   private readonly names: string[] = ['no state'];
@@ -63,7 +67,7 @@ export class Automaton {
   private readonly stateOfName = new Map<string, number>();
   private readonly codes = new CodeTable();
   private readonly steps = new PairMap();
-  /** How many codes have their columns filled in. */
+  /** Number of codes whose columns are filled in. */
   private described = 0;
 
   constructor(spec: SequentialSpec, tables: Tables, allowance: MemoryAllowance, initial: Json | undefined) {
@@ -86,7 +90,7 @@ export class Automaton {
     return this.states.length;
   }
 
-  /** The code of an operation by the ids of its f, input and output: equal operations have equal codes. */
+  /** Interns an operation, given the ids of its f, input and output. Equal operations get equal codes. */
   codeOf(f: number, input: number, output: number): number {
     const code = this.codes.numberOf(f, input, output);
     if (code === this.needs.length) this.grow();
@@ -110,7 +114,7 @@ export class Automaton {
     return this.names[state] ?? '';
   }
 
-  /** A state as it is shown to the user. */
+  /** Formats a state for display. */
   describeState(state: number): string {
     return this.spec.describeState?.(this.states[state]) ?? this.nameOf(state);
   }
@@ -125,7 +129,7 @@ export class Automaton {
     return path;
   }
 
-  /** What a code asks and answers. */
+  /** Decodes a code into its input and output. */
   operation(code: number): { readonly input: Input; readonly output: Output } {
     const { fNames, values } = this.tables;
     const output = this.codes.third(code);
@@ -135,12 +139,12 @@ export class Automaton {
     };
   }
 
-  /** Whether operations of this kind change no state, and are left out when they have no answer. */
+  /** Whether the spec lists this operation as an observer. Observers change no state and are dropped if open. */
   isObserver(code: number): boolean {
     return this.spec.observers.includes(this.tables.fNames.get(this.codes.first(code)));
   }
 
-  /** The code of the same operation without its answer. */
+  /** The code of the same operation with an unknown output. */
   forgetting(code: number): number {
     return this.codeOf(this.codes.first(code), this.codes.second(code), unknownOutput);
   }
@@ -202,7 +206,7 @@ export class Automaton {
     this.allowance.wordsLeft -= words;
   }
 
-  /** Numbers a state by its name. A long name stands for much memory, its own and that of the state. */
+  /** Interns a state by its name. The name's length is the estimate for the memory of both name and state. */
   private numberOf(state: unknown): number {
     const name = this.spec.nameOf(state);
     const known = this.stateOfName.get(name);
@@ -214,7 +218,7 @@ export class Automaton {
   }
 }
 
-/** What a remembered step, code and state take besides what they hold, in words. */
+/** Fixed overhead of a memoised step, a code and a state, in words. */
 const wordsPerStep = 6;
 const wordsPerCode = 16;
 const wordsPerState = 32;

@@ -1,4 +1,4 @@
-/** Numbers from 0 for triples of integers, in the order of first sight: open addressing, load at most one half. */
+/** Numbers integer triples from 0 in insertion order. Uses open addressing with a load factor of at most 1/2. */
 import { lengthened, zeros } from '../graph/arrays.ts';
 
 export class CodeTable {
@@ -55,7 +55,7 @@ export class CodeTable {
 }
 
 function hashOf(first: number, second: number, third: number): number {
-  // One multiplication: code that was never compiled calls it.
+  // Only one multiplication, because `Math.imul` is a function call in unoptimised code.
   const hash = Math.imul(first + 3 * second + 65_537 * third, 0x9e3779b1);
   return hash ^ (hash >>> 15);
 }

@@ -1,11 +1,11 @@
 /**
- * Which operations make a violation: the smallest set of constraints that cannot hold together, found by relaxing
- * (delta debugging, Zeller & Hildebrandt 2002).
+ * Finds the core of a violation: a minimal set of operations that cannot all hold. It relaxes operations by delta
+ * debugging (Zeller & Hildebrandt 2002).
  *
- * A completed operation constrains a history in two ways: it surely happened, inside its interval, and its answer was
- * what it was. Relaxing it takes both away: an observer is left out, any other operation becomes open, one that may
- * have happened at any time after its start or never. A history that is linearizable stays so when operations are
- * relaxed; hence what is still not linearizable after relaxing all but a few is a proof with only those few.
+ * A completed operation constrains a history in two ways: it took effect within its interval, and it returned a given
+ * output. Relaxing it removes both constraints. An observer is dropped, and any other operation becomes open, so it
+ * may take effect at any time after its start, or never. Relaxing preserves linearizability. So if the history is
+ * still not linearizable with all but a few operations relaxed, those few prove the violation.
  */
 import { never } from '../../history/columns/operations.ts';
 import type { Automaton } from './automaton.ts';
@@ -13,27 +13,32 @@ import { attempt, operationsPerNode } from './attempt.ts';
 import type { Effort } from './effort.ts';
 import { cutAfter, type Problem } from './problem.ts';
 
-/** One check of a relaxed history, besides two nodes for each operation; whoever takes longer is not relaxed. */
+/** Node limit for one check, plus two nodes per operation. If a check exceeds it, the operations are not relaxed. */
 const nodesPerCheckMax = 2_000;
 /**
- * All checks of one core together, in nodes, besides some for each operation. Setting up a check counts, too, and new
- * states as one node for so many words.
+ * Node limit for all checks of one core, plus `nodesPerOperation` per operation. Setting up a check also counts, and
+ * new states cost one node per `wordsPerNode` words.
  */
 const nodesMax = 50_000;
 const nodesPerOperation = 8;
 const wordsPerNode = 256;
-/** What the states of long lists may take. */
+/** Memory limit in words. It matters for the states of long lists. */
 const wordsMax = 8 * 1024 * 1024;
-/** With more different open operations every node is slow, and hardly anything is decided. */
+/** With more distinct open operations than this, every node is slow and few checks reach a result. */
 const groupsMax = 512;
-/** In a long history all but the last so many operations are relaxed at once, then all but more if that was too much. */
+/**
+ * A long history is first relaxed in bulk, keeping only its last `firstKept` operations. If the violation disappears,
+ * the number kept grows by `keptGrowth`.
+ */
 const firstKept = 16;
 const keptGrowth = 4;
 
 /**
- * The places of the operations that contradict each other, `blocked` among them, ascending; that one alone when the
- * others take too long to find, and more than needed when there is no time to leave out all that can be. What began after the completion of `blocked` plays no part, and what was in flight
- * then need not have happened; but had it, then with its answer.
+ * Returns the positions of the conflicting operations in ascending order, including `blocked`. If the limits run out,
+ * the result is either `blocked` alone or not minimal.
+ *
+ * Operations that started after `blocked` completed are ignored. Those in flight at that point are optional, but keep
+ * their outputs if they take effect.
  */
 export function coreOf(automaton: Automaton, problem: Problem, blocked: number, effort: Effort): number[] {
   if (effort.isCutShort) return [blocked];
@@ -57,7 +62,7 @@ export function coreOf(automaton: Automaton, problem: Problem, blocked: number, 
 
 const nextSize = (size: number): number => (size === 1 ? 0 : Math.ceil(size / 2));
 
-/** A problem, and checks of what is left of it when all but some of its operations are relaxed. */
+/** Checks variants of a problem in which all but some operations are relaxed. */
 class Relaxing {
   readonly problem: Problem;
   nodesLeft: number;
@@ -76,7 +81,9 @@ class Relaxing {
     this.isKept = new Uint8Array(problem.length);
   }
 
-  /** Of these places the last ones, few if they suffice for a violation; undefined when none were found in time. */
+  /**
+   * Returns a short suffix of `places` that still gives a violation, or undefined if none is found within the limits.
+   */
   lastOf(places: readonly number[]): readonly number[] | undefined {
     for (let count = firstKept; count < places.length && this.nodesLeft > 0; count *= keptGrowth) {
       const last = places.slice(-count);
@@ -99,7 +106,7 @@ class Relaxing {
     return search?.status === 'not-linearizable';
   }
 
-  /** The problem with only the kept operations as they are. */
+  /** The problem with all but the kept operations relaxed. */
   private relaxed(): Problem {
     const { row, code, start, end } = this.problem;
     const length = this.problem.length;

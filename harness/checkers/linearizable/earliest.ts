@@ -1,7 +1,7 @@
 /**
- * The earliest refusal of a special case. A special case looks at all operations at once, and of several contradictions
- * it tells any; a person wants the first. A history that is linearizable was so at every moment before, so the first
- * completion that is refused is found by halving: what the special case says of the history as it was at a completion.
+ * Finds the earliest violation that a special case can prove. A special case examines all operations at once and may
+ * report any contradiction, but the first is the most useful. Every prefix of a linearizable history is linearizable,
+ * so a binary search over completions finds the first prefix that the special case rejects.
  */
 import type { History } from '../../history/columns/history.ts';
 import { falseId } from '../../history/columns/interner.ts';
@@ -11,14 +11,14 @@ import type { Decision, Part, SpecialCase } from './fast/specialCase.ts';
 
 export type Refused = Extract<Decision, { readonly valid: false }>;
 
-/** So many rows are gone through in all, about a second; a refusal that takes more to find may come out late. */
+/** Total rows to process, about one second's work. Beyond this limit, a later violation may be reported. */
 const rowsMax = 4_000_000;
-/** What it costs to go through so many, in nodes of a search. */
+/** The cost of processing `rows` rows, in search nodes. */
 const nodesFor = (rows: number): number => Math.ceil(rows / 4);
 
 /**
- * What the special case says at the first completion for which it finds no order; `refusal` is what it says at last, and
- * stands when there is no effort left to look for another.
+ * Returns the special case's proof for the shortest prefix that it rejects. Falls back to `refusal`, its proof for
+ * the whole history, if the effort runs out.
  */
 export function earliestRefusal(special: SpecialCase, part: Part, refusal: Refused, effort: Effort): Refused {
   if (!effort.spend(nodesFor(part.rows.length))) return refusal;
@@ -26,13 +26,13 @@ export function earliestRefusal(special: SpecialCase, part: Part, refusal: Refus
   const own = { ...part, history: part.history.restrictedTo(beside) };
   const earliest = refusedFirst(special, own, effort);
   if (!earliest) return refusal;
-  // What began later proves nothing, but may be told: that a value was written only then.
+  // Later operations add nothing to the proof, but can improve the message, e.g. "not written until later".
   const whole = special.decide(partAt(own, earliest.event));
   const { rows, sentence } = whole?.valid === false ? whole : earliest.refusal;
   return { valid: false, rows: rows.map((row) => beside[row] ?? 0), sentence };
 }
 
-/** Halves the completions; undefined when none is found in time. */
+/** Binary search over completions. Returns undefined if no rejected prefix is found within the limits. */
 function refusedFirst(
   special: SpecialCase,
   part: Part,
@@ -41,7 +41,7 @@ function refusedFirst(
   const ends = completionsOf(part.history.operations);
   let earliest: ReturnType<typeof refusedFirst>;
   let rowsLeft = rowsMax;
-  // Invariant: at the completion `high` and later ones it refuses, before `low` it did not.
+  // Invariant: prefixes that end at completion `high` or later are rejected, and those before `low` were not.
   for (let low = 0, high = ends.length; low < high && rowsLeft > 0;) {
     const middle = (low + high) >>> 1;
     const event = ends[middle] ?? 0;
@@ -57,7 +57,7 @@ function refusedFirst(
   return earliest;
 }
 
-/** The rows of the same key, with those that failed: a refusal may name them. */
+/** All rows with the part's key, including failed operations, which a proof may mention. */
 function rowsBeside({ history: { operations }, spec, rows }: Part): Int32Array {
   const key = operations.key[rows[0] ?? 0];
   const beside: number[] = [];
@@ -82,8 +82,8 @@ function begunBy(history: History, event: number): History {
 }
 
 /**
- * The part as it was when the event happened. Of what was in flight, that is left out which changed nothing, as answers
- * tell that came later: observers, and each cas that did not match.
+ * The part as of `event`. Drops in-flight operations that are known to have had no effect: observers, and each cas
+ * that later reported a mismatch.
  */
 function partAt(part: Part, event: number): Part {
   const { spec } = part;

@@ -1,19 +1,20 @@
 /**
- * What an explanation may cost. A violation stands without one, so it must not hold up a verdict for long: it takes a
- * part of the budget that is left when somebody asks for it, but always a little, which suffices for short histories.
+ * The budget of one explanation. A violation is conclusive without an explanation, so explaining must not delay the
+ * verdict for long. An explanation gets a fraction of the budget that remains when it is requested, plus a small free
+ * allowance that is enough for short histories.
  */
 import { shareOf } from '../budget.ts';
 import type { Budget } from '../checker.ts';
 
-/** What an explanation may cost when nothing is left of the budget: less than a tenth of a second … */
+/** Nodes that a full explanation may use even if the budget is exhausted: less than a tenth of a second. */
 const freeNodes = 65_536;
-/** … or of many explanations, when they are not told in full. */
+/** The same for a brief explanation, of which there may be many. */
 const freeNodesInBrief = 4_096;
-/** The part of the budget left that one explanation may take. */
+/** The fraction of the remaining budget that one explanation may use. */
 export const explanationPart = 1 / 8;
 
 export class Effort {
-  /** Whether something was not looked for any more. */
+  /** Whether the effort ran out, so that some work was skipped. */
   isCutShort = false;
   private readonly budget: Budget;
   private freeLeft: number;
@@ -23,7 +24,7 @@ export class Effort {
     this.budget = shareOf(budget, explanationPart);
   }
 
-  /** Uses up so many search nodes; false when there is nothing left. */
+  /** Charges `nodes` search nodes. Returns false once the effort is exhausted. */
   spend(nodes: number): boolean {
     this.freeLeft -= nodes;
     if (this.freeLeft < 0 && !this.budget.spend(nodes)) this.isCutShort = true;

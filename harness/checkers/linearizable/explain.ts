@@ -1,10 +1,10 @@
 /**
- * Says why a key is not linearizable: which completion cannot be explained, what it answered, what it could have been,
- * and which other operations make it impossible.
+ * Explains why a key is not linearizable: which completion fails, what it returned, which states were possible, and
+ * which other operations conflict with it.
  *
- * Where the spec names the one value that operations see and leave (registers, keys), the usual reasons get a sentence
- * of their own: nobody wrote that value, it was written only later, or it had been replaced. Everything else is
- * explained by the states that were possible and the smallest set of operations that contradict each other.
+ * If the spec reports the single value that each operation reads and writes (registers, key-value stores), the common
+ * causes have their own messages: the value was never written, was written only later, or had been overwritten. All
+ * other violations are explained by the possible states and a minimal set of conflicting operations.
  */
 import type { History } from '../../history/columns/history.ts';
 import type { Operation } from '../../contract/event.ts';
@@ -28,32 +28,35 @@ import {
 } from '../explain.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** A key that was found to be violated. */
+/** A key that is not linearizable. */
 export interface Violation {
   readonly history: History;
   readonly key: string | undefined;
   readonly problem: Problem;
   readonly automaton: Automaton;
   readonly furthest: Furthest;
-  /** Whether to look for the operations that contradict each other, which takes some milliseconds. */
+  /** Whether to search for the conflicting operations, which takes a few milliseconds. */
   readonly isInFull: boolean;
   readonly effort: Effort;
 }
 
-/** A reason, and the operations that it names. */
+/** A reason for the violation, and the operations that it mentions. */
 interface Reason {
   readonly sentence: string;
   readonly rows: readonly number[];
 }
 
-/** A core of more operations than this is not spelled out; of more than the second number, not even listed. */
+/**
+ * A core larger than `describedMax` is only counted in the message. One larger than `listedMax` is also left out of
+ * `ops`.
+ */
 const describedMax = 6;
 const listedMax = 64;
 
-/** Of many operations that wrote the same value only the last ones are named. */
+/** If many operations wrote the same value, only this many of the latest are listed. */
 const writersMax = 8;
 
-/** Of a longer prefix only the end is kept. */
+/** A longer prefix is truncated to its last `prefixMax` steps. */
 const prefixMax = 1_000;
 
 export function explain(violation: Violation): Anomaly {
@@ -61,7 +64,7 @@ export function explain(violation: Violation): Anomaly {
   const { blocked } = furthest;
   const core = violation.isInFull ? coreOf(automaton, problem, blocked, effort) : [blocked];
   const reason = reasonByValue(violation, core) ?? reasonByStates(violation, core);
-  // Where values repeat, every write of the value that was read may be in the core: a list that nobody can read.
+  // If values repeat, the core may contain every write of the value that was read, which is too long to be useful.
   const proof = core.length > listedMax ? [blocked] : core;
   const ops = eventsOfRows(violation.history, [
     ...proof.map((place) => problem.row[place] as number),
@@ -76,12 +79,12 @@ export function explain(violation: Violation): Anomaly {
   };
 }
 
-/** What must be added to an explanation that was not looked for to the end. */
+/** The note to append to an explanation whose search was cut short. */
 export function caveat({ isCutShort }: Effort): string {
   return isCutShort ? ' (The search ran out of budget; an earlier or smaller counterexample may exist.)' : '';
 }
 
-/** The order as it stands in verdicts. */
+/** Converts an order to the `prefix` field of an anomaly. */
 export function prefixOf(
   { length, place, state }: Order,
   { start }: Problem,
@@ -98,7 +101,10 @@ function operationAt({ history, problem }: Violation, place: number): Operation 
   return history.operation(problem.row[place] as number);
 }
 
-/** Why nothing that it saw can have been there, or undefined when that takes more than one value to tell. */
+/**
+ * Explains why the value that the blocked operation saw was impossible. Returns undefined if one value is not enough
+ * to explain the violation.
+ */
 function reasonByValue(violation: Violation, core: readonly number[]): Reason | undefined {
   const { problem, automaton } = violation;
   const { spec } = automaton;
@@ -121,7 +127,7 @@ function reasonByValue(violation: Violation, core: readonly number[]): Reason | 
 const startOf = ({ start }: Problem, place: number): number => start[place] as number;
 const endOf = ({ end }: Problem, place: number): number => end[place] as number;
 
-/** What each operation saw and left, by code; undefined when that depends on what was there. */
+/** Per code, the values that the operation saw and left. Undefined if any of them depends on the previous state. */
 function valuesByCode({ problem, automaton }: Violation): readonly (Values | undefined)[] | undefined {
   const values: (Values | undefined)[] = [];
   for (const code of new Set(problem.code)) {
@@ -150,7 +156,10 @@ function neverWritten(
   return { sentence: words, rows };
 }
 
-/** The last operation that began after all writers of `seen` and ended before `blocked` began, and had another value. */
+/**
+ * The last operation with a different value that started after all writers of `seen` had completed, and completed
+ * before `blocked` started.
+ */
 function replacingOf(
   { problem, furthest }: Violation,
   core: readonly number[],
@@ -170,7 +179,7 @@ function replacingOf(
     .sort((a, b) => endOf(problem, b) - endOf(problem, a))[0];
 }
 
-/** The value was there, and another one had taken its place for good before the operation began. */
+/** Explains a stale value: it had been overwritten for good before the operation started. */
 function replaced(
   violation: Violation,
   replacing: number,
@@ -191,7 +200,7 @@ function blockedOf(violation: Violation): string {
   return operationAt(violation, violation.furthest.blocked).invocation.f;
 }
 
-/** What could be seen instead, and what it contradicts. */
+/** Explains the violation by the possible states and the conflicting operations. */
 function reasonByStates(violation: Violation, core: readonly number[]): Reason {
   const { automaton, problem } = violation;
   const { blocked, possible } = violation.furthest;
@@ -199,7 +208,8 @@ function reasonByStates(violation: Violation, core: readonly number[]): Reason {
   const states = [...possible];
   const names = states.map((state) => automaton.describeState(state));
   const clauses: string[] = [];
-  // Where it fits in some states, those lead nowhere: the states say nothing, the other operations do.
+  // If the operation fits some states, they are dead ends. Listing them would not help, so only the conflicts are
+  // shown.
   if (states.length > 0 && states.every((state) => automaton.step(state, code) === inconsistent))
     clauses.push(`the state at that point had to be ${listed(names, 'or')}`);
   const others = core.filter((place) => place !== blocked);

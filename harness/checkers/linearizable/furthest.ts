@@ -1,10 +1,11 @@
 /**
- * Where a history that is not linearizable stops making sense: the first completion that cannot be explained.
+ * Locates the first completion that cannot be linearized.
  *
- * Cut after a completion, a history keeps what had completed by then; what was in flight may have happened or not, but
- * had it, then with the answer that it got later. A search reaches exactly the completions whose cuts are linearizable,
- * unless it looked ahead and left out what was hopeless later. Then cuts decide: a later one constrains more, so once
- * a cut is not linearizable no later one is. Which completion it is does not depend on the order of the search.
+ * A cut after a completion keeps all operations completed by then. Operations in flight become optional, but keep
+ * their eventual outputs if they take effect. A search reaches exactly the completions whose cuts are linearizable,
+ * unless look-ahead pruned configurations that would fail later. In that case the cuts are checked directly. Later
+ * cuts only add constraints, so once a cut is not linearizable, no later one is. The result does not depend on the
+ * search order.
  */
 import { maskWord, numberWord, stateWord } from './memo.ts';
 import { orderOf, type Order } from './order.ts';
@@ -13,27 +14,27 @@ import type { Effort } from './effort.ts';
 import type { Search } from './search.ts';
 
 export interface Furthest {
-  /** The operation whose completion cannot be explained: its place in the problem. */
+  /** The position in the problem of the operation whose completion cannot be linearized. */
   readonly blocked: number;
-  /** An order of everything that had completed before. */
+  /** A linearization of all operations that completed earlier. */
   readonly order: Order;
-  /** The states that could be reached while the blocked operation might take effect; empty when they are too many. */
+  /** The states in which the blocked operation could have taken effect. Empty if there are too many. */
   readonly possible: ReadonlySet<number>;
 }
 
 /**
- * A cut takes hardly more than the whole. One that does is left undecided, and so are all when they take too much
- * together: then the answer may come out late.
+ * A cut rarely costs more than the whole problem. A cut that does is skipped, as are all remaining cuts once the
+ * total exceeds `nodesMax`. A later completion may then be reported.
  */
 const nodesPerCutMin = 10_000;
 const nodesMax = 6_000_000;
-/** Without haste a search takes longer, several times where values repeat, however soon the refuting one was done. */
+/** A search without pruning is slower, by several times if values repeat, however fast the refuting search was. */
 const nodesForStates = ({ nodes, problem }: Search): number =>
   Math.min(20_000 + 8 * (nodes + problem.length), nodesMax / 8);
 
 /**
- * Finds where a problem stops being linearizable; `refuted` is a search that found that it does. What there is no effort
- * left for is left out, and a later completion told instead of the first.
+ * Finds where a problem stops being linearizable, given the search that refuted it. If the effort runs out, the
+ * result may lack details or point to a later completion.
  */
 export function furthestOf(refuted: Search, effort: Effort): Furthest {
   const { automaton, problem, window } = refuted;
@@ -47,17 +48,18 @@ export function furthestOf(refuted: Search, effort: Effort): Furthest {
     limit: number + 1,
     isHasty: false,
   });
-  // Of a search that was not finished, some states are missing.
+  // An unfinished search has not visited all states.
   const possible = around?.status === 'not-linearizable' ? statesAround(around, number) : new Set<number>();
   return { blocked: window.place[number] as number, order, possible };
 }
 
 /**
- * The number of the first completion that cannot be reached. A cut that can be reached is soon known, one that cannot
- * takes as long as the whole: so cuts are tried from where the search came to, in strides that grow until one fails.
+ * Returns the number of the first unreachable completion. A linearizable cut is quick to confirm, while refuting a
+ * cut costs as much as the whole problem. So cuts are tried from the search's farthest point, in doubling strides,
+ * until one fails.
  */
 function soughtAfter({ automaton, problem, farthest, window, nodes }: Search, effort: Effort): number {
-  // Invariant: the completions before `low` can be reached together, those up to `high` cannot.
+  // Invariant: the cut before completion `low` is linearizable, and the cut that includes `high` is not.
   let low = farthest;
   let high = window.count - 1;
   let nodesLeft = nodesMax;
@@ -78,7 +80,7 @@ function soughtAfter({ automaton, problem, farthest, window, nodes }: Search, ef
   return high;
 }
 
-/** The states that were reached when an operation might come next, or could not come yet. */
+/** The states that the search reached while `operation` had started but not yet taken effect. */
 function statesAround({ memo, window }: Search, operation: number): ReadonlySet<number> {
   const start = window.start[operation] as number;
   const bit = window.slot[operation] as number;
@@ -86,7 +88,8 @@ function statesAround({ memo, window }: Search, operation: number): ReadonlySet<
   for (let entry = 0; entry < memo.used; entry += memo.entryWords) {
     const number = memo.arena[entry + numberWord] as number;
     const hasHappened = ((memo.arena[entry + maskWord + (bit >>> 5)] as number) & (1 << (bit & 31))) !== 0;
-    // What completed before the operation began is reached once a completion is waited for that comes after that.
+    // If the awaited completion is after the operation's start, everything that completed before that start is
+    // linearized.
     if ((window.end[number] as number) > start && !hasHappened)
       states.add(memo.arena[entry + stateWord] as number);
   }

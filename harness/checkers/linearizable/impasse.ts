@@ -1,29 +1,35 @@
 /**
- * Whether a search is stuck for good. A wrong answer late in a long history is met soon; to know that no order leads
- * over it, the search would go through all that it passed by on its way there. But mostly the operations shortly before
- * contradict it alone: if no order leads from any configuration that there may have been a while ago over the completion
- * at which the search is stuck, then none leads there from the beginning.
+ * Detects a search that is permanently stuck. The search quickly reaches a wrong output late in a long history, but
+ * to prove that no order gets past it, it would have to backtrack through every earlier choice. Usually the last few
+ * operations are enough for a contradiction. If the blocking completion is unreachable from every possible
+ * configuration at some earlier point, it is also unreachable from the start.
  */
 import { between } from './problem.ts';
 import { Search } from './search.ts';
 import type { Window } from './window.ts';
 
-/** A search is stuck when it came no further in so many configurations; after each vain attempt in so many times more. */
+/**
+ * A search counts as stuck after `patienceMin` nodes without progress. Each failed refutation multiplies the
+ * threshold by `patienceGrowth`.
+ */
 const patienceMin = 1_024;
 const patienceGrowth = 4;
-/** The operations looked at are as many as the patience, divided by this: what takes longer is looked at from farther. */
+/**
+ * A refutation covers patience / `patiencePerCompletion` completions, so it starts further back the longer the search
+ * is stuck.
+ */
 const patiencePerCompletion = 16;
-/** Configurations to begin in; where there may be more, it is not tried. */
+/** Maximum number of starting configurations. If there could be more, no refutation is attempted. */
 const beginningsMax = 2_048;
 
 /**
- * A search that came no further in so many configurations may have chosen wrongly long ago, and goes on some frames further
- * back; twice as many each time, and from the beginning again when there are no more.
+ * After `stepNodes` nodes without progress, the search may have made a bad choice long ago, so it resumes `stepMin`
+ * frames further back. The distance doubles each time, and resets when it exceeds the stack.
  */
 const stepNodes = 1_024;
 const stepMin = 8;
 
-/** Watches one search. */
+/** Monitors one search. */
 export class Impasse {
   private readonly search: Search;
   private farthest = 0;
@@ -36,7 +42,7 @@ export class Impasse {
     this.search = search;
   }
 
-  /** Refutes the search if it is stuck for good; how many configurations were tried to find out. */
+  /** Refutes the search if it is permanently stuck. Returns the number of nodes spent on the attempt. */
   look(): number {
     const { search } = this;
     if (search.farthest > this.farthest) {
@@ -64,7 +70,7 @@ export class Impasse {
 
 function refute(search: Search, completions: number, nodesMax: number): number {
   const { automaton, window, problem, farthest } = search;
-  // Without footprints, or where lists grow, nobody knows all states.
+  // The states cannot be enumerated if the spec has no footprints or its states grow.
   if (!automaton.hasFootprints || automaton.grows || farthest <= completions) return 0;
   const cut = quietest(window, Math.max(1, farthest - 2 * completions), farthest - completions);
   const inFlight = (window.flightAt[cut + 1] as number) - (window.flightAt[cut] as number);
@@ -80,7 +86,7 @@ function refute(search: Search, completions: number, nodesMax: number): number {
   return near.nodes;
 }
 
-/** The completion in [from, to] that is waited for with the fewest operations in flight, the latest of them. */
+/** The completion in [from, to] with the fewest operations in flight. Ties go to the latest. */
 function quietest({ flightAt }: Window, from: number, to: number): number {
   let best = to;
   const inFlight = (number: number): number =>

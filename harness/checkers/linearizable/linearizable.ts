@@ -1,8 +1,8 @@
 /**
- * Linearizability of a history against a sequential spec, key by key (Herlihy & Wing 1990: linearizability is local,
- * so a history is linearizable exactly if the history of each of its keys is).
+ * Checks a history for linearizability against a sequential spec, key by key. Linearizability is local (Herlihy &
+ * Wing 1990): a history is linearizable if and only if the history of each key is.
  *
- * What the data of a key allow decides how: a polynomial procedure where one fits, else the search.
+ * Each key is decided by a polynomial special case if one applies to its data, and otherwise by a search.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -25,18 +25,18 @@ import { Violations } from './violations.ts';
 import { type Validity, type Verdict, worst } from '../../contract/verdict.ts';
 
 export interface LinearizableOptions {
-  /** The state of every key before the first operation, in the form that the spec's `init` takes. */
+  /** The initial state of every key, in the form that the spec's `init` accepts. */
   readonly initial?: Json;
-  /** How much memory all searches together may take, in words of four bytes. */
+  /** Memory limit for all searches together, in 4-byte words. */
   readonly memoryWordsMax?: number;
 }
 
 /** 256 MB. */
 const memoryWordsDefault = 64 * 1024 * 1024;
-/** The budget is asked after the polynomial procedures have gone through so many operations. */
+/** Number of operations that the special cases process between budget checks. */
 const operationsPerSpend = 1 << 16;
 
-/** Decides linearizability of one history: the checker of that level for workloads that follow `spec`. */
+/** Creates the linearizability checker for workloads that follow `spec`. */
 export function linearizable(spec: SequentialSpec, options: LinearizableOptions = {}): Checker {
   return {
     name: 'linearizable',
@@ -46,7 +46,7 @@ export function linearizable(spec: SequentialSpec, options: LinearizableOptions 
   };
 }
 
-/** One history in the course of being checked. */
+/** The state of checking one history. */
 class Check {
   private readonly history: History;
   private readonly budget: Budget;
@@ -55,7 +55,7 @@ class Check {
   private readonly parts: Parts;
   private readonly tasks: Tasks;
   private readonly violations: Violations;
-  /** How many keys each procedure has decided. */
+  /** Number of keys decided by each special case. */
   private readonly decidedBy = new Map<string, number>();
 
   constructor(history: History, budget: Budget, spec: SequentialSpec, options: LinearizableOptions) {
@@ -94,7 +94,7 @@ class Check {
     return this.summary();
   }
 
-  /** Decides a part at once if the data allow it, else begins to search. */
+  /** Decides a part with a special case if one applies, and otherwise starts a search. */
   private begin(part: number, rows: Int32Array): void {
     const { history, spec, initial } = this;
     const data = { history, spec, rows, initial };
@@ -140,7 +140,7 @@ class Check {
     };
   }
 
-  /** How many keys each procedure decided, by its name. */
+  /** Number of keys decided by each method, for `stats`. */
   private decisions(): Record<string, number> {
     const decisions: Record<string, number> = {};
     let bySearch = this.parts.count - this.tasks.undecided.length;
@@ -160,7 +160,7 @@ class Check {
     return open;
   }
 
-  /** Why keys are undecided: the first reason, and the first keys. */
+  /** Explains why keys are unknown, giving the first reason and the first few keys. */
   private reason(): string | undefined {
     const { undecided } = this.tasks;
     const [first] = undecided;
@@ -172,5 +172,5 @@ class Check {
   }
 }
 
-/** So many undecided keys are named. */
+/** Maximum number of unknown keys to list. */
 const namedMax = 5;

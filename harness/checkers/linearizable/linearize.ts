@@ -1,6 +1,6 @@
 /**
- * Finds the linearizations that a report shows. A verdict needs none, and the special cases never build one, so this is a
- * second search that runs only for a report. Each key gets effort in proportion to its length.
+ * Finds the linearizations that a report shows. A verdict does not need them and the special cases never build one,
+ * so this second search runs only for reports. Each key gets effort in proportion to its length.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { Linearization } from '../../contract/linearization.ts';
@@ -18,13 +18,15 @@ import type { Search } from './search.ts';
 import { searchOf } from './searchOf.ts';
 import { SpecFault } from './specFault.ts';
 
-/** Search nodes and words of memory: for each key, for each of its operations, and divided among all keys. */
+/**
+ * Limits on search nodes and memory words: a base per key, an amount per operation, and a pool shared by all keys.
+ */
 const nodeLimits = { perKey: 2_000, perOperation: 50, shared: 1_000_000 };
 const wordLimits = { perKey: 65_536, perOperation: 400, shared: 8_000_000 };
-/** Steps can be slow, as on large sets, so a deadline is polled often. */
+/** Steps can be slow, e.g. on large sets, so the deadline is polled often. */
 const nodesPerSpend = 128;
 
-/** One entry for each key, except those on which the spec throws and those that the budget does not reach. */
+/** Returns one entry per key, omitting keys on which the spec throws and keys left when the budget runs out. */
 export function linearize(
   history: History,
   spec: SequentialSpec,
@@ -70,7 +72,7 @@ function longestOrder(search: Search, nodesMax: number, wordsMax: number, budget
   const isRefuted = search.status === 'not-linearizable';
   if (isRefuted) {
     const { blocked, order, possible } = furthestOf(search, effort());
-    // Out of effort, `furthestOf` may name a later completion, for which it has no order.
+    // If the effort runs out, `furthestOf` may return a later completion, with no order for it.
     if (order.length > 0 || blocked === window.place[0]) {
       const states = [...possible].map((state) => automaton.describeState(state));
       return { valid: false, ...described(order), blocked: { op: problem.start[blocked] as number, states } };

@@ -1,33 +1,32 @@
 /**
- * Looks ahead from a configuration: whether the next mandatory operations that need a state can still find it. They
- * can when the state leads there, or somebody who has not taken effect yet starts before their completion and leaves
- * a state that does.
+ * Prunes a configuration if an upcoming mandatory operation can no longer get the state that it needs. The state is
+ * still obtainable if the current state leads to it, or if a pending operation that starts before the deadline leaves
+ * a state that leads to it.
  *
- * Looking costs as much as several configurations, and where values repeat it hardly ever finds anything. So it is
- * tried now and then, and goes on while it pays.
+ * One look-ahead costs as much as several configurations, and rarely prunes anything if values repeat. So it runs in
+ * periodic trials, and stays on only while it pays off.
  */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import { none, type Automaton } from './automaton.ts';
 import type { Reach } from './reach.ts';
 import type { Window } from './window.ts';
 
-/** So many operations that need a state are looked at. */
+/** Number of upcoming operations that need a state to examine. */
 const needingMax = 24;
-/** Of so many operations that leave what is needed, one is taken to be in time. */
+/** After this many producers of a state have been examined, one is assumed to start in time. */
 const producersMax = 64;
 
 /**
- * A search is easy until it has come through so many configurations, or so many for each operation, and nobody looks
- * ahead.
+ * Look-ahead stays off for easy searches: until `easyMin` nodes, or `easyPerOperation` per operation if that is more.
  */
 const easyMin = 4_096;
 const easyPerOperation = 2;
-/** Looks in one trial; it has paid when one in so many found that there is no hope. */
+/** A trial has `looksPerTrial` look-aheads. It pays off if at least one in `looksPerFind` prunes. */
 const looksPerTrial = 1_024;
 const looksPerFind = 16;
 
 export class LookAhead {
-  /** How many configurations to pass before the next trial, and how many after a trial that does not pay. */
+  /** Configurations to skip before the next trial (`wait`), and after an unsuccessful trial (`pause`). */
   private wait: number;
   private pause: number;
   private readonly easy: number;
@@ -36,7 +35,7 @@ export class LookAhead {
   private readonly automaton: Automaton;
   private readonly window: Window;
   private readonly reach: Reach;
-  /** Mask and counts of the configuration that the search is in. */
+  /** Mask and counts of the search's current configuration. */
   private readonly current: Int32Array;
   private readonly limit: number;
 
@@ -51,7 +50,7 @@ export class LookAhead {
     this.wait = reach.isTelling ? 0 : this.easy;
   }
 
-  /** Whether it is known that no order leads on from the configuration: looks if that has paid lately. */
+  /** Whether the configuration is known to be a dead end. Looks ahead only if that has paid off recently. */
   seesNoHope(number: number, state: number): boolean {
     if (this.wait > 0) {
       this.wait--;
@@ -72,7 +71,7 @@ export class LookAhead {
     this.finds = 0;
   }
 
-  /** Whether no order leads on from the configuration. */
+  /** Whether an upcoming operation needs a state that is no longer obtainable. */
   private isHopeless(number: number, state: number): boolean {
     const { nextNeeding, targets } = this.reach;
     const { code } = this.window;
@@ -102,7 +101,7 @@ export class LookAhead {
     return false;
   }
 
-  /** Whether a mandatory operation that leaves the state and has not taken effect starts before `end`. */
+  /** Whether a pending mandatory operation that leaves state `made` starts before `end`. */
   private isMadeInTime(made: number, end: number, number: number): boolean {
     const { numbersAt, numbers } = this.reach.producers;
     const { start } = this.window;
@@ -130,7 +129,10 @@ export class LookAhead {
     return false;
   }
 
-  /** Whether an operation whose completion is not reached yet has taken effect while `number` is waited for. */
+  /**
+   * Whether `operation`, whose completion is still ahead, has taken effect while the search awaits completion
+   * `number`.
+   */
   private hasTakenEffect(operation: number, number: number): boolean {
     const { start, end, slot } = this.window;
     if ((start[operation] as number) > (end[number] as number)) return false;
@@ -138,7 +140,7 @@ export class LookAhead {
     return ((this.current[bit >>> 5] as number) & (1 << (bit & 31))) !== 0;
   }
 
-  /** The first place in the list from which on numbers are not below `number`. */
+  /** The first index in [from, to) whose producer number is at least `number`. */
   private firstFrom(number: number, from: number, to: number): number {
     return firstNotBelow(this.reach.producers.numbers, number, from, to);
   }

@@ -1,30 +1,33 @@
 /**
- * The configurations that a search has been in (Lowe's memo): the completion to be reached next, the state, the mask of
- * operations in flight that have taken effect, and the counts of open operations that are used.
+ * The set of visited configurations (Lowe's memo). Each has the next completion to reach, the state, a mask of the
+ * in-flight operations that have taken effect, and counts of the open operations used.
  *
- * - Hashes only find candidates; equality is decided on the full key.
- * - Of two configurations that differ only in the open operations used, the one that used fewer can do all that the
- *   other can, because open operations need not happen. So whatever uses at least what a stored one used is not new.
+ * - Hashes only select candidates. Equality is decided on the full key.
+ * - Open operations are optional. So if two configurations differ only in the open operations used, the one that used
+ *   fewer subsumes the other. A configuration counts as visited if a stored one subsumes it.
  */
 import type { MemoryAllowance } from './automaton.ts';
 import { lengthened, zeros } from '../graph/arrays.ts';
 
-/** Of an entry: the next one with the same key but other counts (or -1), its hash, r, the state; mask and counts follow. */
+/**
+ * Entry layout: the next entry with the same key but different counts (or -1), the hash, the completion number and
+ * the state, followed by the mask and the counts.
+ */
 const nextWord = 0;
 const hashWord = 1;
 export const numberWord = 2;
 export const stateWord = 3;
 export const maskWord = 4;
 
-/** What `add` answers for a configuration that is not new. */
+/** Returned by `add` for a configuration that was already visited. */
 export const known = -1;
 
-/** Room for so many entries is made in the beginning, a power of two between these two. */
+/** Bounds on the initial capacity, which is a power of two. */
 const entriesMin = 32;
 const entriesMax = 4096;
 
 export class Memo {
-  /** The entries, one after the other; an entry is named by where it begins. */
+  /** The entries, stored contiguously. An entry is identified by its offset. */
   arena: Int32Array;
   /** Words in use. */
   used = 0;
@@ -36,7 +39,7 @@ export class Memo {
   private table: Int32Array;
   private keys = 0;
 
-  /** `expected` is about how many configurations there will be. */
+  /** `expected` is an estimate of the number of configurations. */
   constructor(slotWords: number, guards: Int32Array, allowance: MemoryAllowance, expected: number) {
     this.slotWords = slotWords;
     this.guards = guards;
@@ -48,7 +51,7 @@ export class Memo {
     allowance.wordsLeft -= this.arena.length + this.table.length;
   }
 
-  /** Adds a configuration (mask and counts in `current`); the entry, or `known` when nothing new can come of it. */
+  /** Adds a configuration, with its mask and counts in `current`. Returns the entry, or `known` if it is subsumed. */
   add(number: number, state: number, current: Int32Array): number {
     const { table } = this;
     const hash = this.hash(number, state, current);
@@ -70,7 +73,7 @@ export class Memo {
     return entry;
   }
 
-  /** Lets go of the memory; the memo cannot be used any more. */
+  /** Releases the memory. The memo cannot be used afterwards. */
   close(): void {
     this.arena = new Int32Array(0);
     this.table = new Int32Array(0);
@@ -78,7 +81,7 @@ export class Memo {
   }
 
   private hash(number: number, state: number, current: Int32Array): number {
-    // As few multiplications as will do: code that was never compiled calls them.
+    // As few multiplications as possible, because `Math.imul` is a function call in unoptimised code.
     let hash = number + 65_537 * state;
     for (let word = 0; word < this.slotWords; word++) {
       hash = Math.imul(hash ^ (current[word] as number), 0xcc9e2d51);
@@ -96,7 +99,7 @@ export class Memo {
     return true;
   }
 
-  /** Whether each count of the entry is at most the current one: a field that is greater borrows its guard bit. */
+  /** Whether every count of the entry is at most the current count. A larger field borrows from its guard bit. */
   private usesAtMost(entry: number, current: Int32Array): boolean {
     const { arena, guards, slotWords } = this;
     const counts = entry + maskWord + slotWords;

@@ -1,10 +1,9 @@
 /**
- * The open operations of a problem: they may take effect at any time after their start, or never.
+ * The open operations of a problem, which may take effect at any time after their start, or never.
  *
- * Those with the same code are a group. Whichever of them is used, the one that started first could stand in its place
- * and leave the others for later, so a group is told by how many of it are used. The counts stand in fields of words,
- * each with a guard bit above it: subtracting words of counts from each other with the guard bits set compares all
- * their fields at once.
+ * Operations with the same code form a group. The earliest to start can always substitute for any other, so it is
+ * enough to count how many of each group are used. The counts are packed into bit fields, each with a guard bit above
+ * it. Subtracting two words with the guard bits set compares all their fields at once.
  */
 import { never } from '../../history/columns/operations.ts';
 import { arrayOf, lengthened, zeros } from '../graph/arrays.ts';
@@ -12,22 +11,22 @@ import type { Problem } from './problem.ts';
 
 export class OpenGroups {
   readonly count: number;
-  /** By group, in the order of their first starts. */
+  /** The code of each group. Groups are ordered by their first start. */
   readonly code: Int32Array;
-  /** Where the starts of its operations begin; there is one entry more than there are groups. */
+  /** Per group, its offset in `starts`, plus one final entry for the end. */
   readonly startsAt: Int32Array;
-  /** The starts of all operations, group by group, ascending in each; and their places in the problem. */
+  /** The start and the position in the problem of every operation, sorted by group and then by start. */
   readonly starts: Int32Array;
   readonly place: Int32Array;
-  /** The field of the group: which word, the place of its lowest bit, its bits moved there. */
+  /** Per group, its bit field: the word index, the position of the lowest bit, and the shifted mask. */
   readonly word: Int32Array;
   readonly shift: Int32Array;
   readonly field: Int32Array;
-  /** Words of counts. */
+  /** Number of words that hold the counts. */
   readonly words: number;
   readonly guards: Int32Array;
 
-  /** Of the open operations those whose code is kept. O(operations). */
+  /** Groups the open operations whose code passes `isKept`. O(operations). */
   constructor(problem: Problem, isKept: (code: number, firstStart: number) => boolean) {
     const groupOf = new Map<number, number>();
     const codes: number[] = [];
@@ -61,7 +60,7 @@ export class OpenGroups {
     }
   }
 
-  /** How many of a group are used, in words that begin at `from`. */
+  /** Number of used operations in a group, read from the counts at offset `from`. */
   used(words: Int32Array, from: number, group: number): number {
     const field = this.field[group] as number;
     return ((words[from + (this.word[group] as number)] as number) & field) >>> (this.shift[group] as number);
@@ -84,7 +83,7 @@ export class OpenGroups {
     }
   }
 
-  /** Places the fields, each with its guard bit, into words; the number of words. */
+  /** Packs the fields and their guard bits into words. Returns the number of words. */
   private layOut(sizes: readonly number[]): number {
     let word = 0;
     let shift = 0;

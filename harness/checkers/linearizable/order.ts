@@ -1,17 +1,17 @@
-/** The order that a search has found, with the states that it leads through. */
+/** The order that a search found, with the states that it passes through. */
 import type { Search } from './search.ts';
 
 export interface Order {
   readonly length: number;
-  /** Places in the problem. */
+  /** Positions in the problem. */
   readonly place: Int32Array;
-  /** The state after each. */
+  /** The state after each operation. */
   readonly state: Int32Array;
 }
 
 /**
- * Replays the choices of a search: what it settled without choosing is settled again, through the states that really
- * are there. Once the search is linearizable, a whole order that proves it. O(sum of concurrency).
+ * Replays the choices of a search, repeating its forced steps with the actual states. If the search succeeded, the
+ * result is a complete linearization. O(sum of concurrency).
  */
 export function orderOf(search: Search, limit: number): Order {
   const replay = new Replay(search, limit);

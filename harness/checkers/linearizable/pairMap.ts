@@ -1,11 +1,14 @@
-/** A map from two non-negative integers to one, in flat arrays: open addressing, load at most one half. */
+/**
+ * A map from pairs of non-negative integers to integers, in flat arrays. Uses open addressing with a load factor of
+ * at most 1/2.
+ */
 import { zeros } from '../graph/arrays.ts';
 
 const none = new Int32Array(0);
 const lengthMin = 64;
 
 export class PairMap {
-  // Many a map stays empty.
+  // Allocated lazily, because many maps stay empty.
   private keys = none;
   private values = none;
   private count = 0;
@@ -17,7 +20,7 @@ export class PairMap {
     return this.keys[2 * slot] === -1 ? undefined : this.values[slot];
   }
 
-  /** Sets a pair that has no value yet. */
+  /** Inserts a pair, which must not be present yet. */
   add(a: number, b: number, value: number): void {
     if (2 * (this.count + 1) > this.values.length) this.grow();
     this.count++;
@@ -27,7 +30,7 @@ export class PairMap {
     this.values[slot] = value;
   }
 
-  /** Where the pair stands, or the free slot where it would. */
+  /** The slot that holds the pair, or the free slot where it belongs. */
   private slot(a: number, b: number): number {
     const mask = this.values.length - 1;
     let hash = Math.imul(a + 1, 0x9e3779b1) ^ Math.imul(b + 1, 0x85ebca6b);

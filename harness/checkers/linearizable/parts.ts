@@ -1,4 +1,4 @@
-/** Splits a history by key where keys are independent (P-compositionality: Horn & Kroening 2015). */
+/** Splits a history by key if keys are independent (P-compositionality: Horn & Kroening 2015). */
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
@@ -6,14 +6,17 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { arrayOf, zeros } from '../graph/arrays.ts';
 import { groupBy, membersOfGroup, type Groups } from '../graph/groups.ts';
 
-/** The operations of all keys that count, by key; keys in the order of their first operations. */
+/** The relevant operations, grouped by key. Keys are ordered by their first operation. */
 export class Parts {
   readonly count: number;
-  /** The id of the key of each part in `keyNames`; `noName` for operations without one, and when nothing is split. */
+  /**
+   * Per part, the id of its key in `keyNames`. It is `noName` for operations without a key and for an unsplit
+   * history.
+   */
   readonly key: Int32Array;
-  /** By row of `history.operations`: its part, or `noPart` if it does not count. */
+  /** Per row of `history.operations`, its part, or `noPart` if the row is irrelevant. */
   readonly ofRow: Int32Array;
-  /** How many rows count. */
+  /** Number of relevant rows. */
   readonly length: number;
   private rowsByPart: Groups | undefined;
 
@@ -24,19 +27,18 @@ export class Parts {
     this.length = length;
   }
 
-  /** The rows of a part, by start. O(operations) the first time: whoever can do without does. */
+  /** The rows of a part, sorted by start. The first call takes O(operations), so callers avoid it if they can. */
   rowsOf(part: number): Int32Array {
     return membersOfGroup((this.rowsByPart ??= groupBy(this.ofRow, this.count)), part);
   }
 }
 
-/** The part of rows that do not count. */
+/** The part of an irrelevant row. */
 export const noPart = -1;
 
 /**
- * What must be explained, and open operations that may have taken effect, key by key. Operations that failed are left
- * out, and observers without a response: an operation that changes no state and tells nothing is explained by any
- * order. O(operations).
+ * Groups by key the completed operations and the open ones that may have had an effect. Drops failed operations and
+ * open observers, which fit any order because they have neither an effect nor an output. O(operations).
  */
 export function partsOf(history: History, spec: SequentialSpec): Parts {
   const { length, outcome, f, key } = history.operations;

@@ -1,12 +1,12 @@
 /**
- * What a search is asked to order: operations in columns, as codes of an automaton with the intervals in which they
- * take effect. The whole of a key is a problem, and so is whatever of it an explanation looks at.
+ * The input of a search: operations in columns, each with an automaton code and the interval in which it takes
+ * effect. A problem is either all operations on a key, or a subset that an explanation examines.
  */
 import { type Operations, never, okOutcome } from '../../history/columns/operations.ts';
 import { zeros } from '../graph/arrays.ts';
 import { unknownOutput, type Automaton } from './automaton.ts';
 
-/** Columns, by start. */
+/** Columns, sorted by start. */
 export interface Problem {
   readonly length: number;
   /** The row in `history.operations`. */
@@ -14,11 +14,11 @@ export interface Problem {
   readonly code: Int32Array;
   /** Index of the invocation. */
   readonly start: Int32Array;
-  /** Index of the completion; `never` when the operation is open: then it may take effect or not. */
+  /** Index of the completion, or `never` for an open operation, which may or may not take effect. */
   readonly end: Int32Array;
 }
 
-/** The operations in these rows, by start. O(rows). */
+/** Builds a problem from `rows`, which are sorted by start. O(rows). */
 export function problemOf(operations: Operations, rows: Int32Array, automaton: Automaton): Problem {
   const { length } = rows;
   const code = zeros(length);
@@ -40,8 +40,8 @@ export function problemOf(operations: Operations, rows: Int32Array, automaton: A
 }
 
 /**
- * The problem as it was when the event `end` had happened: what had completed, and what was in flight, which then may
- * have happened or not, but had it, then with the answer that it got later.
+ * The problem as of event `end`. Operations in flight at that point become optional, but keep their eventual outputs
+ * if they take effect.
  */
 export function cutAfter(problem: Problem, end: number): Problem {
   let length = 0;
@@ -56,9 +56,7 @@ export function cutAfter(problem: Problem, end: number): Problem {
   };
 }
 
-/**
- * The operations that began before the event `until` and may take effect after the event `since`. O(operations).
- */
+/** The operations that started before event `until` and may take effect after event `since`. O(operations). */
 export function between({ length, row, code, start, end }: Problem, since: number, until: number): Problem {
   const places: number[] = [];
   for (let at = 0; at < length && (start[at] as number) < until; at++)

@@ -1,5 +1,5 @@
 /**
- * Who can make a state that is asked for: the operations that leave it, or one that it can grow from.
+ * Indexes the producers of each target state: the operations that leave it, or leave a state that can grow into it.
  */
 import { zeros } from '../graph/arrays.ts';
 import { groupBy } from '../graph/groups.ts';
@@ -9,18 +9,22 @@ import type { Targets } from './targets.ts';
 import type { Window } from './window.ts';
 
 export class Producers {
-  /** By state: where the mandatory operations that leave it stand in `numbers`, ascending; one entry more than states. */
+  /**
+   * Per state, the offset in `numbers` of the mandatory operations that leave it (ascending), plus one final entry.
+   */
   readonly numbersAt: Int32Array;
   readonly numbers: Int32Array;
   /** The same for groups of open operations. */
   readonly groupsAt: Int32Array;
   readonly groups: Int32Array;
-  /** By target: the state nearest to it that some operation leaves and that leads to it; then the next nearest. */
+  /**
+   * Per target, the nearest produced state that leads to it (`nearest`). `farther` links each such state to the next.
+   */
   readonly nearest: Int32Array;
   readonly farther: Int32Array;
 
   constructor(window: Window, open: OpenGroups, automaton: Automaton, targets: Targets) {
-    // Of states that were met later nobody asks for any.
+    // States discovered later are never targets.
     const states = targets.stateCount;
     [this.numbersAt, this.numbers] = byState(window.code, window.count, automaton, states);
     [this.groupsAt, this.groups] = byState(open.code, open.count, automaton, states);
@@ -37,7 +41,7 @@ export class Producers {
     else for (const state of made) this.nearest[state] = state;
   }
 
-  /** The ranges of states that lead to targets are nested or apart: a sweep over the places keeps those around it. */
+  /** The target ranges of the states are nested or disjoint, so a sweep can keep the enclosing ranges on a stack. */
   private nest(made: readonly number[], states: number, targets: Targets): void {
     const ranges = made.map((state) => {
       const [low, high] = targets.rangeOf(state);
@@ -63,7 +67,7 @@ export class Producers {
   }
 }
 
-/** Lists the first `count` operations by the state that they leave. */
+/** Groups the first `count` operations by the state that they leave. */
 function byState(
   codes: Int32Array,
   count: number,

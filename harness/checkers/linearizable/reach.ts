@@ -1,9 +1,10 @@
 /**
- * What can still come: which states somebody will ask for, and who can make them. Known where the spec has footprints.
+ * Reachability analysis for specs with footprints: which states later operations depend on, and which operations can
+ * produce them.
  *
- * A state that nobody asks for any more is as good as any other of the kind (`dead`). A configuration in which a
- * mandatory operation needs a state that neither is there nor can be made in time leads nowhere, and whoever looks
- * ahead sees that long before that operation is due.
+ * All states that no remaining operation depends on are equivalent (`dead`). A configuration is a dead end if a
+ * mandatory operation needs a state that is neither current nor producible in time. Look-ahead detects this long
+ * before the operation is due.
  */
 import { never } from '../../history/columns/operations.ts';
 import { zeros } from '../graph/arrays.ts';
@@ -16,19 +17,23 @@ import type { Window } from './window.ts';
 
 const unmet = 2;
 const nothingAsked = new Int32Array(0);
-/** A chain of open operations that need each other's effects is followed so far; what is left is taken to be useful. */
+/**
+ * Maximum depth to follow a chain of open operations that depend on each other. The rest are assumed to be useful.
+ */
 const passesMax = 32;
 
 export class Reach {
   readonly targets: Targets;
   readonly groups: OpenGroups;
-  /** By number: the next mandatory operation, it or a later one, that needs a state; the count of all when none does. */
+  /**
+   * Per number, the first mandatory operation at or after it that needs a state, or the operation count if none does.
+   */
   readonly nextNeeding: Int32Array;
-  /** Whether some mandatory operation avoids a state: then it may help to leave a state that nobody needs. */
+  /** Whether any mandatory operation avoids a state. If so, even a state that no operation needs can be useful. */
   readonly hasAvoiding: boolean;
-  /** Whether most states that are needed are needed by few, or lists grow: then looking ahead is worth it at once. */
+  /** Whether look-ahead pays off from the start: most needed states are needed by few operations, or lists grow. */
   readonly isTelling: boolean;
-  /** Whether looking ahead can tell anything: not where operations build on states in ways that nobody knows. */
+  /** Whether look-ahead can prune at all. It cannot if states grow and the spec has no `pathOf`. */
   readonly canTell: boolean;
   private readonly window: Window;
   private readonly automaton: Automaton;
@@ -75,15 +80,15 @@ export class Reach {
     if (hasAvoiding) askForOpen(this.groups, automaton, targets, count);
   }
 
-  /** Who makes the states that are asked for; found out when somebody wants to know, since many searches never do. */
+  /** The producers of the target states. Computed lazily, because many searches never need them. */
   get producers(): Producers {
     const { window, groups, automaton, targets } = this;
     return (this.knownProducers ??= new Producers(window, groups, automaton, targets));
   }
 
   /**
-   * By code: 1 if open operations with it may help: somebody who completes after the first one's start asks for what it
-   * leaves. What a useful one needs is asked for in turn, without end.
+   * Per code, 1 if its open operations can be useful, meaning that an operation that completes after the first of
+   * them starts depends on the state they leave. The state that a useful one needs becomes a target with no deadline.
    */
   private usefulCodes({ length, end, code, start }: Problem): Uint8Array {
     const { window, automaton } = this;
@@ -112,13 +117,13 @@ export class Reach {
     return isUseful;
   }
 
-  /** Who asks last for what is there after an operation that leaves this; the count of all when nobody can tell. */
+  /** The last operation that depends on state `left`, or the operation count if that cannot be determined. */
   private lastAskedAfter(left: number): number {
     if (left === grown) return this.window.count;
     return left === unchanged ? nobody : this.targets.lastAsked(left);
   }
 
-  /** The state, or `dead` when nobody from `number` on asks for anything that it leads to. */
+  /** Returns the state, or `dead` if no operation from `number` on depends on a state that it leads to. */
   collapsed(state: number, number: number): number {
     return state !== dead && this.targets.lastAsked(state) < number ? dead : state;
   }

@@ -1,24 +1,24 @@
 /**
- * A depth-first search for an order of operations that a sequential spec allows and that keeps every operation inside
- * its interval: just-in-time linearization (Wing & Gong 1993; Lowe 2017) over the window of operations in flight.
+ * A depth-first search for an order that a sequential spec allows and that keeps every operation within its interval.
+ * This is just-in-time linearization (Wing & Gong 1993; Lowe 2017) over the window of in-flight operations.
  *
  *     process 0   |-- write(1) --|      |-- read() → 2 --|
  *     process 1           |----- write(2) -----|                    order: write(1), write(2), read() → 2
  *
- * A configuration is the completion to be reached next, the state, which operations in flight have taken effect, and
- * how many open ones are used. Its size depends on what is concurrent, not on the length of the history. From a
- * configuration the search tries every operation that may take effect before that completion. A frame of the stack is
- * an entry of the memo and what was tried from it, so nothing is ever undone.
+ * A configuration consists of the next completion to reach, the state, the in-flight operations that have taken
+ * effect, and the number of open operations used. Its size depends on concurrency, not on history length. From each
+ * configuration, the search tries every operation that may take effect before that completion. A stack frame holds a
+ * memo entry and a cursor over its candidates, so backtracking has nothing to undo.
  *
- * Why what is left out of the search cannot matter (each argument exchanges or drops operations in a given order):
- * 1. An observer that fits now may come now: it changes no state, so moving it forward disturbs nobody, and its
- *    start is past. Nothing else is tried in its place. (One that tells what nobody knew yet is tried like any other.)
- * 2. Of operations in flight with the same code, the one that completes first comes first: exchanged, both keep their
- *    intervals. Of open ones the one that started first (openGroups.ts).
- * 3. An open operation that changes nothing need not happen, nor one that leaves what nobody asks for.
- * 4. Configurations that used more open operations than a known one (memo.ts).
- * 5. States that nobody asks for are one (reach.ts).
- * 6. A configuration in which something needs what cannot be there in time leads nowhere (lookAhead.ts).
+ * The pruning rules are exact. Each argument swaps or drops operations in a given valid order:
+ * 1. An observer that fits the current state is applied at once, without branching. It has started and changes no
+ *    state, so moving it earlier is harmless. (An observer that reveals an unknown state is an ordinary candidate.)
+ * 2. Among in-flight operations with the same code, the first to complete goes first, since swapping them keeps both
+ *    within their intervals. Among open operations, the first to start goes first (openGroups.ts).
+ * 3. An open operation is skipped if it changes nothing, or leaves a state that no operation depends on.
+ * 4. A configuration is skipped if it used more open operations than an otherwise equal one (memo.ts).
+ * 5. States that no operation depends on are merged (reach.ts).
+ * 6. A configuration is skipped if an operation needs a state that cannot be produced in time (lookAhead.ts).
  */
 import { dead, inconsistent, none, unchanged, type Automaton, type MemoryAllowance } from './automaton.ts';
 import { lengthened, zeros } from '../graph/arrays.ts';
@@ -32,33 +32,33 @@ import { Window } from './window.ts';
 export type SearchStatus = 'searching' | 'linearizable' | 'not-linearizable' | 'out-of-memory';
 
 export interface SearchOptions {
-  /** Only so many completions must be reached; what completes later may have happened or not. */
+  /** Number of completions to reach. Operations that complete later are optional. */
   readonly limit?: number;
-  /** Without haste neither states are made one nor hopeless configurations left out: what was reached is all there is. */
+  /** If false, states are not merged and look-ahead is off, so the search visits every reachable state. */
   readonly isHasty?: boolean;
-  /** Candidates are tried in the order of their completions: an order that people read keeps to time where it can. */
+  /** Tries candidates in completion order, so that an order shown to the user follows real time where possible. */
   readonly isInTime?: boolean;
   /**
-   * Nothing is known of what was before this event: whatever state may be there, and whatever was in flight may have taken
-   * effect. Only for automata all of whose states are known; the choices are then no order.
+   * Assumes nothing about the history before this event: any state is possible, and any in-flight operation may have
+   * taken effect. Requires an automaton whose states are all known. `choices` then does not give an order.
    */
   readonly since?: number;
-  /** With more groups of open operations than this it is not worth trying. */
+  /** The search gives up at once if there are more groups of open operations than this. */
   readonly groupsMax?: number;
 }
 
-/** After passing over so many open operations a turn is over, and the next one goes on from there. */
+/** A step yields after skipping this many groups of open operations, and the next step resumes there. */
 const passedOverMax = 4_096;
-/** Words of a frame: an entry of the memo, where its candidates go on, and the one that was taken last. */
+/** Frame layout: a memo entry, the cursor over its candidates, and the last candidate taken. */
 const frameWords = 3;
 
 export class Search {
   status: SearchStatus = 'searching';
-  /** How many configurations were tried. */
+  /** Number of configurations tried. */
   nodes = 0;
-  /** The greatest number of a completion that was waited for: all before it were reached. */
+  /** The highest completion number awaited so far. All earlier completions were reached. */
   farthest = 0;
-  /** Whether looking ahead left something out: then completions beyond `farthest` may be reachable. */
+  /** Whether look-ahead pruned a configuration. If so, completions beyond `farthest` may be reachable. */
   hasLeftOut = false;
   readonly problem: Problem;
   readonly window: Window;
@@ -71,17 +71,17 @@ export class Search {
   private readonly limit: number;
   private readonly isNeedFirst: boolean;
 
-  /** The configuration: the completion that is waited for, the state; mask and counts. */
+  /** The current configuration: the awaited completion, the state, and the mask and counts. */
   private number = 0;
   private state: number;
   private readonly current: Int32Array;
 
   private stack = zeros(frameWords * 64);
   private depth = 0;
-  /** By code: the last generation in which an operation with this code was a candidate. */
+  /** Per code, the last generation in which an operation with that code was a candidate. */
   private readonly seen: Int32Array;
   private generation = 0;
-  /** How many groups of open operations were looked at in this turn. */
+  /** Number of groups of open operations examined in this step. */
   private passedOver = 0;
 
   constructor(
@@ -116,8 +116,8 @@ export class Search {
   }
 
   /**
-   * Goes on elsewhere: so many of the newest frames come last. Every frame is an entry that can be left at any time, so
-   * nothing is lost but the order that `choices` tells.
+   * Moves the newest `frames` frames to the bottom of the stack, so that the search resumes further back. Frames are
+   * self-contained, so this loses only the order that `choices` returns.
    */
   stepBack(frames: number): boolean {
     if (this.depth <= frames) return false;
@@ -129,7 +129,10 @@ export class Search {
     return true;
   }
 
-  /** Goes on through about so many configurations; how many there were. Passing over many open operations counts too. */
+  /**
+   * Explores about `nodesMax` configurations and returns the actual number. Skipping many open operations also
+   * counts.
+   */
   run(nodesMax: number): number {
     let nodes = 0;
     while (nodes < nodesMax && this.status === 'searching') {
@@ -142,13 +145,13 @@ export class Search {
     return nodes;
   }
 
-  /** It is known from elsewhere that the completion that is the farthest cannot be reached. */
+  /** Ends the search, because the completion `farthest` was proved unreachable by other means. */
   refute(): void {
     this.status = 'not-linearizable';
     this.hasLeftOut = false;
   }
 
-  /** The candidates that were taken: numbers of mandatory operations, complements of groups of open ones. */
+  /** The candidates taken: the number of a mandatory operation, or the bitwise complement of a group of open ones. */
   choices(): Int32Array {
     const taken = zeros(this.depth);
     for (let frame = 0; frame < this.depth; frame++)
@@ -156,15 +159,15 @@ export class Search {
     return taken;
   }
 
-  /** Lets go of the memory; the search cannot go on. */
+  /** Releases the memory. The search cannot be resumed afterwards. */
   close(): void {
     this.memo.close();
     this.stack = new Int32Array(0);
   }
 
   /**
-   * Begins in all configurations that there may be after an event. Observers that were in flight have taken effect, and no
-   * open operation is used: whoever could go on otherwise can go on so.
+   * Starts from every configuration that is possible after event `since`. In-flight observers count as applied and no
+   * open operation counts as used, which subsumes all other choices.
    */
   private arriveFromAnywhere(since: number): void {
     const { flightAt, inFlight, start, slot, code } = this.window;
@@ -189,7 +192,7 @@ export class Search {
       }
   }
 
-  /** Settles what need not be chosen, and remembers the configuration if it is new and not hopeless. */
+  /** Applies forced steps, then pushes the configuration unless it was already visited or is a dead end. */
   private arrive(): void {
     this.settle();
     if (this.status !== 'searching') return;
@@ -203,7 +206,7 @@ export class Search {
     if (entry !== known) this.push(entry);
   }
 
-  /** Rule 1, and passes the completions of what has taken effect. */
+  /** Applies rule 1, and advances past the completions of operations that have taken effect. */
   private settle(): void {
     const { slot } = this.window;
     const { current, limit } = this;
@@ -225,7 +228,7 @@ export class Search {
     }
   }
 
-  /** Lets the observers in flight take effect that fit now. */
+  /** Applies the in-flight observers that fit the current state. */
   private observe(): void {
     const { flightAt, inFlight, code, slot } = this.window;
     const { current, automaton, state } = this;
@@ -242,7 +245,7 @@ export class Search {
     }
   }
 
-  /** Goes to the next configuration that is reachable in one step from the newest frame that has one. */
+  /** Takes the next untried step from the newest frame that has one. */
   private choose(): boolean {
     while (this.depth > 0) {
       const frame = frameWords * (this.depth - 1);
@@ -266,7 +269,7 @@ export class Search {
     const count = (flightAt[number + 1] as number) - from;
     if (resume >= 2 * count) return false;
     const state = arena[entry + stateWord] as number;
-    // Who needs this state comes first: who needs none can come at any other time as well.
+    // Try operations that need this state first. Those that need no state can just as well go later.
     for (let tried = resume < count && this.isNeedFirst ? 0 : count; tried < 2 * count; tried += count) {
       const isNeeding = tried === 0;
       const generation = ++this.generation;
@@ -311,7 +314,7 @@ export class Search {
       const used = groups.used(arena, entry + counts, group);
       if (used === groups.size(group) || (groups.starts[first + used] as number) > end) continue;
       const next = automaton.step(state, groups.code[group] as number);
-      // New states may take much, and there may be very many of these operations: the search is over, and goes nowhere.
+      // New states can be large and open operations numerous, so stop as soon as memory runs out.
       if (this.allowance.wordsLeft < 0) break;
       if (next === inconsistent || next === state) continue;
       if (reach && !reach.hasAvoiding && reach.collapsed(next, number) === dead) continue;
@@ -325,7 +328,7 @@ export class Search {
     return false;
   }
 
-  /** Takes over the configuration of an entry, with another state. */
+  /** Loads the configuration of an entry, with `next` as its state. */
   private leave(entry: number, number: number, next: number): void {
     const { arena } = this.memo;
     const { current } = this;

@@ -1,4 +1,4 @@
-/** A search through some operations of a history. */
+/** Sets up a search over some operations of a history. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -7,8 +7,8 @@ import { problemOf } from './problem.ts';
 import { Search } from './search.ts';
 
 /**
- * The search for an order of the operations in `rows` (by start) that the spec allows, from the state that `initial`
- * says. Throws SpecFault when the spec fails.
+ * Creates a search for an order of `rows` (sorted by start) that the spec allows from the state `initial`. Throws
+ * SpecFault if the spec throws.
  */
 export function searchOf(
   history: History,

@@ -1,11 +1,11 @@
-/** What a spec throws when it steps through a history: the spec's fault or the history's, but not the checker's. */
+/** Wraps an exception thrown by a spec. It indicates a problem in the spec or the history, not in the checker. */
 import type { Input, SequentialSpec } from '../../specs/spec.ts';
 
-/** A spec could not say what an operation does. Nothing is concluded about the operations that it was asked about. */
+/** The spec threw an exception, so the result for the operations being checked is unknown. */
 export class SpecFault extends Error {
   override name = 'SpecFault';
 
-  /** What the spec threw, asked about an operation or its first state. */
+  /** `about` is the operation on which the spec threw, or undefined if it threw in `init`. */
   constructor(spec: SequentialSpec, about: Input | undefined, thrown: unknown) {
     const message = thrown instanceof Error ? thrown.message : String(thrown);
     const where = about ? `on '${about.f}'` : 'in init';

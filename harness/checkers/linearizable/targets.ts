@@ -1,39 +1,43 @@
 /**
- * Which states are asked for, by whom last, and which states lead to them.
+ * Tracks target states, the last operation that depends on each, and the states that lead to them.
  *
- * A state is asked for by the operations that need or avoid it. Where operations only replace what is there, a state
- * leads to nothing but itself. Where some build on it, a state leads to all whose path begins with its own: with the
- * paths in order those stand side by side, so a state is a range, and who asks last is the maximum over it.
+ * A target is a state that some operation needs or avoids. If operations only overwrite the state, each state leads
+ * only to itself. If some operations extend it, a state leads to every state whose path starts with its own. Those
+ * are adjacent when sorted by path, so each state maps to a range of targets, and its last dependent operation is a
+ * range maximum.
  */
 import { firstWhere } from '../../history/columns/sorted.ts';
 import { dead, none, type Automaton } from './automaton.ts';
 import { lengthened, zeros } from '../graph/arrays.ts';
 
-/** Nobody asks. */
+/** No operation depends on the state. */
 export const nobody = -1;
 const notYetFound = -2;
 const nothing = new Int32Array(0);
 
 export class Targets {
-  /** Whether operations build on what is there. */
+  /** Whether any operation extends the current state. */
   readonly grows: boolean;
-  /** How many states there were when the targets were gathered. */
+  /** Number of states at the time the targets were collected. */
   readonly stateCount: number;
   private readonly automaton: Automaton;
-  /** With growth, by state: its place among the targets in the order of their paths, or none. */
+  /** Per state, its index among the targets sorted by path, or `none`. Used only if states grow. */
   private readonly place: Int32Array;
-  /** The paths of the targets, ascending; empty when nothing grows. */
+  /** The sorted paths of the targets. Empty unless states grow. */
   private paths: readonly string[] = [];
-  /** A tree of maxima over the last numbers by place; without growth by state. Leaves begin at `leaves`. */
+  /**
+   * A max segment tree of the last dependent operation per target, with its leaves at offset `leaves`. If states do
+   * not grow, a plain array indexed by state.
+   */
   private readonly maxima: Int32Array;
   private readonly leaves: number;
-  /** By state, as far as found: the range of targets that it leads to. */
+  /** Per state, the range of targets that it leads to. Computed lazily. */
   private low = nothing;
   private high = nothing;
 
   /**
-   * `asked` are the states that anybody asks for, several times perhaps; they only matter with growth. O(n log n) in their
-   * number.
+   * `asked` lists the target states, possibly with duplicates, and is used only if states grow. O(n log n) in its
+   * length.
    */
   constructor(automaton: Automaton, asked: Int32Array, grows: boolean) {
     this.automaton = automaton;
@@ -45,7 +49,7 @@ export class Targets {
     this.maxima = zeros(grows ? 2 * this.leaves : this.leaves).fill(nobody);
   }
 
-  /** Notes that the operation with this number asks for the state. */
+  /** Records that operation `number` depends on the state. */
   ask(state: number, number: number): void {
     if (!this.grows) {
       if ((this.maxima[state] as number) < number) this.maxima[state] = number;
@@ -55,7 +59,7 @@ export class Targets {
       this.maxima[at] = Math.max(this.maxima[at] as number, number);
   }
 
-  /** The number of the last operation that asks for a state that this one leads to, or nobody. */
+  /** The number of the last operation that depends on a state that this one leads to, or `nobody`. */
   lastAsked(state: number): number {
     if (state === dead) return nobody;
     if (!this.grows) return this.maxima[state] ?? nobody;
@@ -70,7 +74,7 @@ export class Targets {
     return last;
   }
 
-  /** Whether the state is that target, or can become it. */
+  /** Whether the state equals the target or can grow into it. */
   leadsTo(state: number, target: number): boolean {
     if (state === target) return true;
     if (!this.grows || state === dead) return false;
@@ -79,7 +83,7 @@ export class Targets {
     return (this.low[state] as number) <= place && place < (this.high[state] as number);
   }
 
-  /** The range of places that the state leads to, first and one beyond the last. */
+  /** The half-open range of target indices that the state leads to. */
   rangeOf(state: number): readonly [low: number, high: number] {
     this.find(state);
     return [this.low[state] as number, this.high[state] as number];
@@ -106,7 +110,7 @@ export class Targets {
     }
     if (this.low[state] !== notYetFound) return;
     if (!this.automaton.spec.pathOf) {
-      // Nobody knows where states lead, so each leads everywhere.
+      // Without paths, assume that every state leads to every target.
       this.low[state] = 0;
       this.high[state] = this.paths.length;
       return;
@@ -116,7 +120,7 @@ export class Targets {
     this.high[state] = this.firstPath((other) => other > path && !other.startsWith(path));
   }
 
-  /** The first place whose path holds; those that hold stand at the end. */
+  /** The first index whose path satisfies `holds`, which must be monotonic over the sorted paths. */
   private firstPath(holds: (path: string) => boolean): number {
     return firstWhere(this.paths.length, (at) => holds(this.paths[at] as string));
   }

@@ -1,7 +1,7 @@
 /**
- * The searches of many keys advance in turn, with slices that grow: one hard key cannot keep the others from their
- * verdict, and a violation anywhere is a verdict even when another key could not be decided. What a search remembers
- * is given up when memory grows short, and it begins again in its next turn: slices grow so fast that little is lost.
+ * Runs the searches of many keys round-robin, in growing slices. One hard key therefore cannot starve the others, and
+ * a violation in any key is reported even if another stays unknown. When memory runs low, a search is discarded and
+ * restarts on its next turn. Slices grow so fast that little work is lost.
  */
 import type { Budget } from '../checker.ts';
 import { budgetUsedUp } from '../undecided.ts';
@@ -10,27 +10,27 @@ import { Impasse } from './impasse.ts';
 import type { Search } from './search.ts';
 import { SpecFault } from './specFault.ts';
 
-/** Slices: the first one, and how many times longer each next one is. */
+/** The size of the first slice, and the growth factor per round. */
 const firstSliceNodes = 1_000;
 const sliceGrowth = 8;
-/** A budget that counts time is asked at least this often. */
+/** Maximum number of nodes between budget checks, so that a deadline is noticed. */
 const nodesPerSpend = 1_024;
 
-/** When more than half of the memory is taken, searches begin again that took less than this share of it. */
+/** Once more than half of the memory is in use, searches that hold less than 1 / `hogShare` of it are restarted. */
 const hogShare = 8;
 
-/** A part in the course of being searched. */
+/** A part to be searched. */
 export interface Task {
   readonly part: number;
-  /** Sets the search up. Throws SpecFault. */
+  /** Sets up the search. May throw SpecFault. */
   readonly begin: (allowance: MemoryAllowance) => Search;
 }
 
 interface Running extends Task {
-  /** Absent before its first turn, and when its memory was needed. */
+  /** Undefined before the first turn, and after the search was discarded to free memory. */
   search?: Search | undefined;
   impasse?: Impasse | undefined;
-  /** What it may take while it runs; what it has taken. */
+  /** The memory available during a slice, and the words taken so far. */
   readonly allowance: MemoryAllowance;
   taken: number;
 }
@@ -64,7 +64,7 @@ export class Tasks {
     this.advance({ part, begin, allowance: { wordsLeft: 0 }, taken: 0 }, firstSliceNodes);
   }
 
-  /** Goes on in turn until every task is decided or the budget is used up. */
+  /** Runs the tasks round-robin until all are decided or the budget is exhausted. */
   finish(): void {
     for (let slice = firstSliceNodes * sliceGrowth; this.unfinished.length > 0; slice *= sliceGrowth) {
       const round = this.unfinished;
@@ -85,7 +85,7 @@ export class Tasks {
     else this.giveUp(task, fault);
   }
 
-  /** Runs until the slice, the search or the budget is over; what the spec said when it failed. */
+  /** Runs until the slice, the search or the budget ends. Returns the error message if the spec throws. */
   private runSlice(task: Running, slice: number): string | undefined {
     try {
       const search = (task.search ??= task.begin(task.allowance));
@@ -118,7 +118,7 @@ export class Tasks {
         return;
       case 'out-of-memory':
         this.close(task);
-        // When it had all the memory, it will never have more.
+        // If the search already had all the memory, a retry cannot succeed.
         if (this.wordsLeft === this.wordsMax) this.giveUp(task, 'the search reached its memory limit');
         else this.postpone(task);
         return;

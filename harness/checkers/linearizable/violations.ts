@@ -1,6 +1,6 @@
 /**
- * The anomalies of the violated keys. Very many keys may be violated: the first ones are explained in full, of the next
- * ones the operation is named, of the rest only the key.
+ * Builds the anomalies of the violated keys. There may be very many, so only the first are explained in full. For the
+ * next ones only the operation is identified, and for the rest only the key.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -19,11 +19,11 @@ import { searchOf } from './searchOf.ts';
 import { SpecFault } from './specFault.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** This many violated keys are explained in full; of the next ones only the operation is named. */
+/** Number of violated keys to explain in full. */
 const explainedMax = 16;
-/** Of what is beyond that only the key is named: finding the operation takes several searches. */
+/** Beyond this many keys, only the key is reported, because locating the operation takes several searches. */
 const locatedMax = 64;
-/** For a prefix of the few operations that prove a violation. */
+/** Limits for finding a legal prefix of the few operations in a proof. */
 const nodesForPrefixMax = 10_000;
 const memoryWordsMax = 1024 * 1024;
 
@@ -32,7 +32,7 @@ export class Violations {
   private readonly spec: SequentialSpec;
   private readonly initial: Json | undefined;
   private readonly budget: Budget;
-  /** Anomalies by when they were seen to be there. */
+  /** Anomalies with the index of the event at which each was detected. */
   private readonly located: { readonly at: number; readonly anomaly: Anomaly }[] = [];
   private readonly unlocated: Anomaly[] = [];
 
@@ -43,13 +43,13 @@ export class Violations {
     this.budget = budget;
   }
 
-  /** The anomalies, the earliest first. */
+  /** The anomalies, earliest first. */
   anomalies(): readonly Anomaly[] {
     this.located.sort((a, b) => a.at - b.at);
     return [...this.located.map(({ anomaly }) => anomaly), ...this.unlocated];
   }
 
-  /** A key whose search found no order. */
+  /** Adds a key whose search found no linearization. */
   addRefuted(key: string | undefined, refuted: Search): void {
     const { history } = this;
     if (this.located.length >= locatedMax) {
@@ -67,7 +67,7 @@ export class Violations {
         const furthest = furthestOf(refuted, effort);
         return explain({ history, key, problem, automaton, furthest, isInFull, effort });
       } catch (error) {
-        // An explanation steps through states that the search could leave out, and there the spec may fail.
+        // Explaining visits states that the search pruned, and the spec may throw on them.
         if (!(error instanceof SpecFault)) throw error;
         return unlocatedAnomaly(key, refuted, `; no explanation is available because ${error.message}`);
       }
@@ -75,7 +75,7 @@ export class Violations {
     this.located.push({ at: window.end[farthest] as number, anomaly });
   }
 
-  /** A key that a special case refuted. */
+  /** Adds a key that a special case refuted. */
   addDecided(key: string | undefined, special: SpecialCase, part: Part, refusal: Refused): void {
     const isInFull = this.located.length < explainedMax;
     const anomaly = whenAsked(key, () => {
@@ -87,7 +87,7 @@ export class Violations {
     else this.located.push({ at: eventsOfRows(this.history, refusal.rows).at(-1) ?? 0, anomaly });
   }
 
-  /** Rows that admit no order, and why. */
+  /** Converts a special case's proof to an anomaly. */
   private decidedAnomaly(
     key: string | undefined,
     part: Part,
@@ -132,7 +132,7 @@ function withSources(proof: readonly number[], { history, spec, rows }: Part): r
   return [...new Set([...proof, ...sources])];
 }
 
-/** An anomaly that is explained when somebody wants to know: many a check only asks whether there is one. */
+/** Creates an anomaly whose explanation is computed lazily, because many callers only need to know that it exists. */
 function whenAsked(key: string | undefined, explanation: () => Anomaly): Anomaly {
   let known: Anomaly | undefined;
   const explained = (): Anomaly => (known ??= explanation());
@@ -151,7 +151,7 @@ function whenAsked(key: string | undefined, explanation: () => Anomaly): Anomaly
   };
 }
 
-/** That the key is violated somewhere must do; `why` goes on with the sentence. */
+/** An anomaly that identifies only the key. `why` is appended to the explanation. */
 function unlocatedAnomaly(key: string | undefined, { problem }: Search, why: string): Anomaly {
   let last = -1;
   for (let at = 0; at < problem.length; at++) {

@@ -1,32 +1,34 @@
 /**
- * The window in which a search works: which operations may take effect while a completion is still to be reached.
+ * The window of a search: for each completion, the operations that may take effect before it.
  *
- * Mandatory operations (completed ones) are numbered by their completion, so an operation's number is its deadline. In
- * flight it holds a slot, which the next one takes over after its completion: a set of operations in flight is a mask
- * of as many bits as were ever in flight together, however long the history is.
+ * Mandatory (completed) operations are numbered in completion order, so an operation's number is its deadline. While
+ * in flight, an operation holds a slot, which is reused after it completes. A set of in-flight operations is
+ * therefore a bit mask as wide as the peak concurrency, regardless of history length.
  */
 import { never } from '../../history/columns/operations.ts';
 import type { MemoryAllowance } from './automaton.ts';
 import { lengthened, zeros } from '../graph/arrays.ts';
 import type { Problem } from './problem.ts';
 
-/** So many are in flight at each completion; the list grows where there are more. */
+/** Expected number of in-flight operations per completion. The list grows if there are more. */
 const inFlightUsual = 5;
-/** An open operation: it has no number. */
+/** Marks an open operation, which has no number. */
 const optional = -1;
 
 export class Window {
-  /** How many mandatory operations there are. */
+  /** Number of mandatory operations. */
   readonly count: number;
-  /** By number: the place in the problem, and what stands there. */
+  /** Per number, the operation's position in the problem, followed by its other columns. */
   readonly place: Int32Array;
   readonly code: Int32Array;
   readonly start: Int32Array;
   readonly end: Int32Array;
   readonly slot: Int32Array;
-  /** Words of a mask of slots. */
+  /** Number of words in a slot mask. */
   slotWords = 0;
-  /** For each number r, in `inFlight` from `flightAt[r]` to `flightAt[r + 1]`: who may take effect before r completes. */
+  /**
+   * `inFlight` from `flightAt[r]` to `flightAt[r + 1]` lists the operations that may take effect before r completes.
+   */
   readonly flightAt: Int32Array;
   inFlight: Int32Array;
 
@@ -45,7 +47,7 @@ export class Window {
     this.sweep(problem, this.numbered(problem), allowance);
   }
 
-  /** Fills in what stands at each place; by place the number, or `optional`. */
+  /** Fills in the columns. Returns the number of the operation at each position, or `optional`. */
   private numbered(problem: Problem): Int32Array {
     const { count, place, code, start, end } = this;
     const numberAt = zeros(problem.length).fill(optional);
@@ -60,8 +62,8 @@ export class Window {
   }
 
   /**
-   * Hands out slots, and lists who is in flight: those of the list before but its first, which is the one that completed,
-   * and those that began since. O(sum of concurrency).
+   * Assigns slots and builds the in-flight lists. Each list is the previous one without its first operation, which
+   * just completed, plus the operations that started since. O(sum of concurrency).
    */
   private sweep({ length, start }: Problem, numberAt: Int32Array, allowance: MemoryAllowance): void {
     const { count, end, slot, flightAt } = this;
@@ -81,7 +83,7 @@ export class Window {
         slot[started] = free.pop() ?? slots++;
         inFlight = this.roomFor(listed + 1, allowance);
         insert(inFlight, from, listed++, started);
-        // They complete one after the other, so the lists would be as long as half the square of their number.
+        // These n operations complete one at a time, so their lists alone would take n² / 2 words.
         if ((listed - from) * (listed - from) > 2 * allowance.wordsLeft) {
           allowance.wordsLeft = -1;
           return;
@@ -95,7 +97,7 @@ export class Window {
     this.slotWords = Math.max(1, (slots + 31) >>> 5);
   }
 
-  /** The lists, at least so long; as they are when that takes more than is left. */
+  /** Grows `inFlight` to at least `length`, unless that would exceed the allowance. */
   private roomFor(length: number, allowance: MemoryAllowance): Int32Array {
     const known = this.inFlight.length;
     if (length <= known) return this.inFlight;
@@ -106,9 +108,9 @@ export class Window {
   }
 }
 
-/** Places of the completed operations by their ends. O(n log n). */
+/** Positions of the completed operations, sorted by completion. O(n log n). */
 function byEnd({ length, end }: Problem): Int32Array {
-  // An end and a place in one number, which is exact below 2^53: no history in memory comes near.
+  // Packs end and position into one number. This is exact below 2^53, far beyond any history that fits in memory.
   const keys = new Float64Array(length);
   let count = 0;
   for (let at = 0; at < length; at++)
@@ -119,7 +121,7 @@ function byEnd({ length, end }: Problem): Int32Array {
   return order;
 }
 
-/** Inserts into the ascending numbers in [from, to). */
+/** Inserts `number` into the sorted range [from, to). */
 function insert(numbers: Int32Array, from: number, to: number, number: number): void {
   let at = to;
   for (; at > from && (numbers[at - 1] as number) > number; at--) numbers[at] = numbers[at - 1] as number;

@@ -1,29 +1,29 @@
 /**
- * The accesses of a history row by row instead of column by column: keys are checked one after the other, and the rows
- * of a key lie far apart, so that a row should be one place in memory and not six.
+ * The accesses of a history in row-major layout. Keys are checked one at a time and the rows of a key are far apart,
+ * so reading a row should touch one place in memory rather than six.
  */
 import type { History } from '../../../history/columns/history.ts';
 import { failOutcome, never, okOutcome } from '../../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 import { AccessReader } from '../../accesses.ts';
 
-/** How many integers a row has. The first is one of the kinds of accesses, or one of the two below. */
+/** Number of integers per row. The first is the access kind, or `nothing` or `foreign`. */
 export const rowSize = 5;
-/** Where the others stand. */
+/** Offsets of the other fields. */
 export const seenAt = 1;
 export const leftAt = 2;
 export const startAt = 3;
 /** Index of the completion; `never` when open. */
 export const endAt = 4;
 
-/** The kind of what changes nothing and tells nothing. */
+/** The kind of an operation that neither has an effect nor observes anything. */
 export const nothing = -1;
-/** The kind of what is no access to a value. */
+/** The kind of an operation that is not a register access. */
 export const foreign = -2;
 
 const tables = new WeakMap<History, { readonly spec: SequentialSpec; readonly table: Int32Array }>();
 
-/** The table of a history, row after row of `history.operations`. O(operations) the first time. */
+/** The table of a history, with one row per row of `history.operations`. O(operations) on the first call. */
 export function accessTableOf(history: History, spec: SequentialSpec): Int32Array {
   const known = tables.get(history);
   if (known?.spec === spec) return known.table;

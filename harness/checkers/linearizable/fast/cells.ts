@@ -1,6 +1,6 @@
 /**
- * The operations of one register as reads and writes of numbered values, in columns: what zones and chains work on. It
- * is `accessesOf` for one key, in arrays that are used again for the next one.
+ * The operations on one register as reads and writes of value ids, in columns. Zones and chains are computed from
+ * these. This is `accessesOf` for a single key, in arrays that are reused for the next key.
  */
 import type { History } from '../../../history/columns/history.ts';
 import { initialId, mismatchAccess, updateAccess } from '../../accesses.ts';
@@ -8,7 +8,7 @@ import { accessTableOf, endAt, foreign, leftAt, nothing, rowSize, seenAt, startA
 import { scratchOf, type Scratch } from './scratch.ts';
 import type { Part } from './specialCase.ts';
 
-/** The accesses to one register, in the order of invocations. Only the first `length` of each column count. */
+/** The accesses to one register, in invocation order. Only the first `length` entries of each column are valid. */
 export interface Cells {
   readonly history: History;
   readonly length: number;
@@ -16,25 +16,25 @@ export interface Cells {
   readonly row: Int32Array;
   /** `readAccess`, `writeAccess`, `updateAccess` or `mismatchAccess`. */
   readonly kind: Int32Array;
-  /** Id of the value that it saw, or `noValue`. */
+  /** Id of the value read, or `noValue`. */
   readonly seen: Int32Array;
-  /** Id of the value that it left, or `noValue`. */
+  /** Id of the value written, or `noValue`. */
   readonly left: Int32Array;
   /** Index of the invocation. */
   readonly start: Int32Array;
   /** Index of the completion; `never` when open. */
   readonly end: Int32Array;
-  /** Id of the value before the first operation. */
+  /** Id of the initial value. */
   readonly initial: number;
-  /** How many are a cas, matched or not. */
+  /** Number of cas operations, whether or not they matched. */
   readonly compared: number;
   readonly scratch: Scratch;
 }
 
-/** The first slot of scratch arrays that cells leave to others. */
+/** The first scratch slot that cells do not use. */
 export const freeSlot = 6;
 
-/** The cells of a part; undefined when it has an operation that is no access. O(rows). */
+/** The cells of a part, or undefined if any of its operations is not a register access. O(rows). */
 export function cellsOf({ history, spec, rows, initial }: Part): Cells | undefined {
   if (!spec.accesses) return undefined;
   const table = accessTableOf(history, spec);

@@ -1,4 +1,4 @@
-/** Which operations prove that chains of cas operations are impossible, and why. */
+/** Builds the proofs and messages for impossible cas chains. */
 import { never } from '../../../history/columns/operations.ts';
 import { noValue } from '../../accesses.ts';
 import { explainWrittenLater, explainUnwritten } from '../../explain.ts';
@@ -23,12 +23,12 @@ import { Refusal, type Proof } from './refusal.ts';
 import { none } from './scratch.ts';
 
 /**
- * The operations that show that a cluster happened: its write, and if that was not acknowledged, a read of it, or else
- * what shows that the cas happened that compared with it. The last one was answered.
+ * The operations that prove that a cluster took effect. The first is its write. If that is unacknowledged, a read of
+ * its value follows, or else the evidence for the cas that matched it. The last operation has always completed.
  */
 function evidenceOf(cells: Cells, clusters: Clusters, { next }: Chains, cluster: number): Fact[] {
   const evidence: number[] = [];
-  // A chain that counts ends in something that was answered.
+  // A chain that counts always ends in a completed operation.
   for (let at = cluster; at !== none; at = next[at] ?? none) {
     const writer = clusters.writer[at] ?? none;
     if (writer !== none) evidence.push(writer);
@@ -51,7 +51,7 @@ function firstReadOf({ length, left, end }: Cells, { of }: Clusters, cluster: nu
 
 const rowsOf = (facts: readonly Fact[]): number[] => facts.map(({ row }) => row);
 
-/** A cas that counts, and compared with what nothing had written. */
+/** A cas took effect, but the value that it matched was never written. */
 export function comparedWithNothing(
   cells: Cells,
   clusters: Clusters,
@@ -71,7 +71,7 @@ export function comparedWithNothing(
   });
 }
 
-/** Two cas operations that compared with one value, which was written once. */
+/** Two cas operations matched the same value, which was written only once. */
 export function foundTwice(
   cells: Cells,
   clusters: Clusters,
@@ -92,7 +92,7 @@ export function foundTwice(
   });
 }
 
-/** Values that can only have come of one another: the cycle that a cluster stands in. */
+/** The cluster is part of a cycle of values that can only result from each other. */
 export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluster: number): Refusal {
   const made: Fact[] = [];
   let read: number = none;
@@ -102,7 +102,7 @@ export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluste
     if (read === none) read = firstReadOf(cells, clusters, at);
     at = next[at] ?? none;
   } while (at !== cluster && at !== none);
-  // Something must show that they happened at all.
+  // The proof needs a completed operation to show that the cycle took effect at all.
   const acknowledged = made.filter((fact) => !isOpen(fact)).sort((a, b) => b.end - a.end);
   const shown = acknowledged[0] ?? factOf(cells, read);
   return new Refusal(() => {
@@ -115,7 +115,7 @@ export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluste
   });
 }
 
-/** An operation of a later cluster of a chain that ended before one of an earlier cluster began. */
+/** An operation of a later cluster in a chain completed before an operation of an earlier cluster started. */
 export function contradictionInChain(
   cells: Cells,
   clusters: Clusters,
@@ -135,7 +135,7 @@ export function contradictionInChain(
   return new Refusal(() => inChain(before, after));
 }
 
-/** `first` was answered before `last` began, but comes after it in a chain. */
+/** `first` completed before `last` started, but follows it in a chain. */
 function inChain(first: Fact, last: Fact): Proof {
   const { history } = last;
   const rows = [first.row, last.row];

@@ -1,15 +1,15 @@
 /**
- * Registers with cas, where every value is written once: a cas from a to b that succeeded makes the cluster of b follow
- * that of a at once. Clusters so become chains, each begun by a plain write or by the initial value, and a chain is to
- * others what a cluster is in `zones.ts`: nothing else can be between its operations.
+ * Registers with cas in which every value is written once. A successful cas from a to b places the cluster of b
+ * directly after that of a. Clusters thus form chains, each starting at a plain write or the initial value. A chain
+ * plays the role of a cluster in `zones.ts`: no other operation can fall between its operations.
  *
- * Inside a chain the order is fixed, so it is possible exactly if no operation ended before one of an earlier cluster
- * began. A write or cas without a response counts if its value was read, or if a cas that counts compared with it;
- * others may be left out, since the next thing that happens is a plain write, which does not care.
+ * The order within a chain is fixed, so a chain is valid if and only if no operation completed before an operation of
+ * an earlier cluster started. An open write or cas counts if its value was read, or was matched by a cas that counts.
+ * The others can be dropped, because the next operation is a plain write, which ignores the previous value.
  *
- * A cas that did not match only adds a constraint: what is impossible without it stays so, and what is possible is
- * possible with it if it fits into the order at hand (`mismatches.ts`). If it does not, another order may do, and
- * chains cannot tell.
+ * A mismatched cas only adds a constraint. An invalid history stays invalid, and a valid one stays valid if the cas
+ * fits into the order that was found (`mismatches.ts`). If it does not fit, another order might, so this method
+ * cannot decide.
  */
 import { never } from '../../../history/columns/operations.ts';
 import { mismatchAccess, noValue, updateAccess } from '../../accesses.ts';
@@ -23,7 +23,7 @@ import { none } from './scratch.ts';
 import type { Decision } from './specialCase.ts';
 import { conflictIn } from './zones.ts';
 
-/** O(cells), and O(cells log cells) when a cas did not match. */
+/** O(cells), or O(cells log cells) if any cas did not match. */
 export function decideByChains(cells: Cells, clusters: Clusters): Decision | undefined {
   const chains = emptyChains(cells, clusters);
   const wrongLink = linkChains(cells, clusters, chains);
@@ -48,14 +48,14 @@ function emptyChains({ scratch, length }: Cells, { count }: Clusters): Chains {
   return { next, head, of, firstEnd, lastStart };
 }
 
-/** The cluster that a cluster was made of by a cas; `none` if it was written. */
+/** The cluster whose value this cluster's cas matched, or undefined if the cluster was not written by a cas. */
 function madeOf(cells: Cells, { writer }: Clusters, cluster: number): number | typeof ambiguous | undefined {
   const cell = writer[cluster] ?? none;
   if (cell === none || cells.kind[cell] !== updateAccess) return undefined;
   return clusterOf(cells, cells.seen[cell] ?? noValue);
 }
 
-/** Sets `next`, and `counts` of clusters that a cas which counts compared with. */
+/** Sets `next`, and sets `counts` for every cluster that is matched by a cas that counts. */
 function linkChains(
   cells: Cells,
   clusters: Clusters,
@@ -65,7 +65,8 @@ function linkChains(
   const { next } = chains;
   for (let origin = 0; origin < count; origin++) {
     if (counts[origin] === 0) continue;
-    // What a cas compared with counts too, and so on; a cluster that counts is linked by its own turn, or was.
+    // Propagate `counts` backwards along the chain. Stop at a cluster that already counts, which is linked in its own
+    // turn.
     let cluster = origin;
     for (;;) {
       const from = madeOf(cells, clusters, cluster);
@@ -83,7 +84,7 @@ function linkChains(
   return undefined;
 }
 
-/** Sets heads and the zones of chains. */
+/** Computes the head and the zone of each chain. */
 function followChains(cells: Cells, clusters: Clusters, chains: Chains): Refusal | undefined {
   const { count, counts } = clusters;
   for (let cluster = 0; cluster < count; cluster++) {
@@ -91,7 +92,7 @@ function followChains(cells: Cells, clusters: Clusters, chains: Chains): Refusal
     const wrong = followChain(cells, clusters, chains, cluster);
     if (wrong) return wrong;
   }
-  // Every cluster that counts was made of one that counts: what no head leads to runs in a cycle.
+  // Every cluster that counts derives from one that counts, so a cluster that no head reaches must be in a cycle.
   for (let cluster = 0; cluster < count; cluster++)
     if (counts[cluster] === 1 && chains.head[cluster] === none)
       return cycle(cells, clusters, chains, cluster);

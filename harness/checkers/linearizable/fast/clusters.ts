@@ -1,11 +1,12 @@
 /**
- * Clusters and zones (Gibbons & Korach, "Testing Shared Memories", SIAM J. Comput. 1997): where every value is written
- * once, a write and all reads of its value form a cluster. Until its first operation ended its value was there, and it
- * was there again when its last one began: between these two events lies its zone.
+ * Clusters and zones (Gibbons & Korach, "Testing Shared Memories", SIAM J. Comput. 1997). If every value is written
+ * once, a write and all reads of its value form a cluster. The register held that value at some point before the
+ * cluster's first completion, and at some point after its last start. The interval between these two events is the
+ * cluster's zone.
  *
- * The value before the first operation has a virtual write that ended before everything. A write without a response whose
- * value nobody saw may never have happened, and counts for nothing. A value that is written twice but never seen makes
- * no difficulty: each of its writes is a cluster of its own.
+ * The initial value has a virtual write that completes before all operations. An open write whose value was never
+ * read may not have taken effect, and does not count. A value that is written twice but never read is harmless: each
+ * write forms its own cluster.
  */
 import { never } from '../../../history/columns/operations.ts';
 import { mismatchAccess, noValue, readAccess } from '../../accesses.ts';
@@ -14,39 +15,41 @@ import { none } from './scratch.ts';
 
 /** The cluster of the initial value. */
 export const initialCluster = 0;
-/** The note about a value that several clusters have. */
+/** The note for a value that belongs to several clusters. */
 const several = -2;
-/** No operation of the cluster began. */
+/** An event index before all operations. */
 const before = -1;
 
 export interface Clusters {
   readonly count: number;
-  /** By cell; `none` of a cas that did not match. */
+  /** Per cell, its cluster, or `none` for a mismatched cas. */
   readonly of: Int32Array;
-  /** By cluster: index at which its first operation ended; -1 of the initial value, `never` if none did. */
+  /** Per cluster, the index of its first completion: -1 for the initial value, `never` if no operation completed. */
   readonly firstEnd: Int32Array;
-  /** By cluster: index at which its last operation began; -1 of an initial value that nobody saw. */
+  /** Per cluster, the index of its last invocation: -1 for an initial value that was never read. */
   readonly lastStart: Int32Array;
-  /** By cluster: the cell that wrote its value; `none` of the initial value. */
+  /** Per cluster, the cell that wrote its value: `none` for the initial value. */
   readonly writer: Int32Array;
-  /** By cluster: 1 if it is known to have happened. */
+  /** Per cluster, 1 if it is known to have taken effect. */
   readonly counts: Int32Array;
 }
 
-/** A read that no order explains: nothing wrote its value, or only something that began after its end. */
+/**
+ * A read whose value was never written, or was written only by an operation that started after the read completed.
+ */
 export interface UnexplainedRead {
   readonly cell: number;
   /** The later write, or `none`. */
   readonly writer: number;
 }
 
-/** A value is read that was written twice: clusters are not known. */
+/** A read returned a value that was written more than once, so the clusters cannot be determined. */
 export const ambiguous = 'ambiguous';
 
-/** The slots of scratch arrays that clusters leave to others begin here. */
+/** The first scratch slot that clusters do not use. */
 export const slotAfterClusters = freeSlot + 5;
 
-/** The clusters of a register. Notes about values stay set until `forget`. O(cells). */
+/** Computes the clusters of a register. The value notes stay set until `forget` is called. O(cells). */
 export function clustersOf(cells: Cells): Clusters | UnexplainedRead | typeof ambiguous {
   const { scratch, length, left, start, end, initial } = cells;
   const [of, firstEnd, lastStart, writer, counts] = [0, 1, 2, 3, 4].map((slot) =>
@@ -86,7 +89,7 @@ function addReads(cells: Cells, clusters: Clusters): UnexplainedRead | typeof am
     of[cell] = cluster;
     counts[cluster] = 1;
     if (ended < (firstEnd[cluster] ?? 0)) firstEnd[cluster] = ended;
-    // Cells are in the order of their starts.
+    // Cells are sorted by start.
     if ((start[cell] ?? 0) > (lastStart[cluster] ?? 0)) lastStart[cluster] = start[cell] ?? 0;
   }
   return undefined;
@@ -98,21 +101,21 @@ export function clusterOf({ scratch }: Cells, value: number): number | typeof am
   return cluster === several ? ambiguous : cluster;
 }
 
-/** Takes back all notes about values. */
+/** Clears the value notes. */
 export function forget({ scratch: { notes }, length, left, initial }: Cells): void {
   notes[initial] = none;
   for (let cell = 0; cell < length; cell++) if (left[cell] !== noValue) notes[left[cell] ?? 0] = none;
 }
 
 export interface Chains {
-  /** By cluster: the one that a cas made of it, or `none`. */
+  /** Per cluster, the cluster of the cas that matched it, or `none`. */
   readonly next: Int32Array;
-  /** By cluster: the first one of its chain; `none` while it is not known, and of those that do not count. */
+  /** Per cluster, the head of its chain. `none` until computed, and for clusters that do not count. */
   readonly head: Int32Array;
-  /** By cell: the head of its chain. */
+  /** Per cell, the head of its chain. */
   readonly of: Int32Array;
-  /** By head: index at which the first operation of the chain ended. */
+  /** Per head, the index of the chain's first completion. */
   readonly firstEnd: Int32Array;
-  /** By head: index at which the last operation of the chain began. */
+  /** Per head, the index of the chain's last invocation. */
   readonly lastStart: Int32Array;
 }

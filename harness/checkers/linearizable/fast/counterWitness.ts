@@ -1,4 +1,4 @@
-/** Which operations prove that a counter with unit increments is not linearizable, and why. */
+/** Builds the proofs and messages for a non-linearizable counter with unit increments. */
 import { okOutcome } from '../../../history/columns/operations.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { firstWhere } from '../../../history/columns/sorted.ts';
@@ -10,7 +10,7 @@ import type { Part } from './specialCase.ts';
 
 const asSum = (value: Json | undefined): number => (typeof value === 'number' ? value : 0);
 
-/** A read of more than can have been added when it ended. */
+/** A read returned more than could have been added by the time it completed. */
 export function tooHigh(part: Part, row: number): Refusal {
   const { f, start, end, outcome } = part.history.operations;
   const add = part.history.events.fNames.find('add');
@@ -33,7 +33,7 @@ function origin({ initial }: Part): string {
   return asSum(initial) === 0 ? '' : `the counter started at ${asSum(initial)} and `;
 }
 
-/** A read of less than was surely counted before it began. */
+/** A read returned less than had certainly been added before it started. */
 export function tooLow(part: Part, row: number): Refusal {
   return new Refusal(() => {
     const { from, adds } = shortestProof(part, row);
@@ -62,9 +62,10 @@ function reasonOf(part: Part, from: number, adds: readonly number[]): string {
 }
 
 /**
- * An earlier read, or `none` for the beginning, and adds between it and a read that together are more than that one
- * answered; as few as possible. If the sweep had to count more than v, the last read for which it counted an add that
- * had not ended when this one began is such an earlier read, or else there was none and the beginning is.
+ * Finds an earlier read (or `none` for the initial value) and as few adds between the two reads as possible, whose
+ * total exceeds the value v that `row` returned. They exist because the sweep had to count past v: take the last read
+ * for which it counted an add that was still in flight when `row` started, or the initial value if there is no such
+ * read.
  */
 function shortestProof(part: Part, row: number): { readonly from: number; readonly adds: readonly number[] } {
   const { start, end, f, outcome, output } = part.history.operations;

@@ -1,6 +1,6 @@
 /**
- * Single operations on a register, taken out of the columns: what a proof needs of them when it is put into words later,
- * and how they are told.
+ * Single register operations, copied out of the columns so that a proof can be formatted later, and helpers to
+ * describe them.
  */
 import type { History } from '../../../history/columns/history.ts';
 import { never } from '../../../history/columns/operations.ts';
@@ -15,7 +15,7 @@ export interface Fact {
   readonly history: History;
   /** The row in `history.operations`. */
   readonly row: number;
-  /** Ids of values, or `noValue`. */
+  /** Value ids, or `noValue`. */
   readonly seen: number;
   readonly left: number;
   readonly start: number;
@@ -41,21 +41,21 @@ export function factOf(
 export const isOpen = ({ end }: Fact): boolean => end === never;
 export const isRead = ({ left }: Fact): boolean => left === noValue;
 
-/** The value that it found, or of a plain write the one that it left. */
+/** The value that the operation saw, or for a plain write, the value that it wrote. */
 export const foundBy = ({ seen, left }: Fact): number => (seen === noValue ? left : seen);
-/** The value that was there when it had taken effect. */
+/** The register's value just after the operation took effect. */
 export const leftBy = ({ seen, left }: Fact): number => (left === noValue ? seen : left);
 
 export const operationOf = ({ history, row }: Fact): Operation => history.operation(row);
 export const describeFact = (fact: Fact): string => describeOperation(operationOf(fact));
 export const describeFactWithAnswer = (fact: Fact): string => describeWithAnswer(operationOf(fact));
 
-/** A value by its id, in words. */
+/** Formats the value with this id. */
 export function valueIn(history: History, id: number): string {
   return describeValue(history.events.values.get(id));
 }
 
-/** That `fact` wrote or read its value before `blamed` started. */
+/** States that `fact` wrote or read its value before `blamed` started. */
 export function known(fact: Fact, blamed: Fact): string {
   const value = fact.history.events.values.get(leftBy(fact));
   return explainKnown(operationOf(fact), value, isRead(fact), operationOf(blamed).invocation.f);
@@ -65,7 +65,7 @@ export function notAgain(history: History, value: number): string {
   return explainNotAgain(history.events.values.get(value));
 }
 
-/** The name of what two reads show that saw a new value and then an old one; nothing for other operations. */
+/** The "new–old inversion" note if both operations are reads, and otherwise an empty string. */
 export function inversionOf(earlier: Fact, later: Fact): string {
   return isRead(earlier) && isRead(later) ? newOldInversion : '';
 }

@@ -1,13 +1,14 @@
 /**
- * FIFO queues whose elements are enqueued once each, all dequeues answered (bad patterns of Henzinger, Sezgin &
- * Vafeiadis, "Aspect-Oriented Linearizability Proofs", CONCUR 2013). Such a history is linearizable exactly if
+ * FIFO queues in which each element is enqueued once and every dequeue completed. By the bad patterns of Henzinger,
+ * Sezgin & Vafeiadis ("Aspect-Oriented Linearizability Proofs", CONCUR 2013), such a history is linearizable if and
+ * only if:
  *
- * - every element that was dequeued was enqueued, dequeued once, and not dequeued before its enqueue began;
- * - no element was overtaken: enqueued before another one, and dequeued after it or never;
- * - whenever a dequeue found the queue empty, there was a moment at which no element was surely in it.
+ * - every dequeued element was enqueued, was dequeued only once, and was not dequeued before its enqueue started;
+ * - no element was overtaken, i.e. enqueued before another element but dequeued after it or never;
+ * - every dequeue that found the queue empty spans a moment at which no element was certain to be in the queue.
  *
- * An enqueue without a response whose element nobody got may never have happened, and is left out. A dequeue without an
- * answer may have taken any element: then this does not decide.
+ * An open enqueue whose element was never dequeued may not have taken effect, and is dropped. An open dequeue may
+ * have removed any element, so this special case does not apply if there is one.
  */
 import { nullId } from '../../../history/columns/interner.ts';
 import { failOutcome, never } from '../../../history/columns/operations.ts';
@@ -61,7 +62,7 @@ function matchDequeues(elements: Elements): Refusal | undefined {
   return undefined;
 }
 
-/** Elements whose enqueue was acknowledged, in the order in which that was. */
+/** The elements whose enqueue was acknowledged, in order of acknowledgement. */
 function byEndOfEnqueue({ part, count, enqueue, scratch }: Elements): { byEnd: Int32Array; count: number } {
   const { end } = part.history.operations;
   const byEnd = scratch.array(2, count);
@@ -77,13 +78,13 @@ function byEndOfEnqueue({ part, count, enqueue, scratch }: Elements): { byEnd: I
   return { byEnd, count: ended };
 }
 
-/** When the dequeue of an element began; `never` if there was none. */
+/** The start of the element's dequeue, or `never` if it was not dequeued. */
 function dequeueStart({ part, dequeue }: Elements, element: number): number {
   const row = dequeue[element] ?? none;
   return row === none ? never : (part.history.operations.start[row] ?? 0);
 }
 
-/** Sweeps enqueues by start, with the element that was dequeued last of those whose enqueue ended before. */
+/** Sweeps enqueues by start. Among the elements whose enqueue has completed, tracks the one that is dequeued last. */
 function findOvertaken(elements: Elements, byEnd: Int32Array, endedCount: number): Refusal | undefined {
   const { part, count, enqueue, dequeue } = elements;
   const { start, end } = part.history.operations;
@@ -103,8 +104,8 @@ function findOvertaken(elements: Elements, byEnd: Int32Array, endedCount: number
 }
 
 /**
- * An element is surely in the queue from the end of its enqueue to the start of its dequeue. A dequeue that found
- * nothing must not lie in a stretch of time that such elements cover without a gap.
+ * An element is certainly in the queue from the completion of its enqueue to the start of its dequeue. These
+ * intervals must not completely cover a dequeue that found the queue empty.
  */
 function findFalselyEmpty(elements: Elements, byEnd: Int32Array, endedCount: number): Refusal | undefined {
   const { part, scratch } = elements;
@@ -124,7 +125,10 @@ function findFalselyEmpty(elements: Elements, byEnd: Int32Array, endedCount: num
   return undefined;
 }
 
-/** The union of the intervals in which an element is surely there, by start; how many pieces it has. */
+/**
+ * Merges the intervals in which some element is certainly present into `from` and `to`. Returns the number of
+ * intervals.
+ */
 function coveredStretches(
   elements: Elements,
   byEnd: Int32Array,
@@ -148,7 +152,7 @@ function coveredStretches(
   return count;
 }
 
-/** As few elements as possible that together are surely there during the whole of a dequeue. */
+/** A smallest set of elements whose intervals together cover the whole dequeue. */
 function coverOf(elements: Elements, byEnd: Int32Array, row: number): number[] {
   const { start, end } = elements.part.history.operations;
   const cover: number[] = [];

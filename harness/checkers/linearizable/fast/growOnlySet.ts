@@ -1,6 +1,7 @@
 /**
- * Grow-only sets: elements are added once each, the whole set is read. Any two answers must contain one another; ordered
- * by size they tell in which groups elements came. Linear in what was answered, and O(reads log reads).
+ * Grow-only sets in which each element is added once and reads return the whole set. Of any two read results, one
+ * must contain the other, so sorting them by size gives the groups in which elements were added. Linear in the total
+ * size of the results, plus O(reads log reads).
  */
 import { set } from '../../../specs/set.ts';
 import { forgetElements, growthOf, inversionIn, membersOf, type Answer, type Growth } from './growth.ts';
@@ -25,7 +26,7 @@ export const growOnlySet: SpecialCase = {
 function violationOf(growth: Growth): Refusal | undefined {
   const { answers, rank, elementCount } = growth;
   const answerRanks = new Map<number, number>();
-  /** The first answer of each group. */
+  /** The first read result of each group. */
   const groups: Answer[] = [];
   let seenCount = 0;
   for (const [at, answer] of answers.entries()) {
@@ -49,7 +50,7 @@ function violationOf(growth: Growth): Refusal | undefined {
   return inversion && outOfOrder(growth, inversion);
 }
 
-/** An element that was seen before, but is not in the answer with this number. */
+/** An element that was seen earlier but is missing from the read result numbered `stamp`. */
 function missingFrom({ rank, stamps }: Growth, stamp: number, elementCount: number): number {
   for (let element = 0; element < elementCount; element++)
     if (rank[element] !== none && stamps[element] !== stamp) return element;

@@ -1,11 +1,11 @@
 /**
- * Things that only grow, of which the whole is read: grow-only sets and lists with append. Reads so tell in which order
- * elements came and where each read stands among them; every operation gets a rank, and what is left to ask is whether
- * an operation ended before another one began that ranks lower.
+ * Shared logic for grow-only sets and append-only lists whose reads return the whole collection. The reads reveal the
+ * order of the elements and the position of each read among them. This gives every operation a rank, and it only
+ * remains to check that no operation completed before one of lower rank started.
  *
- * An element whose adding was not acknowledged and that nobody saw may never have been added, and is left out; an
- * acknowledged one that nobody saw comes after everything that was read. Each distinct answer is looked at once: the
- * cost is linear in what the reads answered.
+ * An element that was neither acknowledged nor read may never have been added, and is dropped. An acknowledged
+ * element that was never read ranks after all reads. Each distinct read result is examined once, so the cost is
+ * linear in their total size.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { nullId } from '../../../history/columns/interner.ts';
@@ -13,31 +13,31 @@ import { failOutcome, never, okOutcome } from '../../../history/columns/operatio
 import { none, scratchOf, type Scratch } from './scratch.ts';
 import type { Part } from './specialCase.ts';
 
-/** An answer that some reads gave. */
+/** A distinct read result. */
 export interface Answer {
   /** Id in `events.values`. */
   readonly id: number;
   readonly size: number;
-  /** The row of the first read that gave it. */
+  /** The row of the first read that returned it. */
   readonly row: number;
 }
 
-/** What was added, and the distinct answers. */
+/** The added elements and the distinct read results. */
 export interface Growth {
   readonly part: Part;
   readonly scratch: Scratch;
-  /** By element, in the order in which their adding began: the row that added it. */
+  /** Per element, the row that added it. Elements are numbered in invocation order. */
   readonly adder: Int32Array;
   readonly elementCount: number;
-  /** By element: its rank, to be set; `none` of what nobody saw. */
+  /** Per element, its rank, which the caller sets. `none` if the element was never read. */
   readonly rank: Int32Array;
-  /** By element: the number of the last answer that had it, from 1; 0 of none. */
+  /** Per element, the 1-based number of the last read result that contained it, or 0. */
   readonly stamps: Int32Array;
   /** Shortest first. */
   readonly answers: readonly Answer[];
 }
 
-/** What must not be: `first` ended before `last` began, but ranks higher. Rows. */
+/** A violation: row `first` completed before row `last` started, but has a higher rank. */
 export interface Inversion {
   readonly first: number;
   readonly last: number;
@@ -45,7 +45,7 @@ export interface Inversion {
   readonly lastRank: number;
 }
 
-/** An answer that no order allows, whatever the other reads say. */
+/** A read result that is invalid regardless of the other reads. */
 export interface Oddity {
   readonly answer: Answer;
   /** Id of the element. */
@@ -53,7 +53,9 @@ export interface Oddity {
   readonly what: 'never added' | 'twice';
 }
 
-/** Notes which element each value is; undefined when the data do not allow a decision. O(rows). */
+/**
+ * Records the element of each value in the scratch notes. Returns undefined if this method does not apply. O(rows).
+ */
 export function growthOf(part: Part, add: string): Growth | undefined {
   const { history, rows } = part;
   const { events, operations } = history;
@@ -87,13 +89,13 @@ export function growthOf(part: Part, add: string): Growth | undefined {
   };
 }
 
-/** Takes back all notes that `growthOf` may have made. */
+/** Clears the notes that `growthOf` may have set. */
 export function forgetElements({ history, rows }: Part): void {
   const { notes } = scratchOf(history.events);
   for (const row of rows) notes[history.operations.input[row] ?? 0] = none;
 }
 
-/** The answer of a read; undefined when it has not the form of one. */
+/** The result of a read, or undefined if it is neither an array nor null. */
 function answerOf({ history }: Part, row: number, known: ReadonlyMap<number, Answer>): Answer | undefined {
   const id = history.operations.output[row] ?? 0;
   const same = known.get(id);
@@ -104,8 +106,8 @@ function answerOf({ history }: Part, row: number, known: ReadonlyMap<number, Ans
 }
 
 /**
- * Sets `members` to the elements of an answer, and stamps them with its number, or tells what is odd about it. The array
- * is used again. O(size of the answer).
+ * Returns the elements of a read result and marks them with `stamp`, or returns an Oddity if the result is invalid.
+ * The returned array is reused. O(size of the result).
  */
 export function membersOf(
   { part, scratch, stamps }: Growth,
@@ -127,8 +129,9 @@ export function membersOf(
 }
 
 /**
- * An operation that ended before one of a lower rank began, if there is one. Elements have their ranks; `answerRanks`
- * has those of answers, and acknowledged elements that nobody saw get `lastRank`, the highest one. O(rows + ranks).
+ * Finds an operation that completed before one of lower rank started. Element ranks must already be set, and
+ * `answerRanks` holds the ranks of read results. Acknowledged elements that were never read get the highest rank,
+ * `lastRank`. O(rows + ranks).
  */
 export function inversionIn(
   growth: Growth,
@@ -148,7 +151,7 @@ export function inversionIn(
     let rank = f[row] === readF ? answerRanks.get(output[row] ?? 0) : ranks[element];
     if (rank === undefined || rank === none) rank = isOk ? lastRank : none;
     if (rank === none) continue;
-    // Rows are in the order of starts.
+    // Rows are sorted by start.
     lastStarted[rank] = row;
     const first = firstEnded[rank] ?? none;
     if (first === none || (end[row] ?? never) < (end[first] ?? never)) firstEnded[rank] = row;

@@ -1,4 +1,4 @@
-/** Which operations prove that something that only grows is not linearizable, and why. */
+/** Builds the proofs and messages for a non-linearizable grow-only set or append-only list. */
 import { explainUnwritten } from '../../explain.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { describeOperation } from '../../describe.ts';
@@ -9,10 +9,10 @@ import type { Part } from './specialCase.ts';
 
 const describeRow = ({ history }: Part, row: number): string => describeOperation(history.operation(row));
 
-/** `added`, `appended`: what became of an element. */
+/** The verb for messages: `added` or `appended`. */
 const done = (part: Part): string => (part.history.events.fNames.find('append') < 0 ? 'added' : 'appended');
 
-/** The ids of the elements of an answer, in its order. */
+/** The element ids of a read result, in order. */
 function idsIn({ history: { events } }: Part, { id }: Answer): number[] {
   const elements = events.values.get(id);
   return Array.isArray(elements)
@@ -20,7 +20,7 @@ function idsIn({ history: { events } }: Part, { id }: Answer): number[] {
     : [];
 }
 
-/** An answer with an element that nobody added, or with one twice. */
+/** A read returned an element that was never added, or returned an element twice. */
 export function odd({ part, scratch, adder }: Growth, { answer, value, what }: Oddity): Refusal {
   const { history } = part;
   const add = adder[scratch.notes[value] ?? 0] ?? 0;
@@ -35,7 +35,7 @@ export function odd({ part, scratch, adder }: Growth, { answer, value, what }: O
   });
 }
 
-/** Two answers of a set of which neither contains the other. */
+/** Two reads of a set, neither of which contains the other. */
 export function apart({ part }: Growth, a: Answer, b: Answer): Refusal {
   return new Refusal(() => {
     const [own, other] = [lackingIn(part, a, b), lackingIn(part, b, a)];
@@ -45,7 +45,7 @@ export function apart({ part }: Growth, a: Answer, b: Answer): Refusal {
   });
 }
 
-/** Two answers of a list of which neither begins with the other: they differ at a position, from 0. */
+/** Two reads of a list, neither of which is a prefix of the other. They differ at the 0-based `position`. */
 export function forked({ part }: Growth, a: Answer, b: Answer, position: number): Refusal {
   return new Refusal(() => {
     const [first, second] = [a, b].map((answer) => {
@@ -59,14 +59,14 @@ export function forked({ part }: Growth, a: Answer, b: Answer, position: number)
   });
 }
 
-/** An element that one answer has and another lacks. */
+/** Formats an element that is in `having` but not in `lacking`. */
 function lackingIn(part: Part, having: Answer, lacking: Answer): string {
   const there = new Set(idsIn(part, lacking));
   const element = idsIn(part, having).find((id) => !there.has(id));
   return element === undefined ? 'nothing' : valueIn(part.history, element);
 }
 
-/** `first` ended before `last` began, but comes after it. */
+/** `first` completed before `last` started, but is ordered after it. */
 export function outOfOrder(growth: Growth, { first, last }: Inversion): Refusal {
   const { part, answers } = growth;
   return new Refusal(() => {
@@ -95,7 +95,7 @@ export function outOfOrder(growth: Growth, { first, last }: Inversion): Refusal 
   });
 }
 
-/** `first` was added before `last`, but some answer has `last` without it, or before it. */
+/** `first` was added before `last`, but a read returned `last` without it or before it. */
 function addedInOrder(part: Part, answers: readonly Answer[], first: number, last: number): Proof {
   const { input } = part.history.operations;
   const order = `${describeRow(part, first)} completed before ${describeRow(part, last)} started`;
@@ -116,7 +116,7 @@ function elementOf({ history }: Part, add: number): string {
   return valueIn(history, history.operations.input[add] ?? 0);
 }
 
-/** What a row answered, if it is a read. */
+/** The result of a row, or undefined if it is not a read. */
 function answerAt({ history: { operations, events } }: Part, row: number): Answer | undefined {
   if (events.fNames.get(operations.f[row] ?? 0) !== 'read') return undefined;
   return { id: operations.output[row] ?? 0, size: 0, row };

@@ -1,4 +1,4 @@
-/** The registry of special cases: one line each. At most one of them decides a part. */
+/** The registry of special cases. At most one of them decides any given part. */
 import { distinctIds } from './distinctIds.ts';
 import { fifoQueue } from './fifoQueue.ts';
 import { growOnlySet } from './growOnlySet.ts';

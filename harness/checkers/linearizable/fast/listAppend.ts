@@ -1,6 +1,7 @@
 /**
- * Lists with append: elements are appended once each, the whole list is read. The longest answer has the order of its
- * elements, all others must be beginnings of it. Linear in what was answered, and O(reads log reads).
+ * Append-only lists in which each element is appended once and reads return the whole list. The longest read fixes
+ * the order of its elements, and every other read must be a prefix of it. Linear in the total size of the results,
+ * plus O(reads log reads).
  */
 import { append } from '../../../specs/kv.ts';
 import { forgetElements, growthOf, inversionIn, membersOf, type Growth } from './growth.ts';

@@ -1,11 +1,11 @@
 /**
- * Whether every cas that did not match fits into an order that `chains.ts` found possible: somewhere in its interval the
- * value must have been another one than it compared with.
+ * Checks whether every mismatched cas fits into the order that `chains.ts` found. At some point in the cas's
+ * interval, the register must have held a value other than the expected one.
  *
- * The order: a forward chain takes effect from just before its first end on, every operation as early as those before it
- * in the chain allow; its last operation so follows its last start at once. A backward chain takes effect at one moment,
- * just after its last start, or after the last start of the forward chain in which that lies. Moments lie between
- * events: `index` stands for a moment after the event with that index and before the next one.
+ * The order is built as follows. A forward chain starts just before its first completion, and each operation takes
+ * effect as early as its predecessors allow, so the last one directly follows the chain's last start. A backward
+ * chain takes effect at a single moment: just after its last start, or after the last start of the forward chain that
+ * contains that point. Moment i lies between events i and i + 1.
  */
 import { mismatchAccess, noValue } from '../../accesses.ts';
 import type { Cells } from './cells.ts';
@@ -19,7 +19,7 @@ import {
 } from './clusters.ts';
 import { none } from './scratch.ts';
 
-/** O(cells log cells). Sound: true only if all of them fit. */
+/** Returns true only if all of them fit. O(cells log cells). */
 export function mismatchesFit(cells: Cells, clusters: Clusters, chains: Chains): boolean {
   const { from, to } = periodsOf(cells, clusters, chains);
   for (let cell = 0; cell < cells.length; cell++) {
@@ -35,9 +35,9 @@ export function mismatchesFit(cells: Cells, clusters: Clusters, chains: Chains):
 }
 
 interface Periods {
-  /** By cluster: the moment at which its value was written; -1 of the initial one. */
+  /** Per cluster, the moment at which its value was written: -1 for the initial value. */
   readonly from: Float64Array;
-  /** By cluster: the moment at which the next value was written; infinite of the last one. */
+  /** Per cluster, the moment at which its value was overwritten: Infinity for the last value. */
   readonly to: Float64Array;
 }
 
@@ -63,7 +63,7 @@ function periodsOf(cells: Cells, clusters: Clusters, chains: Chains): Periods {
   return { from, to };
 }
 
-/** The heads of chains in the order in which they take effect, and when. */
+/** The chain heads in the order in which they take effect, and the moment of each. */
 function momentsOf(
   { length, start, scratch }: Cells,
   { counts }: Clusters,
@@ -86,7 +86,7 @@ function momentsOf(
       moment[head] = isInside ? (lastStart[forward] ?? 0) : last;
     }
   }
-  // At one moment, backward chains come before the forward one that begins there.
+  // At the same moment, backward chains precede the forward chain that starts there.
   const rank = (head: number): number => 2 * (moment[head] ?? 0) + (isForward(head) ? 1 : 0);
   return { order: Int32Array.from(heads).sort((a, b) => rank(a) - rank(b)), moment };
 }

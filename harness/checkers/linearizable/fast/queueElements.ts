@@ -1,10 +1,10 @@
-/** The elements of a FIFO queue in columns, each with the rows that moved it. */
+/** The elements of a FIFO queue in columns, each with the rows of its enqueue and dequeue. */
 import { nullId } from '../../../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../../history/columns/operations.ts';
 import { none, type Scratch } from './scratch.ts';
 import type { Part } from './specialCase.ts';
 
-/** The elements of a queue, in the order in which their enqueues began; the first `count` of each column. */
+/** The elements of a queue, in enqueue invocation order. Only the first `count` entries of each column are valid. */
 export interface Elements {
   readonly part: Part;
   readonly count: number;
@@ -15,7 +15,9 @@ export interface Elements {
   readonly scratch: Scratch;
 }
 
-/** Notes the element of every value that was enqueued; undefined when the data do not allow a decision. */
+/**
+ * Records the element of each enqueued value in the scratch notes. Returns undefined if this method does not apply.
+ */
 export function elementsOf(part: Part, scratch: Scratch): Elements | undefined {
   const { history, rows } = part;
   const { f, input, outcome } = history.operations;

@@ -1,4 +1,4 @@
-/** Which operations prove that a queue is not linearizable, and why. */
+/** Builds the proofs and messages for a non-linearizable queue. */
 import { explainUnwritten } from '../../explain.ts';
 import { describeValue } from '../../../specs/describe.ts';
 import { describeOutcome, describeOperation, describeWithAnswer } from '../../describe.ts';
@@ -15,7 +15,7 @@ function elementOf({ history }: Part, enqueue: number): string {
   return describeValue(history.events.values.get(history.operations.input[enqueue] ?? 0));
 }
 
-/** An element that nobody enqueued. */
+/** A dequeue returned an element that was never enqueued. */
 export function neverEnqueued(part: Part, row: number): Refusal {
   const { output } = part.history.operations;
   return new Refusal(() => {
@@ -40,7 +40,7 @@ export function fromTheFuture(part: Part, enqueue: number, dequeue: number): Ref
   }));
 }
 
-/** `first` was enqueued before `second`, and dequeued after it or not at all. */
+/** `first` was enqueued before `second`, but dequeued after it or not at all. */
 export function overtaken({ part, enqueue, dequeue }: Elements, first: number, second: number): Refusal {
   const [before, after] = [enqueue[first] ?? 0, enqueue[second] ?? 0];
   const [late, early] = [dequeue[first] ?? none, dequeue[second] ?? none];
@@ -59,7 +59,7 @@ export function overtaken({ part, enqueue, dequeue }: Elements, first: number, s
   });
 }
 
-/** The elements of `cover` were there one after the other during all of a dequeue that found nothing. */
+/** A dequeue found the queue empty, but an element of `cover` was present at every moment of it. */
 export function neverEmpty(
   { part, enqueue, dequeue }: Elements,
   cover: readonly number[],

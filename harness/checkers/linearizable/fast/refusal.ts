@@ -1,9 +1,9 @@
 /**
- * A refusal whose sentence is made when somebody asks for it: of a history with thousands of violated keys, few are
+ * A negative decision whose proof is built lazily. A history may have thousands of violated keys, of which few are
  * explained.
  */
 
-/** Rows that prove something, and why. */
+/** The rows that prove a violation, and its explanation. */
 export interface Proof {
   readonly rows: readonly number[];
   readonly sentence: string;
@@ -14,7 +14,7 @@ export class Refusal {
   private readonly prove: () => Proof;
   private proof: Proof | undefined;
 
-  /** `prove` must not look into scratch arrays: it is called later. */
+  /** `prove` is called later, so it must not read scratch arrays. */
   constructor(prove: () => Proof) {
     this.prove = prove;
   }

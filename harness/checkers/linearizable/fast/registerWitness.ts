@@ -1,4 +1,4 @@
-/** Which operations prove that a register is not linearizable, and why. */
+/** Builds the proofs and messages for a non-linearizable register. */
 import { explainWrittenLater, explainUnwritten } from '../../explain.ts';
 import { describeOutcome } from '../../describe.ts';
 import type { Cells } from './cells.ts';
@@ -21,7 +21,7 @@ import { Refusal, type Proof } from './refusal.ts';
 import { none } from './scratch.ts';
 import type { Conflict } from './zones.ts';
 
-/** A read of what nothing had written. */
+/** A read returned a value that had not been written. */
 export function unexplained(cells: Cells, { cell, writer }: UnexplainedRead): Refusal {
   const read = factOf(cells, cell);
   const later = writer === none ? undefined : factOf(cells, writer);
@@ -37,14 +37,14 @@ export function unexplained(cells: Cells, { cell, writer }: UnexplainedRead): Re
 }
 
 /**
- * What two conflicting zones come to: of each, an operation ended before one of the other began. Where a single
- * operation of one zone lies between two of the other, three operations do; a value that was there from the beginning
- * needs no first one.
+ * Builds the proof for two conflicting zones: each has an operation that completed before an operation of the other
+ * started. Three operations suffice if one operation of a zone lies between two of the other. The initial value needs
+ * no first operation.
  *
- * `zoneOf` tells the zone (cluster or chain) of each cell; the zone of the initial value is `initialCluster`.
+ * `zoneOf` maps each cell to its zone (cluster or chain). The zone of the initial value is `initialCluster`.
  */
 export function contradiction(cells: Cells, zoneOf: Int32Array, conflict: Conflict): Refusal {
-  // The initial value cannot be what replaced the other one.
+  // The initial value cannot have overwritten another value.
   const isSwapped = conflict.inner === initialCluster;
   const { outer, inner } = isSwapped ? { outer: conflict.inner, inner: conflict.outer } : conflict;
   const firstEnded = (zone: number, after: number): Fact => firstEndedOf(cells, zoneOf, zone, after);
@@ -63,7 +63,7 @@ export function contradiction(cells: Cells, zoneOf: Int32Array, conflict: Confli
   return new Refusal(() => crossed(first, later, replacing, last));
 }
 
-/** The operation of a zone that ended first of those that began after `after`. */
+/** Among the zone's operations that started after `after`, the first to complete. */
 function endedAfter(cells: Cells, zoneOf: Int32Array, zone: number, after: number): Fact | undefined {
   const { length, start, end } = cells;
   let found: number = none;
@@ -86,8 +86,8 @@ function lastStartedOf(cells: Cells, zoneOf: Int32Array, zone: number): Fact {
 }
 
 /**
- * `single` lies entirely between `first` and `last`, which need what is between them to be their own; instead of a first
- * operation, the id of the value that was there from the beginning.
+ * `single` lies entirely between `first` and `last`, whose zone must not be interrupted. For the zone of the initial
+ * value, `first` is that value's id.
  */
 function between(first: Fact | number, single: Fact, last: Fact): Proof {
   const { history } = last;
@@ -102,7 +102,7 @@ function between(first: Fact | number, single: Fact, last: Fact): Proof {
   return { rows, sentence: `${head}, but ${replaced}${seenFirst}, and ${again}.` };
 }
 
-/** That a value came of another one by cas operations, with nothing else in between. */
+/** States that `value` can only result from an uninterrupted chain of cas operations on an earlier value. */
 function madeOf(first: Fact | number, value: number, { history }: Fact): string {
   const made = valueIn(history, value);
   const chain = `${made} can only result from a chain of cas operations on`;
@@ -110,7 +110,10 @@ function madeOf(first: Fact | number, value: number, { history }: Fact): string 
   return `${chain} ${valueIn(history, leftBy(first))}, an earlier value (${describeFact(first)})`;
 }
 
-/** Of two zones each was there before the other: `first` ended before `later` began, `replacing` before `last` did. */
+/**
+ * Each of two zones precedes the other: `first` completed before `later` started, and `replacing` before `last`
+ * started.
+ */
 function crossed(first: Fact, later: Fact, replacing: Fact, last: Fact): Proof {
   const [old, newer] = [leftBy(first), leftBy(later)].map((value) => valueIn(last.history, value));
   const order = `${describeFact(first)} completed before ${describeFact(later)} started`;

@@ -1,6 +1,6 @@
 /**
- * Registers in which every value that somebody saw was written once: by zones where values are only read and written,
- * by chains where they are also compared.
+ * Registers in which every observed value was written once. Uses zones for plain reads and writes, and chains if
+ * there are cas operations.
  */
 import { decideByChains } from './chains.ts';
 import { cellsOf, type Cells } from './cells.ts';

@@ -1,25 +1,25 @@
 /**
- * An early way out for registers whose values repeat. Clusters need every value that is read to be written once; where
- * few values are written again and again, the first operations show that they are not, and nothing need be built.
+ * An early exit for registers whose values repeat. Clusters require every value that is read to be written once. If a
+ * few values are written over and over, the first operations reveal it, and no clusters need to be built.
  */
 import { AccessReader, initialId, noValue, readAccess } from '../../accesses.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import type { Part } from './specialCase.ts';
 
-/** So many operations are looked at: who does not repeat values by then is worth the whole way. */
+/** Number of operations to examine. If no value has repeated by then, the full analysis is worth running. */
 const rowsMax = 64;
 
 /**
- * Whether the first operations show that clusters are not known: a value is read that was left more than once, or an
- * operation is no access. Then `clustersOf` would say so too: every read before was of a value that had been there, so
- * it is no violation that it would find first. False decides nothing. O(1).
+ * Whether the first operations show that clusters cannot be determined, because a value that is read was written more
+ * than once or an operation is not a register access. `clustersOf` would then give up too: all earlier reads returned
+ * written values, so it would not find a violation first. A result of false is inconclusive. O(1).
  */
 export function repeatsEarly({ history, spec, rows, initial }: Part): boolean {
   const valueCount = history.events.values.size;
   if (!spec.accesses || valueCount > rows.length) return false;
   const { outcome, f } = history.operations;
   const reader = new AccessReader(history, spec);
-  /** By value: how often it was left, the beginning counted. */
+  /** Per value, how often it was written. The initial value counts as one write. */
   const left = new Map<number, number>([[initialId(history, spec, initial), 1]]);
   for (let at = 0; at < rows.length && at < rowsMax; at++) {
     const row = rows[at] ?? 0;

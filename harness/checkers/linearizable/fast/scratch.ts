@@ -1,16 +1,16 @@
 /**
- * Arrays that are used again for every key of a history, so that a history of many small keys costs what its operations
- * cost. They live as long as the events do. Nothing in them outlives a decision but room.
+ * Arrays that are reused for every key of a history, so that many small keys add no per-key allocation cost. They
+ * live as long as the events do. Only their capacity carries over from one decision to the next.
  */
 import type { Events } from '../../../history/columns/events.ts';
 
-/** No cluster, no element, no rank. */
+/** No cluster, element or rank. */
 export const none = -1;
 
 export class Scratch {
-  /** By id of a value: whatever a special case notes about it; `none` between decisions. */
+  /** Per value id, a note for the current special case's own use. Must be `none` between decisions. */
   notes = new Int32Array(0);
-  /** By index of an event: only what was written in the same decision may be read. */
+  /** Indexed by event. A decision may read only the entries that it wrote. */
   readonly atEvent: Int32Array;
   private readonly bySlot: Int32Array[] = [];
 
@@ -18,7 +18,7 @@ export class Scratch {
     this.atEvent = new Int32Array(events.length);
   }
 
-  /** Makes room for notes about values with ids below `count`. */
+  /** Grows `notes` to cover the value ids below `count`. */
   reserveNotes(count: number): void {
     if (count <= this.notes.length) return;
     const larger = new Int32Array(Math.max(count, 2 * this.notes.length)).fill(none);
@@ -26,7 +26,9 @@ export class Scratch {
     this.notes = larger;
   }
 
-  /** The array of a slot, at least `length` long, with anything in it. Whoever shares a slot shares the array. */
+  /**
+   * The array of a slot, with at least `length` entries and arbitrary contents. Callers of the same slot share it.
+   */
   array(slot: number, length: number): Int32Array {
     const known = this.bySlot[slot];
     if (known && known.length >= length) return known;
@@ -38,7 +40,7 @@ export class Scratch {
 
 const scratches = new WeakMap<Events, Scratch>();
 
-/** The scratch of these events. */
+/** The scratch arrays for these events, created on first use. */
 export function scratchOf(events: Events): Scratch {
   const known = scratches.get(events);
   if (known) return known;

@@ -1,39 +1,39 @@
 /**
- * A special case of linearizability: data for which the question, hard in general, has a direct answer. The dispatch of
- * the linearizability checker asks each of them before it searches.
+ * The interface of a special case: a class of histories for which linearizability, hard in general, can be decided
+ * directly. The checker tries each special case before it searches.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { History } from '../../../history/columns/history.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 
-/** The operations of one key, or all where keys are not independent. */
+/** The operations on one key, or all operations if keys are not independent. */
 export interface Part {
   readonly history: History;
   readonly spec: SequentialSpec;
-  /** Rows of `history.operations`, by start; failed ones and observers without a response are left out. */
+  /** Rows of `history.operations`, sorted by start, without failed operations and open observers. */
   readonly rows: Int32Array;
-  /** The state before the first operation, in the form that the spec's `init` takes. */
+  /** The initial state, in the form that the spec's `init` accepts. */
   readonly initial: Json | undefined;
 }
 
-/** What was decided. A refusal carries operations that prove it on their own, whatever became of the others. */
+/** The result of a special case. A violation includes operations that prove it regardless of all the others. */
 export type Decision =
   | { readonly valid: true }
   | {
       readonly valid: false;
-      /** Rows of `history.operations`, by start: as few as could be found. */
+      /** As few rows of `history.operations` as could be found, sorted by start. */
       readonly rows: readonly number[];
-      /** Why they contradict each other. */
+      /** Explains why the rows conflict. */
       readonly sentence: string;
     };
 
 export interface SpecialCase {
   readonly name: string;
-  /** Decides, or says undefined when the data do not allow it. Never slower than O(n log n) in the part's data. */
+  /** Returns undefined if the special case does not apply. At most O(n log n) in the size of the part's data. */
   decide(part: Part): Decision | undefined;
 }
 
-/** Whether a list, set or queue has nothing in it before the first operation. */
+/** Whether a list, set or queue is initially empty. */
 export function beginsEmpty({ initial }: Part): boolean {
   return initial === undefined || initial === null || (Array.isArray(initial) && initial.length === 0);
 }

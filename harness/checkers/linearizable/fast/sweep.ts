@@ -1,11 +1,12 @@
 /**
- * Registers of a long history that are linearizable, found in one sweep over all keys at once. It is the theorem of
- * `zones.ts`, asked in the order of the history instead of key by key: the operations of a key lie far apart in memory,
- * and so do the values that they saw and left, while what is read soon after it was written is still at hand.
+ * Finds the linearizable registers of a long history in one sweep over all keys. It applies the theorem of `zones.ts`
+ * in history order rather than key by key, for cache locality: the operations and values of one key are far apart in
+ * memory, while a value that is read soon after its write is still cached.
  *
- * The sweep never refutes. It gives up a key where a value is not its own (written twice, met at another key before, or
- * there at first), where an operation is no plain read or write, and where zones conflict; such keys are decided one by
- * one. Where different values mean the same (`emptyIsAbsent`), the sweep holds them apart and asks too much: that is safe.
+ * The sweep never refutes. It gives up on a key if a value is not unique to one write (it is written twice, was
+ * already seen on another key, or is the initial value), if an operation is not a plain read or write, or if zones
+ * conflict. Such keys are then decided one by one. The sweep distinguishes values that the spec treats as equal
+ * (`emptyIsAbsent`), which is stricter than necessary and therefore safe.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { History } from '../../../history/columns/history.ts';
@@ -16,16 +17,16 @@ import { initialId, accessKind } from '../../accesses.ts';
 /** The keys of a history. */
 export interface Keys {
   readonly count: number;
-  /** By row: its key, or `noKey` if it does not count. */
+  /** Per row, its key, or `noKey` if the row is irrelevant. */
   readonly ofRow: Int32Array;
 }
 
 const noKey = -1;
 
-/** Shorter histories fit into the caches, in whatever order they are read. */
+/** Shorter histories fit in the CPU caches, so the access order does not matter. */
 export const sweepRowsMin = 1 << 15;
 
-/** By key: 1 if it is linearizable, 0 if the sweep cannot tell. O(operations + values). */
+/** Per key, 1 if it is linearizable and 0 if the sweep is inconclusive. O(operations + values). */
 export function sweptKeys(
   history: History,
   spec: SequentialSpec,
@@ -44,27 +45,27 @@ const otherAccess = 0;
 const plainRead = 1;
 const plainWrite = 2;
 
-/** No operation of the cluster began; what was there at first was written before all operations. */
+/** An event index before all operations, used for the virtual write of the initial value. */
 const before = -1;
 
 /**
- * Clusters as in `clusters.ts`: those of initial values are numbered as the keys are, after them come those of all other
- * values, by their ids.
+ * Uses clusters as in `clusters.ts`. The clusters of initial values come first, numbered by key, followed by those of
+ * all other values, numbered by value id.
  */
 class Sweep {
-  /** By key: 1 until the sweep gives it up. */
+  /** Per key, 1 until the sweep gives up on it. */
   readonly isSound: Uint8Array;
   private soundCount: number;
   private readonly operations: Operations;
   private readonly keys: Keys;
   private readonly initial: number;
-  /** By id in `fNames`. */
+  /** Indexed by id in `fNames`. */
   private readonly accessOf: Uint8Array;
-  /** By cluster: its key + 1, negative as long as its value was only seen; 0 if nobody met it. */
+  /** Per cluster, its key + 1, negated while its value has been read but not written. 0 if not encountered yet. */
   private readonly owner: Int32Array;
   private readonly firstEnd: Int32Array;
   private readonly lastStart: Int32Array;
-  /** By row: its cluster, unless its key was given up. */
+  /** Per row, its cluster. Invalid if the sweep gave up on the key. */
   private readonly clusterOf: Int32Array;
 
   constructor({ operations, events }: History, spec: SequentialSpec, keys: Keys, initial: number) {
@@ -84,12 +85,12 @@ class Sweep {
     this.clusterOf = new Int32Array(operations.length);
   }
 
-  /** Makes the clusters. */
+  /** Builds the clusters. */
   gather(): void {
     const { isSound, initial, accessOf, clusterOf, owner, firstEnd, lastStart } = this;
     const { count, ofRow } = this.keys;
     const { length, f, outcome, input, output, start, end } = this.operations;
-    /** By key: how many values were seen and are not written yet. */
+    /** Per key, the number of values that have been read but not yet written. */
     const unwritten = new Int32Array(count);
     for (let row = 0; row < length && this.soundCount > 0; row++) {
       const key = ofRow[row] as number;
@@ -113,7 +114,7 @@ class Sweep {
       } else if (isRead && (met === key + 1 || met === -key - 1)) {
         if (to < first) firstEnd[cluster] = to;
       } else if (met === -key - 1 && (start[row] as number) < first) {
-        // All that saw it overlap its write, which is met only now.
+        // This write started after some reads of its value, but overlaps all of them.
         owner[cluster] = key + 1;
         unwritten[key] = (unwritten[key] as number) - 1;
         if (to < first) firstEnd[cluster] = to;
@@ -121,18 +122,18 @@ class Sweep {
         this.giveUp(key);
         continue;
       }
-      // Rows are in the order of their starts.
+      // Rows are sorted by start.
       lastStart[cluster] = start[row] as number;
     }
     for (let key = 0; key < count; key++) if (unwritten[key] !== 0) this.giveUp(key);
   }
 
-  /** Gives up the keys in which two zones conflict: `conflictIn`, for all keys at once. */
+  /** Gives up on every key with conflicting zones. This is `conflictIn` for all keys at once. */
   findConflicts(): void {
     const { isSound, clusterOf, firstEnd, lastStart } = this;
     const { count, ofRow } = this.keys;
     const { length, start } = this.operations;
-    // By key: the forward zone that was met last. Nothing lies inside the first ones.
+    // Per key, the most recently visited forward zone. The initial bounds contain nothing.
     const forwardEnd = new Int32Array(count).fill(never);
     const forwardStart = new Int32Array(count);
     for (let row = length - 1; row >= 0 && this.soundCount > 0; row--) {
@@ -141,7 +142,7 @@ class Sweep {
       const cluster = clusterOf[row] as number;
       const to = lastStart[cluster] as number;
       if (to !== start[row]) continue;
-      // A write without a response that nobody saw may never have happened: it ends after everything, and lies nowhere.
+      // An open write that was never read may not have taken effect. It ends at `never`, so no zone contains it.
       const from = firstEnd[cluster] as number;
       if ((forwardEnd[key] as number) < to && from < (forwardStart[key] as number)) this.giveUp(key);
       if (from >= to) continue;

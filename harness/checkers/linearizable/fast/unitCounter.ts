@@ -1,10 +1,11 @@
 /**
- * Counters to which 1 is added: a sweep over the events that counts as late as possible. An add is counted when it ends,
- * or when a read that ends needs one more; then the one in flight that will end first, since it would be counted soonest
- * anyway. A read is impossible if more had to be counted before it began, or fewer can be when it ends. O(n log n).
+ * Counters whose every add is 1, decided by a sweep that counts each add as late as possible. An add is counted when
+ * it completes, or when a completing read needs one more. In that case the sweep picks the in-flight add that
+ * completes first, since it would be counted soonest anyway. A read is impossible if the count exceeded its value
+ * before it started, or cannot reach its value by the time it completes. O(n log n).
  *
- * Counted as late as possible, a sum is reached by the time at which a read needs it, and was not passed when it began;
- * it grows by one at a time, so there was a moment for the read.
+ * Otherwise the count is at most the read's value at its start and at least that value at its completion. The count
+ * grows in steps of one, so it equals the value at some moment during the read.
  */
 import { failOutcome, never, okOutcome } from '../../../history/columns/operations.ts';
 import { counter } from '../../../specs/counter.ts';
@@ -24,16 +25,16 @@ export const unitCounter: SpecialCase = {
   },
 };
 
-/** Far enough from where numbers get too large to add 1 to them. */
+/** Whether `sum` is an integer small enough that adding 1 stays exact. */
 const isCountable = (sum: number): boolean => Number.isInteger(sum) && Math.abs(sum) <= 2 ** 52;
 
-/** What a row read; undefined if it is no number that one can count to. */
+/** The value that a row read, or undefined if it is not a countable integer. */
 function sumOf({ history: { operations, events } }: Part, row: number): number | undefined {
   const answer = events.values.get(operations.output[row] ?? 0) ?? 0;
   return typeof answer === 'number' && isCountable(answer) ? answer : undefined;
 }
 
-/** Whether every add adds 1, and every read answered a whole number or null, which is 0. */
+/** Whether every add is 1, and every read returned an integer or null (which counts as 0). */
 function isCounting(part: Part): boolean {
   const { events, operations } = part.history;
   const [add, read, one] = [events.fNames.find('add'), events.fNames.find('read'), events.values.idOf(1)];
@@ -65,15 +66,15 @@ function violationOf(part: Part, first: number): Refusal | undefined {
   return undefined;
 }
 
-/** The state of the sweep: how much is counted, and which adds are in flight and not counted. */
+/** The state of the sweep: the current count, and the in-flight adds that are not yet counted. */
 class Sweep {
   private readonly part: Part;
   private readonly addF: number;
   private readonly scratch: Scratch;
   private sum: number;
-  /** The ends of acknowledged adds that have begun; those that have ended by now are counted. */
+  /** Completion indices of the acknowledged adds that have started. Those in the past are already counted. */
   private readonly inFlight: MinHeap;
-  /** Adds without a response that have begun and are not counted. */
+  /** Number of open adds that have started and are not yet counted. */
   private open = 0;
 
   constructor(part: Part, first: number) {
@@ -85,7 +86,7 @@ class Sweep {
     this.inFlight = new MinHeap(this.scratch.array(0, part.rows.length));
   }
 
-  /** The indices of completions, ascending; notes the row of each. */
+  /** Returns the sorted completion indices, and records the row of each in `scratch.atEvent`. */
   ends(): Int32Array {
     const { part, scratch } = this;
     const { outcome, end } = part.history.operations;
@@ -124,7 +125,7 @@ class Sweep {
     return undefined;
   }
 
-  /** Counts the add in flight that ends first; false when there is none. */
+  /** Counts the in-flight add that completes first. Returns false if there is none. */
   private countOne(now: number): boolean {
     while (this.inFlight.size > 0) {
       const end = this.inFlight.pop();

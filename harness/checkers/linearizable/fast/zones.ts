@@ -1,19 +1,19 @@
 /**
- * The theorem of Gibbons & Korach, on zones. A zone whose first end stands before its last start is a forward zone: its
- * value was there all the time between them. Any other is a backward zone: all its operations overlap, and one common
- * moment is enough. A history is linearizable exactly if no two forward zones overlap, and no backward zone lies inside
- * a forward one. Either conflict is two pairs of operations: of each of two values, something ended before something of
- * the other began.
+ * The zone theorem of Gibbons & Korach. A zone is forward if its first completion precedes its last start: the
+ * register held its value for that whole interval. Otherwise it is backward: all its operations overlap, so one
+ * common moment is enough. A history is linearizable if and only if no two forward zones overlap and no backward zone
+ * lies inside a forward zone. In either conflict, each of the two values has an operation that completed before an
+ * operation of the other started.
  *
- * The events of a history are distinct, so zones are swept in the order of their last starts without sorting anything.
+ * Event indices are distinct, so zones can be swept in order of their last starts without sorting.
  */
 import { none } from './scratch.ts';
 
 export interface Zones {
-  /** By zone. */
+  /** Indexed by zone. */
   readonly firstEnd: Int32Array;
   readonly lastStart: Int32Array;
-  /** By zone: 0 if it is to be ignored. */
+  /** Per zone, 0 if it must be ignored. */
   readonly counts: Int32Array;
 }
 
@@ -24,11 +24,11 @@ export interface Conflict {
 }
 
 /**
- * Two zones that cannot both be, the earliest that are found; undefined when there are none. `zoneOf` tells the zone of
- * each operation (or `none`), `start` its start; operations are in the order of starts. O(operations).
+ * Returns the earliest pair of conflicting zones that the sweep finds, or undefined. `zoneOf` maps each operation to
+ * its zone (or `none`), and `start` to its start. Operations must be sorted by start. O(operations).
  *
- * From the last start to the first: as long as forward zones are disjoint, the only one that can contain the next zone
- * is the one met last.
+ * The sweep runs from the last start to the first. As long as forward zones are disjoint, only the most recently
+ * visited one can contain the next zone.
  */
 export function conflictIn(
   length: number,
