@@ -1,7 +1,8 @@
 /**
- * Causal consistency (cc), causal convergence (ccv), causal memory (cm) and pipelined RAM (pram), after Bouajjani, Enea,
- * Guerraoui & Hamza, "On Verifying Causal Consistency", POPL 2017: each level is violated exactly if one of a few bad
- * patterns occurs, provided that reads can be traced to one write each. A cas is a read and a write in one step.
+ * Checks causal consistency (cc), causal convergence (ccv), causal memory (cm) and pipelined RAM (pram), following
+ * Bouajjani, Enea, Guerraoui & Hamza, "On Verifying Causal Consistency", POPL 2017. If every read can be matched to
+ * one write, a level is violated if and only if one of a few bad patterns occurs. A cas is a read and a write in one
+ * step.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -27,7 +28,7 @@ import type { Anomaly } from '../../contract/verdict.ts';
 export type CausalLevel = 'cc' | 'ccv' | 'cm' | 'pram';
 
 export interface CausalOptions {
-  /** The value of every key before the first operation; null by default. */
+  /** The initial value of every key. Defaults to null. */
   readonly initial?: Json;
 }
 
@@ -39,8 +40,9 @@ const meanings: Readonly<Record<CausalLevel, string>> = {
 };
 
 /**
- * Decides a causal level of histories of single values; `unknown` for others, and where reads cannot be traced.
- * Near-linear for cc and ccv: O(operations * sessions); for cm and pram with rounds until nothing new follows.
+ * Creates the checker for a causal level. The result is `unknown` unless the history consists of register accesses
+ * whose reads can be matched to writes. cc and ccv take O(operations * sessions); cm and pram iterate to a fixed
+ * point.
  */
 export function causal(level: CausalLevel, spec: SequentialSpec, options: CausalOptions = {}): Checker {
   return {
@@ -57,10 +59,10 @@ export function causal(level: CausalLevel, spec: SequentialSpec, options: Causal
   };
 }
 
-/** 512 MB, which are taken only for histories of very many sessions. */
+/** 512 MB. Only histories with very many sessions need this much. */
 const memoryEntriesMax = 128 * 1024 * 1024;
 
-/** What is wrong, or the reason why nobody knows. */
+/** Returns the anomalies, or the reason why the result is unknown. */
 function causalAnomalies(
   level: Exclude<CausalLevel, 'pram'>,
   readsFrom: ReadsFrom,

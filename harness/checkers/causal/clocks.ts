@@ -1,9 +1,10 @@
 /**
- * Vector clocks: how much of every session each operation depends on. One row an operation, one column a session.
+ * Vector clocks, which record how much of each session an operation depends on. There is one row per operation and
+ * one column per session.
  *
- * With very many sessions (every process that gives up is followed by a new one) all columns together would not fit
- * into memory, so they are made in blocks, each with a pass over all operations: the memory is bounded, and the time
- * is still operations times sessions.
+ * A run can have very many sessions, because every process that times out is replaced by a new one. All columns may
+ * then not fit in memory, so they are computed in blocks, with one pass over the operations per block. This bounds
+ * the memory, and the time is still O(operations * sessions).
  */
 import type { Budget } from '../checker.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
@@ -11,12 +12,12 @@ import { stepsPerSpend } from './order.ts';
 
 /** A block of clocks. */
 export interface Clocks {
-  /** The sessions of the columns. */
+  /** The session of each column. */
   readonly sessions: Int32Array;
   readonly width: number;
   /**
-   * Entry `id * width + column`: one more than the last operation of the column's session that is `id`, or that `id`
-   * depends on; 0 for none.
+   * Entry `id * width + column` is 1 + the last operation of that column's session in the causal past of `id`
+   * (including `id` itself), or 0 if there is none.
    */
   readonly known: Int32Array;
 }
@@ -25,7 +26,7 @@ export interface Clocks {
 const entriesMax = 32 * 1024 * 1024;
 const widthMin = 16;
 
-/** Sessions in blocks of which clocks are made at a time. Only sessions that write are worth a column. */
+/** Splits the sessions into blocks whose clocks are computed together. Only sessions that write need a column. */
 export function blocksOf(readsFrom: ReadsFrom, width: number = widthFor(readsFrom)): Int32Array[] {
   const writing = writingSessions(readsFrom);
   const blocks: Int32Array[] = [];
@@ -33,7 +34,7 @@ export function blocksOf(readsFrom: ReadsFrom, width: number = widthFor(readsFro
   return blocks;
 }
 
-/** As many as fit into memory. */
+/** The number of columns that fit in memory. */
 function widthFor({ length }: ReadsFrom): number {
   return Math.max(widthMin, Math.floor(entriesMax / Math.max(1, length)));
 }
@@ -51,8 +52,8 @@ function writingSessions({ sessionCount, sessionStart, writes }: ReadsFrom): Int
 }
 
 /**
- * The clocks of a block, for all operations in `sequence`, which must stand after what they depend on; undefined when
- * the budget is used up. `memory`, if given, is what an earlier block no longer needs. O(operations * width).
+ * Computes one block of clocks for the operations in `sequence`, which must be in causal order. Returns undefined if
+ * the budget runs out. `memory` is an optional buffer to reuse from an earlier block. O(operations * width).
  */
 export function clocksOf(
   readsFrom: ReadsFrom,
@@ -66,7 +67,7 @@ export function clocksOf(
   const known = memory && memory.length >= entries ? memory.fill(0) : new Int32Array(entries);
   const column = new Int32Array(readsFrom.sessionCount).fill(none);
   for (let at = 0; at < width; at++) column[sessions[at] ?? 0] = at;
-  // Before the first operation of these sessions nobody depends on them.
+  // Nothing before the first operation of these sessions can depend on them.
   const isOfBlock = (id: number): boolean => column[readsFrom.session[id] ?? 0] !== none;
   for (let from = Math.max(0, sequence.findIndex(isOfBlock)); from < sequence.length; from += stepsPerSpend) {
     fillRows(readsFrom, sequence.subarray(from, from + stepsPerSpend), column, width, known);
@@ -94,7 +95,7 @@ function fillRows(
   }
 }
 
-/** Takes the greater entry of two rows into the first one. */
+/** Sets the row at offset `into` to the element-wise maximum of itself and the row at offset `other`. */
 export function join(rows: Int32Array, into: number, other: number, width: number): void {
   for (let at = 0; at < width; at++) {
     const entry = rows[other + at] ?? 0;

@@ -1,9 +1,9 @@
-/** What an operation depends on, as causal memory and PRAM see it. */
+/** The dependencies of an operation under causal memory and under PRAM. */
 import { none, type ReadsFrom } from '../readsFrom.ts';
 import type { Clocks } from './clocks.ts';
 import type { Dependencies } from './view.ts';
 
-/** PRAM: of another session one sees its writes, in their order, and nothing of what it has read. */
+/** Under PRAM, a session sees the writes of another session in order, but not what that session has read. */
 export function pramDependencies({ session, sessionStart, from }: ReadsFrom): Dependencies {
   return {
     sessionsSeenBy(own) {
@@ -22,7 +22,7 @@ export function pramDependencies({ session, sessionStart, from }: ReadsFrom): De
   };
 }
 
-/** Causal memory: the clocks of all operations. */
+/** Under causal memory, an operation's dependencies are given by its vector clock. */
 export function causalDependencies(
   { sessionStart }: ReadsFrom,
   { sessions, width, known }: Clocks,

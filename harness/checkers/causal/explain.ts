@@ -1,4 +1,4 @@
-/** The bad patterns of causal consistency and convergence in sentences, shortest ones first. */
+/** Explains the bad patterns of causal consistency and convergence, preferring the shortest witnesses. */
 import { none, type ReadsFrom } from '../readsFrom.ts';
 import type { Edges } from '../graph/edges.ts';
 import type { Findings } from './findings.ts';
@@ -7,12 +7,12 @@ import { shortestPath, type Hop, type Path, type CausalGraph } from './paths.ts'
 import { operationsOnPath, Explainer } from './explainer.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** So many violations of a kind are explained. */
+/** Maximum number of violations of each kind to explain. */
 export const explainedMax = 8;
-/** So many paths round a cycle are compared. */
+/** Maximum number of candidate cycles to compare. */
 const comparedMax = 16;
 
-/** Reads and writes that wait for each other (CyclicCO). */
+/** Reads and writes that depend on each other (CyclicCO). */
 export function explainCyclicOrder({ readsFrom, readers, order }: Findings): Anomaly[] {
   const cycle = shortestCycle({ readsFrom, readers }, order, undefined);
   const closing = cycle?.at(-1);
@@ -35,7 +35,7 @@ export function explainInitialReads({ readsFrom, readers, initial }: Findings): 
   });
 }
 
-/** Reads of what they know to be overwritten (WriteCORead). */
+/** Reads of a value that was overwritten in their causal past (WriteCORead). */
 export function explainOverwritten({ readsFrom, readers, overwritten }: Findings): Anomaly[] {
   const graph = { readsFrom, readers };
   return firstByRead(overwritten).map((edge) => {
@@ -50,7 +50,7 @@ export function explainOverwritten({ readsFrom, readers, overwritten }: Findings
   });
 }
 
-/** Reads from which follows that writes come before each other (CyclicCF). */
+/** Reads that together imply a cyclic order of writes (CyclicCF). */
 export function explainCyclicConflicts({
   readsFrom,
   readers,
@@ -83,7 +83,7 @@ function conflictSentence(
   return `${explainer.chain(operationsOnPath(from, path, read))}, so ${explainer.assignment(from)} precedes ${explainer.assignment(to)}`;
 }
 
-/** What stands between the hops of a kind, once round the cycle: each such hop with the path that leads to it. */
+/** Splits a cycle at the hops that satisfy `isMeant`. Returns each such hop with the path that leads to it. */
 export function partsBetween(
   cycle: Path,
   isMeant: (hop: Hop) => boolean,
@@ -104,7 +104,7 @@ export function partsBetween(
   return parts;
 }
 
-/** A cycle of as few hops as can be found: a path, and the hop that leads back to where it began. */
+/** The shortest cycle among the candidates, as a path followed by the hop that closes it. */
 function shortestCycle(graph: CausalGraph, order: Order, edges: Edges | undefined): Path | undefined {
   let shortest: Path | undefined;
   for (const closing of cycleOfSessions(graph.readsFrom, order, edges).slice(0, comparedMax)) {
@@ -114,7 +114,7 @@ function shortestCycle(graph: CausalGraph, order: Order, edges: Edges | undefine
   return shortest;
 }
 
-/** The hops of a cycle of sessions, each of which waits for the next one. */
+/** The hops of a cycle of sessions in which each session waits for the next. */
 function cycleOfSessions(readsFrom: ReadsFrom, { reached }: Order, edges: Edges | undefined): Hop[] {
   const { sessionCount, sessionStart, session } = readsFrom;
   let at = 0;
@@ -136,7 +136,7 @@ function cycleOfSessions(readsFrom: ReadsFrom, { reached }: Order, edges: Edges 
   return hops.slice(place.get(at));
 }
 
-/** By operation: an edge that leads to it from where the order has not reached. */
+/** Maps the first unordered operation of each session to an incoming edge from another unordered operation. */
 function unreachedEdges({ session }: ReadsFrom, reached: Int32Array, edges: Edges): Map<number, number> {
   const awaited = new Map<number, number>();
   for (let edge = 0; edge < edges.length; edge++) {
@@ -148,7 +148,7 @@ function unreachedEdges({ session }: ReadsFrom, reached: Int32Array, edges: Edge
   return awaited;
 }
 
-/** The first edges, one a read. */
+/** The first `explainedMax` edges, with at most one per read. */
 function firstByRead(edges: Edges): number[] {
   const seen = new Set<number>();
   const found: number[] = [];

@@ -1,4 +1,4 @@
-/** Why what one session has seen makes no sense (WriteHBInitRead, CyclicHB), in sentences. */
+/** Explains a contradiction in one session's view (WriteHBInitRead, CyclicHB). */
 import type { Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
 import { partsBetween } from './explain.ts';
@@ -7,20 +7,20 @@ import { operationsOnPath, Explainer } from './explainer.ts';
 import type { View } from './view.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** So many paths round a cycle are compared. */
+/** Maximum number of candidate cycles to compare. */
 const comparedMax = 16;
-/** So many steps of an argument are told. */
+/** Maximum number of inference steps in an explanation. */
 const stepsMax = 12;
 
 export interface ViewToExplain {
   readonly readsFrom: ReadsFrom;
   readonly readers: Groups;
   readonly view: View;
-  /** Whether it counts what other sessions have read (causal memory), or only what this one has (PRAM). */
+  /** Whether the reads of other sessions count (causal memory), or only this session's reads (PRAM). */
   readonly countsOthersReads: boolean;
 }
 
-/** The contradiction of a view, with the steps that lead to it. */
+/** Explains the view's contradiction, if it has one, with the steps that lead to it. */
 export function explainView({ readsFrom, readers, view, countsOthersReads }: ViewToExplain): Anomaly[] {
   const { contradiction, edges, session } = view;
   if (!contradiction) return [];
@@ -51,7 +51,7 @@ export function explainView({ readsFrom, readers, view, countsOthersReads }: Vie
   return [explainer.anomaly('CyclicHB', `${[...steps, ...paths].join('; ')}: ${whose}`, contradiction.write)];
 }
 
-/** The shortest cycle that leads through an edge to this write. */
+/** The shortest cycle through an edge into `write`. */
 function cycleThrough(graph: CausalGraph, write: number): Path {
   const { edges } = graph;
   let shortest: Path = [];
@@ -67,7 +67,7 @@ function cycleThrough(graph: CausalGraph, write: number): Path {
   return shortest;
 }
 
-/** Why each edge of a path holds, what it rests on before it. */
+/** Justifies each edge of a path. An edge's premises are listed before the edge itself. */
 function stepsFor(graph: CausalGraph, explainer: Explainer, path: Path): string[] {
   const needed = new Map<number, Path>();
   const open = edgesIn(path);
@@ -75,7 +75,7 @@ function stepsFor(graph: CausalGraph, explainer: Explainer, path: Path): string[
     if (needed.has(edge)) continue;
     const from = graph.edges?.before.at(edge) ?? 0;
     const read = graph.edges?.because.at(edge) ?? 0;
-    // An edge rests on earlier ones only.
+    // An edge is derived only from earlier edges.
     const knowing = shortestPath({ ...graph, edgesMax: edge }, from, read) ?? [];
     needed.set(edge, knowing);
     open.push(...edgesIn(knowing));
@@ -94,7 +94,7 @@ function edgesIn(path: Path): number[] {
   return path.flatMap(({ edge }) => (edge === none ? [] : [edge]));
 }
 
-/** A path in words; what its edges rest on is told by steps before. */
+/** Describes a path. Its edges have already been justified by earlier steps. */
 function pathSentence(explainer: Explainer, start: number, path: Path, goal: number): string {
   const first = path.findIndex(({ edge }) => edge !== none);
   if (first === -1) return explainer.chain(operationsOnPath(start, path, goal));

@@ -1,4 +1,4 @@
-/** Operations of sessions as sentences: "process 1 wrote 5 to x (ops 0–1); process 2 read that (ops 2–3), then …". */
+/** Describes sequences of operations: "process 1 wrote 5 to x (ops 0–1); process 2 read that (ops 2–3), then …". */
 import type { Operation } from '../../contract/event.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { casPairOf, valueSeenBy, describeAction } from '../describe.ts';
@@ -7,7 +7,7 @@ import { fromInitial, none, type ReadsFrom } from '../readsFrom.ts';
 import type { Path } from './paths.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** Collects the operations that a sentence names. */
+/** Builds an explanation and records the operations that it mentions. */
 export class Explainer {
   private readonly readsFrom: ReadsFrom;
   private readonly rows = new Set<number>();
@@ -31,7 +31,7 @@ export class Explainer {
     return `process ${this.process(id)} ${this.action(id)}`;
   }
 
-  /** What happened in this order, each session's operations together. */
+  /** Describes the operations in order, joining consecutive operations of one session with "then". */
   chain(ids: readonly number[]): string {
     let text = '';
     let last = none;
@@ -48,12 +48,12 @@ export class Explainer {
     return this.operation(id).invocation.process;
   }
 
-  /** The key, or `the value` of an object that has one only. */
+  /** The key, or `the value` if the history has no keys. */
   key(id: number): string {
     return this.operation(id).invocation.key ?? 'the value';
   }
 
-  /** The value that an operation left behind, or, of a read, that it saw. */
+  /** The value that the operation wrote, or for a read, the value that it returned. */
   value(id: number): string {
     if (this.readsFrom.writes[id] === 0) return this.seen(id);
     const { f, value } = this.operation(id).invocation;
@@ -66,12 +66,12 @@ export class Explainer {
     return key === undefined ? this.value(id) : `${key} = ${this.value(id)}`;
   }
 
-  /** The value that a read, or a cas, saw. */
+  /** The value that a read or a cas saw. */
   seen(id: number): string {
     return describeValue(valueSeenBy(this.operation(id)));
   }
 
-  /** An anomaly about what was named so far. */
+  /** Creates an anomaly from the operations mentioned so far. */
   anomaly(kind: string, explanation: string, about: number = none): Anomaly {
     const { history, row } = this.readsFrom;
     return anomalyOfRows(history, kind, [...this.rows], explanation, row[about] ?? none);
@@ -82,7 +82,7 @@ export class Explainer {
   }
 }
 
-/** The operations on a path, its ends included. */
+/** The operations on a path, including both ends. */
 export function operationsOnPath(start: number, path: Path, goal: number): number[] {
   return [start, ...path.flatMap(({ from, to }) => [from, to]), goal];
 }

@@ -1,11 +1,15 @@
 /**
- * The bad patterns of causal consistency and causal convergence (Bouajjani et al., POPL 2017, table 2), near-linear in
- * the operations for a bounded number of sessions.
+ * Finds the bad patterns of causal consistency and causal convergence (Bouajjani et al., POPL 2017, table 2). The
+ * time is near-linear in the number of operations if the number of sessions is bounded.
  *
- * co is the order of sessions with reads-from. Patterns: a cycle of co (CyclicCO); a read of the initial value that
- * depends on a write of its key (WriteCOInitRead); a read that depends on a write which overwrote, in co, the one that
- * it read from (WriteCORead); a cycle of co and the conflict order (CyclicCF). The last one is asked first: without it
- * there is no WriteCORead either, since w1 co w2 and the conflict w2 before w1 are such a cycle.
+ * The causal order co is the transitive closure of session order and reads-from. The patterns are:
+ * - CyclicCO: co has a cycle.
+ * - WriteCOInitRead: a read of the initial value depends on a write of its key.
+ * - WriteCORead: a read depends on a write that overwrote, in co, the write that it read from.
+ * - CyclicCF: the union of co and the conflict order has a cycle.
+ *
+ * CyclicCF is checked first, because its absence rules out WriteCORead: w1 co w2 and a conflict from w2 to w1 form
+ * such a cycle.
  */
 import type { Budget } from '../checker.ts';
 import { groupBy, type Groups } from '../graph/groups.ts';
@@ -18,25 +22,25 @@ import { OverwritingSearch, type Overwriting } from './overwritten.ts';
 
 export interface Findings extends Overwriting {
   readonly readsFrom: ReadsFrom;
-  /** The reads of every write. */
+  /** The readers of each write. */
   readonly readers: Groups;
   readonly keyWrites: KeyWrites;
-  /** The operations in an order of co, as far as there is one. */
+  /** A topological order of co, which omits operations that depend on a cycle. */
   readonly order: Order;
   readonly isCyclic: boolean;
-  /** The same with conflicts. */
+  /** The same for the union of co and the conflict order. */
   readonly conflictOrder: Order;
   readonly isConvergent: boolean;
-  /** Those of the conflicts from w2 to w1 in which w1 comes before w2. */
+  /** The conflicts from w2 to w1 for which w1 precedes w2 in co. */
   readonly overwritten: Edges;
-  /** The clocks of all sessions, where they fit into memory. */
+  /** The clocks of all sessions, if they fit in memory. */
   readonly clocks: Clocks | undefined;
 }
 
-/** The last answer for each history, without clocks: it is asked level after level. */
+/** Caches the findings of each history, without clocks, because several levels need them. */
 const found = new WeakMap<ReadsFrom, Findings>();
 
-/** The same as `findingsOf`, found once; without clocks. */
+/** A cached `findingsOf`. Cached results have no clocks. */
 export function sharedFindingsOf(readsFrom: ReadsFrom, budget: Budget): Findings | undefined {
   const known = found.get(readsFrom);
   if (known) return known;
@@ -46,8 +50,8 @@ export function sharedFindingsOf(readsFrom: ReadsFrom, budget: Budget): Findings
 }
 
 /**
- * Searches for all patterns; undefined when the budget is used up. `width` is how many sessions are looked at in one
- * pass. O(operations * sessions).
+ * Searches for all patterns. Returns undefined if the budget runs out. `width` is the number of sessions per pass.
+ * O(operations * sessions).
  */
 export function findingsOf(readsFrom: ReadsFrom, budget: Budget, width?: number): Findings | undefined {
   const order = orderOf(readsFrom, undefined, budget);
@@ -83,7 +87,7 @@ interface Suspects {
   readonly clocks: Clocks | undefined;
 }
 
-/** The conflicts that contradict co by themselves; they lie in what the order of conflicts did not reach. */
+/** The conflicts that directly contradict co. They can only involve operations that `conflictOrder` did not reach. */
 function overwrittenAmong(readsFrom: ReadsFrom, suspects: Suspects, budget: Budget): Edges | undefined {
   const { order, blocks } = suspects;
   const overwritten = new Edges();

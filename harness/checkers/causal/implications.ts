@@ -1,6 +1,7 @@
 /**
- * For one session: what must come before a write although it does not depend on it, as rows of bounds, one a session.
- * A row that covers a write covers what is implied by it, and must be closed under that.
+ * The inferred orderings in one session's view: operations that must precede a write although it does not depend on
+ * them. Each set is a row of bounds, one per session. A row that covers a write must also cover that write's
+ * implications.
  */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
@@ -12,16 +13,16 @@ export class Implications {
   private readonly width: number;
   private readonly session: Int32Array;
   private readonly columnOf: Int32Array;
-  /** By write: the bounds of what is implied by it. */
+  /** Per write, the bounds of its implications. */
   private readonly rows = new Map<number, Int32Array>();
-  /** The writes that imply something, ascending, so those of a session stand together; as of the last `settle`. */
+  /** The writes that had implications at the last `settle`. Sorted, so the writes of one session are adjacent. */
   private writes = new Int32Array(0);
-  /** By place in `writes`: what is implied by it and by those before it in its session. */
+  /** Per index in `writes`, the union of the implications of that write and of all earlier writes in its session. */
   private joined = new Int32Array(0);
-  /** By column: its first place in `writes`, and the one after the last. */
+  /** Per column, its half-open range of indices in `writes`. */
   private readonly first: Int32Array;
   private readonly end: Int32Array;
-  /** By column: what was covered when the row that is being closed was closed last. */
+  /** Per column, the bound up to which the current row is already closed. */
   private readonly closedUpTo: Int32Array;
 
   constructor(columns: Int32Array, session: Int32Array, columnOf: Int32Array) {
@@ -34,12 +35,12 @@ export class Implications {
     this.closedUpTo = new Int32Array(columns.length);
   }
 
-  /** The bounds of what is implied by a write, or undefined when nothing is. */
+  /** The bounds of a write's implications, or undefined if it has none. */
   of(write: number): Int32Array | undefined {
     return this.rows.get(write);
   }
 
-  /** What these bounds cover comes before the write. */
+  /** Records that everything covered by `bounds` precedes the write. */
   add(write: number, bounds: Int32Array): void {
     const row = this.rows.get(write);
     if (!row) this.rows.set(write, bounds.slice());
@@ -47,8 +48,8 @@ export class Implications {
   }
 
   /**
-   * Closes all rows. Answers a write that must come before itself, `none` when there is none, `budget` when the budget
-   * is used up.
+   * Closes all rows. Returns a write that must precede itself, `none` if there is no such write, or `budget` if the
+   * budget runs out.
    */
   settle(budget: Budget): number | 'budget' {
     let hasGrown = this.rows.size > 0;
@@ -66,12 +67,12 @@ export class Implications {
     return none;
   }
 
-  /** The next row to be closed is this one, closed already, with some bounds raised. */
+  /** Declares that the next row to close is `closed`, an already closed row, with some bounds raised. */
   begin(closed: Int32Array): void {
     this.closedUpTo.set(closed);
   }
 
-  /** Adds to a row all that is implied by what it covers; true if there was something. */
+  /** Extends a row with the implications of all writes that it covers. Returns whether the row grew. */
   close(row: Int32Array): boolean {
     if (this.writes.length === 0) return false;
     let hasGrown = false;
@@ -90,7 +91,7 @@ export class Implications {
     return hasGrown;
   }
 
-  /** Raises a row to what is implied by the writes of a column up to a place; true if something changed. */
+  /** Raises a row by the implications of a column's writes up to index `at`. Returns whether the row grew. */
   private apply(row: Int32Array, at: number): boolean {
     const from = at * this.width;
     let hasGrown = false;
@@ -132,7 +133,7 @@ export class Implications {
     if (at > (this.first[column] ?? 0)) join(this.joined, at * this.width, (at - 1) * this.width, this.width);
   }
 
-  /** The place of the last write of a column that a bound covers, or `none`. */
+  /** The index of the column's last write that `bound` covers, or `none`. */
   private lastBelow(column: number, bound: number): number {
     const first = this.first[column] ?? 0;
     const after = firstNotBelow(this.writes, bound, first, this.end[column] ?? 0);
@@ -140,7 +141,7 @@ export class Implications {
   }
 }
 
-/** Raises the bounds of a row to at least these. */
+/** Raises each bound of `row` to at least the corresponding one in `bounds`. */
 export function raise(row: Int32Array, bounds: Int32Array): void {
   for (let column = 0; column < row.length; column++)
     if ((bounds[column] ?? 0) > (row[column] ?? 0)) row[column] = bounds[column] ?? 0;

@@ -1,4 +1,4 @@
-/** The writes of every key, in the order of sessions: finds the last write of a key that a clock covers. */
+/** The writes of each key, sorted by session, for finding the last write of a key that a clock covers. */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import { groupBy, type Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
@@ -13,7 +13,7 @@ export class KeyWrites {
     this.lists = groupBy(owner, keyCount);
   }
 
-  /** The greatest write of a key that is at least `from` and less than `to`, or `none`. O(log writes of the key). */
+  /** The last write of `key` in [from, to), or `none`. O(log writes of the key). */
   lastWithin(key: number, from: number, to: number): number {
     const { start, items } = this.lists;
     const first = start[key] ?? 0;

@@ -1,26 +1,27 @@
 /**
- * An order in which every operation comes after what it depends on: the operation before it in its session, the write
- * that it read from, and whatever else is asked. Kahn's algorithm, with a place in each session instead of counters.
+ * Sorts operations topologically, so that each follows its predecessor in its session, the write that it read from,
+ * and the sources of any extra edges. This is Kahn's algorithm with a cursor per session instead of in-degree
+ * counters.
  *
- * It follows the order of invocations as far as it can, so that operations that depend on each other stand close
- * together in it, and in memory.
+ * The result follows invocation order where possible, which keeps dependent operations close together in the order
+ * and in memory.
  */
 import type { Budget } from '../checker.ts';
 import { groupBy, type Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
 import type { Edges } from '../graph/edges.ts';
 
-/** How many operations are looked at between two questions to the budget. */
+/** Number of operations to process between budget checks. */
 export const stepsPerSpend = 4_096;
 
 export interface Order {
-  /** The operations that depend on no cycle, each after what it depends on. */
+  /** The operations that do not depend on a cycle, in topological order. */
   readonly sequence: Int32Array;
-  /** By session: its first operation that depends on a cycle, or the end of the session. */
+  /** Per session, its first operation that depends on a cycle, or the end of the session. */
   readonly reached: Int32Array;
 }
 
-/** Orders all operations that can be ordered; undefined when the budget is used up. O(operations + edges). */
+/** Sorts all operations that can be ordered. Returns undefined if the budget runs out. O(operations + edges). */
 export function orderOf(readsFrom: ReadsFrom, edges: Edges | undefined, budget: Budget): Order | undefined {
   const ordering = new Ordering(readsFrom, edges);
   const { byStart, session } = readsFrom;
@@ -38,14 +39,16 @@ class Ordering {
   readonly reached: Int32Array;
   private readonly readsFrom: ReadsFrom;
   private readonly edges: Edges | undefined;
-  /** The edges that lead to each operation. */
+  /** The incoming edges of each operation. */
   private readonly incoming: Groups | undefined;
-  /** By session: how many of those of its next operation are satisfied. */
+  /** Per session, the number of satisfied incoming edges of its next operation. */
   private readonly satisfied: Int32Array;
   private readonly isDone: Uint8Array;
-  /** Place of each operation in the order of invocations. */
+  /** The position of each operation in invocation order. */
   private readonly place: Int32Array;
-  /** By operation: the last session that waits for it; by session: the one that waits for the same operation before it. */
+  /**
+   * Linked lists of the sessions that wait for each operation: the head per operation, and the next link per session.
+   */
   private readonly waiting: Int32Array;
   private readonly nextWaiting: Int32Array;
   private readonly isWaiting: Uint8Array;
@@ -66,11 +69,11 @@ class Ordering {
     this.waiting = new Int32Array(length).fill(none);
     this.nextWaiting = new Int32Array(sessionCount).fill(none);
     this.isWaiting = new Uint8Array(sessionCount);
-    // A session stands at most once in it: it waits for one operation at a time.
+    // A session waits for one operation at a time, so it is on this stack at most once.
     this.ready = new Int32Array(sessionCount + 1);
   }
 
-  /** Orders the operations of a session that were invoked up to this place, and those of others that waited for them. */
+  /** Orders a session's operations up to invocation position `placeMax`, and then those that this unblocks. */
   advance(session: number, placeMax: number): void {
     if (this.isWaiting[session] === 1) return;
     this.ready[this.readyCount++] = session;
@@ -103,7 +106,7 @@ class Ordering {
     this.waiting[id] = none;
   }
 
-  /** Something that this operation depends on and that is not ordered yet, or `none`. */
+  /** A dependency of this operation that is not ordered yet, or `none`. */
   private missingBefore(id: number, session: number): number {
     const source = this.readsFrom.from[id] ?? none;
     if (source >= 0 && this.isDone[source] === 0) return source;

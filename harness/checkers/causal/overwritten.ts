@@ -1,7 +1,8 @@
 /**
- * What reads have seen overwritten. For a read of x from w1, every other write w2 of x that the read depends on must
- * come before w1 ("conflict order", Bouajjani et al., section 5); of each session only the last such w2 matters, the
- * earlier ones come before it. A read of the initial value may depend on no write of x at all.
+ * Derives the write orderings that reads imply. If a read of x returns w1, every other write w2 of x in the read's
+ * causal past must precede w1 (the "conflict order" of Bouajjani et al., section 5). Only the last such w2 of each
+ * session matters, because the earlier ones precede it. A read of the initial value must not depend on any write of
+ * x.
  */
 import type { Budget } from '../checker.ts';
 import type { Groups } from '../graph/groups.ts';
@@ -12,9 +13,9 @@ import type { KeyWrites } from './keyWrites.ts';
 import { stepsPerSpend } from './order.ts';
 
 export interface Overwriting {
-  /** From w2 to w1, because of the read. Those that follow from the clocks alone are left out. */
+  /** Edges from w2 to w1, labelled with the read. Edges that the clocks already imply are omitted. */
   readonly conflicts: Edges;
-  /** From a write to the same write, because of a read of the initial value that depends on it. */
+  /** Self-loops on writes, each labelled with a read of the initial value that depends on the write. */
   readonly initial: Edges;
 }
 
@@ -23,7 +24,7 @@ export class OverwritingSearch implements Overwriting {
   readonly initial = new Edges();
   private readonly readsFrom: ReadsFrom;
   private readonly keyWrites: KeyWrites;
-  /** The reads of every write. */
+  /** The readers of each write. */
   private readonly readers: Groups;
 
   constructor(readsFrom: ReadsFrom, keyWrites: KeyWrites, readers: Groups) {
@@ -32,7 +33,7 @@ export class OverwritingSearch implements Overwriting {
     this.readers = readers;
   }
 
-  /** Looks at the sessions of a block; false when the budget is used up. O(reads * width + edges * log writes). */
+  /** Processes one block of sessions. Returns false if the budget runs out. O(reads * width + edges * log writes). */
   add(clocks: Clocks, budget: Budget): boolean {
     const { length, from } = this.readsFrom;
     const { start } = this.readers;
@@ -58,7 +59,7 @@ export class OverwritingSearch implements Overwriting {
     }
   }
 
-  /** What the readers of a write have seen besides it. */
+  /** Adds a conflict edge from each other write of the key that the readers of `write` have seen. */
   private addWrite(clocks: Clocks, write: number, latest: Int32Array, because: Int32Array): void {
     const { width, sessions, known } = clocks;
     const { key, session, sessionStart } = this.readsFrom;
@@ -84,7 +85,7 @@ export class OverwritingSearch implements Overwriting {
   }
 }
 
-/** One more than the last operation of the column's session that an operation depends on, itself not counted. */
+/** 1 + the last operation of the column's session that `id` depends on, excluding `id` itself. */
 function coveredBefore(clocks: Clocks, id: number, column: number, own: number): number {
   return clocks.sessions[column] === own ? id : (clocks.known[id * clocks.width + column] ?? 0);
 }

@@ -6,46 +6,46 @@ import { groupBy, type Groups } from '../graph/groups.ts';
 import { none, type ReadsFrom } from '../readsFrom.ts';
 import type { Edges } from '../graph/edges.ts';
 
-/** What leads from one session to another: a write and its reader, or an edge of a list. */
+/** A step between sessions: from a write to its reader, or along an extra edge. */
 export interface Hop {
   readonly from: number;
   readonly to: number;
-  /** The number of the edge, or `none` when `to` read from `from`. */
+  /** The edge number, or `none` if `to` read from `from`. */
   readonly edge: number;
 }
 
-/** Which hops there are. */
+/** Defines the available hops. */
 export interface CausalGraph {
   readonly readsFrom: ReadsFrom;
   readonly readers: Groups;
-  /** Whether a read may be used as a hop from what it read; all by default. */
+  /** Whether the hop from a write to this read may be used. By default, all may. */
   readonly sees?: (read: number) => boolean;
   readonly edges?: Edges;
-  /** Only the edges before this one; all by default. */
+  /** Only edges numbered below this are used. By default, all are. */
   readonly edgesMax?: number;
-  /** Whether an operation, and so those after it in its session, may be passed at all; by default they may. */
+  /** Whether a path may pass this operation, and hence the rest of its session. By default, it may. */
   readonly isWithin?: (id: number) => boolean;
 }
 
-/** A path: hops, each from an operation at or after the one where the last hop landed, in its session. */
+/** A sequence of hops. Each starts in the session where the previous hop landed, at or after the landing point. */
 export type Path = readonly Hop[];
 
 /**
- * The path with the fewest hops from `start` to `goal`, or undefined. It may be empty, when the goal is in the same
- * session, not before the start. O(operations + edges).
+ * The path with the fewest hops from `start` to `goal`, or undefined if there is none. The path is empty if `goal` is
+ * at or after `start` in the same session. O(operations + edges).
  */
 export function shortestPath(graph: CausalGraph, start: number, goal: number): Path | undefined {
   return new PathSearch(graph, [start], (id) => id === goal).run()?.path;
 }
 
-/** A path with its ends. */
+/** A path with its endpoints. */
 export interface Route {
   readonly start: number;
   readonly path: Path;
   readonly goal: number;
 }
 
-/** The same from any of several starts to the first goal that is reached. */
+/** Like `shortestPath`, but from any of several starts to the first goal reached. */
 export function routeBetween(
   graph: CausalGraph,
   starts: readonly number[],
@@ -59,9 +59,9 @@ class PathSearch {
   private readonly starts: ReadonlySet<number>;
   private readonly isGoal: (id: number) => boolean;
   private readonly outgoing: Groups | undefined;
-  /** By session: its operations from here on were looked at. */
+  /** Per session, the first explored operation. The rest of the session has been explored too. */
   private readonly explored: Int32Array;
-  /** By operation that a hop reached: that hop. */
+  /** Maps each landing point to the hop that reached it. */
   private readonly hopTo = new Map<number, Hop>();
   private readonly landings: number[] = [];
 
@@ -122,7 +122,7 @@ class PathSearch {
     return { start: at, path: path.reverse(), goal };
   }
 
-  /** The landing from which an operation was explored. */
+  /** The landing point from which an operation was explored. */
   private landingBefore(id: number): number {
     const { session, sessionStart } = this.graph.readsFrom;
     const first = sessionStart[session[id] ?? 0] ?? 0;

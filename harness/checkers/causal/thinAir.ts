@@ -5,7 +5,7 @@ import type { ReadsFrom } from '../readsFrom.ts';
 import { explainedMax } from './explain.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** The first of them, each with a failed write of the value, if there is one. */
+/** Explains the first few such reads. Each mentions a failed write of the value, if there is one. */
 export function explainThinAir({ history, thinAir }: ReadsFrom): Anomaly[] {
   return thinAir.slice(0, explainedMax).map((row) => {
     const operation = history.operation(row);

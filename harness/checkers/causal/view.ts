@@ -1,14 +1,15 @@
 /**
- * What one session has seen, and in which order: the fix-point behind causal memory and PRAM (happens-before of a
- * session, Bouajjani et al., POPL 2017, definition of HB; for PRAM the same over the order of sessions alone).
+ * Computes one session's view: the operations it has seen, and their order. This is the fixed point behind causal
+ * memory (the happens-before relation HB of Bouajjani et al., POPL 2017) and PRAM (the same over session order
+ * alone).
  *
- * A session that reads x from w2 after it has seen another write w1 of x must have seen w1 before w2. So whatever
- * contains w2 contains w1, and all that w1 depends on; which may show that an earlier read had seen more than one
- * thought, and so on. A set of operations that contains all that its members depend on is a row of bounds, one a
- * session. `implied` of w2 is the row of what must come before w2 for this reason alone.
+ * If a session reads x from w2 after seeing another write w1 of x, it must have seen w1 before w2. So any set that
+ * contains w2 also contains w1 and all its dependencies. This may show that an earlier read had seen more writes, and
+ * so on. A set that is closed under dependencies is stored as a row of bounds, one per session. The implications of
+ * w2 are the row of operations that must precede w2 for this reason alone.
  *
- * Nothing can be wrong but this: a read of the initial value after a write of its key (WriteHBInitRead), a write that
- * must come before itself, or a read of what the session writes only later (both CyclicHB).
+ * Only three contradictions are possible: a read of the initial value after a write of its key (WriteHBInitRead), a
+ * write that must precede itself, and a read of a value that the session writes only later (both CyclicHB).
  */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
@@ -17,15 +18,15 @@ import { Edges } from '../graph/edges.ts';
 import type { KeyWrites } from './keyWrites.ts';
 import { Implications, raise } from './implications.ts';
 
-/** What operations of others depend on. */
+/** The dependencies of other sessions' operations. */
 export interface Dependencies {
-  /** The sessions that this session can have seen anything of, itself included, ascending. */
+  /** The sessions whose operations this session may have seen, including itself, in ascending order. */
   sessionsSeenBy(session: number): Int32Array;
-  /** Raises the bounds in `row` to what `id` depends on, itself included. */
+  /** Raises the bounds in `row` to cover `id` and its dependencies. */
   raise(row: Int32Array, columnOf: Int32Array, id: number): void;
 }
 
-/** Why the view of a session makes no sense. */
+/** The reason why a session's view is inconsistent. */
 export type Contradiction =
   | { readonly kind: 'future'; readonly write: number; readonly read: number }
   | { readonly kind: 'initial'; readonly write: number; readonly read: number }
@@ -33,12 +34,12 @@ export type Contradiction =
 
 export interface View {
   readonly session: number;
-  /** From w1 to w2, because of the read. */
+  /** Edges from w1 to w2, labelled with the read that implies them. */
   readonly edges: Edges;
   readonly contradiction: Contradiction | undefined;
 }
 
-/** What makes a view; `columnOf` has room for every session, and is all `none`. */
+/** The input of `viewOf`. `columnOf` is scratch space with one entry per session, all set to `none`. */
 export interface ViewInput {
   readonly readsFrom: ReadsFrom;
   readonly keyWrites: KeyWrites;
@@ -46,10 +47,12 @@ export interface ViewInput {
   readonly columnOf: Int32Array;
 }
 
-/** More bounds of one session than this (96 MB) are not kept. */
+/** Maximum number of bounds to store for one session (96 MB). */
 const boundsMax = 24 * 1024 * 1024;
 
-/** The view of a session; undefined when the budget is used up, `too-large` when it does not fit into memory. */
+/**
+ * Computes a session's view. Returns undefined if the budget runs out, or `too-large` if it does not fit in memory.
+ */
 export function viewOf(input: ViewInput, session: number, budget: Budget): View | 'too-large' | undefined {
   const reads = readsOf(input.readsFrom, session);
   const columns = input.dependencies.sessionsSeenBy(session);
@@ -79,10 +82,10 @@ class Saturation {
   private readonly reads: Int32Array;
   private readonly columns: Int32Array;
   private readonly width: number;
-  /** A row a read: what it depends on, itself not counted. */
+  /** One row per read: its dependencies, excluding itself. */
   private readonly seen: Int32Array;
   private readonly implications: Implications;
-  /** A row for what one write depends on, itself included. */
+  /** A scratch row for one write and its dependencies. */
   private readonly past: Int32Array;
   private hasChanged = false;
 
@@ -97,7 +100,7 @@ class Saturation {
     this.implications = new Implications(columns, input.readsFrom.session, input.columnOf);
   }
 
-  /** False when the budget is used up. */
+  /** Returns false if the budget runs out. */
   run(budget: Budget): boolean {
     do {
       this.hasChanged = false;
@@ -116,7 +119,7 @@ class Saturation {
     return true;
   }
 
-  /** Gathers what a read has seen: what the one before it has, what it depends on, and what that implies. */
+  /** Computes what a read has seen: the previous read's row, its own dependencies, and their implications. */
   private see(at: number): void {
     const { width } = this;
     const id = this.reads[at] ?? 0;
@@ -130,13 +133,13 @@ class Saturation {
     if (source >= 0) this.input.dependencies.raise(row, this.input.columnOf, source);
     const own = this.ownColumn();
     if (own !== none && (row[own] ?? 0) < id) row[own] = id;
-    // A cas reads and writes in one step: what comes before its write comes before its read.
+    // A cas reads and writes in one step, so anything that precedes its write also precedes its read.
     const before = this.implications.of(id);
     if (before) raise(row, before);
     this.implications.close(row);
   }
 
-  /** Whatever else of its key a read has seen comes before the write that it read from. */
+  /** Orders every other write of the key that a read has seen before the write that it read from. */
   private require(at: number): void {
     const { readsFrom, keyWrites } = this.input;
     const id = this.reads[at] ?? 0;
@@ -165,12 +168,12 @@ class Saturation {
   private imply(earlier: number, later: number): void {
     this.gatherPast(earlier);
     this.implications.add(later, this.past);
-    // The caller goes on with what the later one depends on.
+    // Restore `past`, which the caller expects to hold the dependencies of `later`.
     this.gatherPast(later);
     this.hasChanged = true;
   }
 
-  /** Fills `past` with what a write depends on, itself included. */
+  /** Fills `past` with a write and its dependencies. */
   private gatherPast(write: number): void {
     const { readsFrom, dependencies, columnOf } = this.input;
     this.past.fill(0);

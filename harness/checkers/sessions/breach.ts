@@ -1,10 +1,13 @@
-/** A violation of a session guarantee, before it is put into words. Operations are numbers in `ReadsFrom`. */
+/**
+ * A violation of a session guarantee, before it is formatted. Operations are identified by their number in
+ * `ReadsFrom`.
+ */
 export interface Breach {
-  /** What happened, in this order; the read that is wrong comes last. */
+  /** The operations involved, in order. The offending read is last. */
   readonly steps: readonly number[];
-  /** The write that the last read should have seen, or a later one. */
+  /** The offending read should have seen this write or a later one. */
   readonly missed: number;
 }
 
-/** So many are looked for. */
+/** Maximum number of violations to find. */
 export const breachesMax = 8;

@@ -1,7 +1,7 @@
 /**
- * Monotonic reads: what a session reads of a key never goes back. A read goes back when it returns the initial value
- * after a written one, a value that the session has seen replaced by another one, or a write that is older than one it
- * has read, where both are by one session. O(operations).
+ * Monotonic reads: a session's reads of a key never go back in time. A read goes back if it returns the initial value
+ * after a written one, a value that the session has seen overwritten, or a write that precedes, in the writer's
+ * session, a write that the session has already read. O(operations).
  */
 import { fromInitial, none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
 import { breachesMax, type Breach } from './breach.ts';
@@ -21,14 +21,14 @@ export function monotonicReads(readsFrom: ReadsFrom): Breach[] {
   return breaches;
 }
 
-/** Goes through the reads of one session after the other. */
+/** Scans the reads of one session at a time. */
 class GoingBack {
   private readonly readsFrom: ReadsFrom;
-  /** By key: the session's last read of a written value, if it is of this session. */
+  /** Per key, the last read of a written value. Valid only if that read belongs to the current session. */
   private readonly lastRead: Int32Array;
-  /** By write: the read that found another value in its place, if it is of this session. */
+  /** Per write, the read that saw it overwritten. Valid only if that read belongs to the current session. */
   private readonly replacedAt: Int32Array;
-  /** By key and writing session: the read of the session's latest write. */
+  /** Per key and writing session, the read that returned that session's latest write. */
   private readonly latestOf = new Map<number, number>();
 
   constructor(readsFrom: ReadsFrom) {

@@ -1,16 +1,16 @@
 /**
- * Monotonic writes: every session sees the writes of each session in their order. Once it has read a write, it has seen
- * what the same session wrote before: a later read of x returns neither the initial value, if x was among that, nor a
- * write of that session which is older than another one of x among that.
+ * Monotonic writes: every session sees each session's writes in order. A session that reads a write has also seen all
+ * earlier writes by the same writer. If those include a write of x, a later read of x must return neither the initial
+ * value nor an older write of x by that writer.
  *
- * O(operations) and, for each pair of sessions of which one reads from the other, the writes up to the last one read.
+ * The cost is O(operations), plus, for each pair of reading and writing sessions, the writes up to the last one read.
  */
 import type { Budget } from '../checker.ts';
 import type { KeyWrites } from '../causal/keyWrites.ts';
 import { fromInitial, none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
 import { breachesMax, type Breach } from './breach.ts';
 
-/** The breaches found; undefined when the budget is used up. */
+/** Returns the violations, or undefined if the budget runs out. */
 export function monotonicWrites(
   readsFrom: ReadsFrom,
   keyWrites: KeyWrites,
@@ -50,12 +50,12 @@ function breachOf(
   return { steps: [...writes, ...(source === missed ? [] : [source]), latest, read], missed };
 }
 
-/** What the session that is looked at has seen of the writes of every session. */
+/** Tracks which writes of each session the current reader has seen. */
 class WritesSeen {
   private readonly readsFrom: ReadsFrom;
-  /** By session: the read of its latest write that was read, by the session that reads. */
+  /** Per writing session, the current reader's read of its latest write. */
   private readonly latestRead: Int32Array;
-  /** By key: the session that reads and the first write that it has seen. */
+  /** Per key, the reading session, and the first write of the key that it has seen. */
   private readonly seenBy: Int32Array;
   private readonly first: Int32Array;
 
@@ -70,13 +70,13 @@ class WritesSeen {
     return this.seenBy[key] === reader ? (this.first[key] ?? none) : none;
   }
 
-  /** The read, by this reader, of the latest write of a session that it has read, or `none`. */
+  /** The read in which `reader` saw the latest write of `session` so far, or `none`. */
   latestReadOf(session: number, reader: number): number {
     const read = this.latestRead[session] ?? none;
     return read !== none && this.readsFrom.session[read] === reader ? read : none;
   }
 
-  /** Adds a write that was read, and those before it in its session; answers how many were looked at. */
+  /** Marks `source` and the earlier writes of its session as seen. Returns the number of operations scanned. */
   add(read: number, source: number): number {
     const { from, session, sessionStart, key, writes } = this.readsFrom;
     const reader = session[read] ?? 0;

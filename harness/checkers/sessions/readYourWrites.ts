@@ -1,13 +1,13 @@
 /**
- * Read your writes: after a session has written to a key, its reads of the key return neither the initial value nor a
- * write of its own that is older than its last one. O(operations).
+ * Read your writes: after a session writes a key, its reads of that key return neither the initial value nor one of
+ * its own earlier writes. O(operations).
  */
 import { fromInitial, none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
 import { breachesMax, type Breach } from './breach.ts';
 
 export function readYourWrites({ length, session, key, keyCount, from, writes }: ReadsFrom): Breach[] {
   const breaches: Breach[] = [];
-  // The last write of each key; sessions come one after the other, so an older session's is told by its number.
+  // The last write of each key. Sessions are scanned in turn, so an entry may be left over from an earlier session.
   const lastWrite = new Int32Array(keyCount).fill(none);
   for (let id = 0; id < length && breaches.length < breachesMax; id++) {
     const source = from[id] ?? readsNothing;

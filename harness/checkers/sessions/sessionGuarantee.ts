@@ -1,6 +1,6 @@
 /**
- * The four session guarantees (Terry et al. 1994), decided from what sessions have read: the definitions are in the
- * files of their names, and ../causal/README.md says how they relate to the literature.
+ * Checks the four session guarantees (Terry et al. 1994) from the values that sessions read. Each guarantee is
+ * defined in its own file, and ../causal/README.md relates them to the literature.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -19,7 +19,7 @@ import { writesFollowReads } from './writesFollowReads.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
 export interface SessionOptions {
-  /** The value of every key before the first operation; null by default. */
+  /** The initial value of every key. Defaults to null. */
   readonly initial?: Json;
 }
 
@@ -32,7 +32,10 @@ const meanings = {
 
 export type SessionLevel = keyof typeof meanings;
 
-/** Decides a session guarantee of histories of single values; `unknown` for others, and where reads cannot be traced. */
+/**
+ * Creates the checker for a session guarantee. The result is `unknown` unless the history consists of register
+ * accesses whose reads can be matched to writes.
+ */
 export function sessionGuarantee(
   level: SessionLevel,
   spec: SequentialSpec,
@@ -70,7 +73,7 @@ function anomaliesOf(level: SessionLevel, readsFrom: ReadsFrom, budget: Budget):
   }
 }
 
-/** In words: what happened, and what the last read has missed. */
+/** Describes each violation: the operations involved, and the write that the last read missed. */
 function explained(level: SessionLevel, readsFrom: ReadsFrom, breaches: readonly Breach[]): Anomaly[] {
   return breaches.map(({ steps, missed }) => {
     const explainer = new Explainer(readsFrom);

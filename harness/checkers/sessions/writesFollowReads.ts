@@ -1,12 +1,12 @@
 /**
- * Writes follow reads: a write comes after every write that its session had read before. This order passes on; a
- * session that has read a write has seen all that comes before it, and no read of x returns the initial value after
- * that, if x is among it, nor a write of x that comes before another one of x among it. Nor may the order be a cycle.
+ * Writes follow reads: a write is ordered after every write that its session had read. This order is transitive and
+ * must be acyclic. A session that reads a write has seen all its predecessors. If those include a write of x, a later
+ * read of x must return neither the initial value nor a write of x that precedes that write.
  *
- * Written with co, the order of sessions with reads-from: w1 comes before w2 exactly if some read of w1 is w2 (a cas) or
- * co-before it, and a session has seen w exactly if some read of w is not co-after its own read. So a breach is a
- * WriteCORead or a WriteCOInitRead of causal consistency, and only where there is one this looks any further: from the
- * reads of the value that was replaced, to writes of the key, to reads of these, to another read of that value.
+ * In terms of the causal order co, w1 precedes w2 if and only if some read of w1 is w2 itself (a cas) or is co-before
+ * w2. A session has seen w if and only if some read of w is its current read or is co-before it. Every violation is
+ * therefore a WriteCORead or a WriteCOInitRead, and the search starts only from those: it goes from the reads of the
+ * overwritten value to writes of the key, then to their reads, and back to another read of that value.
  */
 import type { Budget } from '../checker.ts';
 import type { Findings } from '../causal/findings.ts';
@@ -16,7 +16,7 @@ import { membersOfGroup } from '../graph/groups.ts';
 import { fromInitial, none } from '../readsFrom.ts';
 import { breachesMax, type Breach } from './breach.ts';
 
-/** The breaches in a history without cycles; undefined when the budget is used up. */
+/** Finds the violations. Requires that co is acyclic. Returns undefined if the budget runs out. */
 export function writesFollowReads(findings: Findings, budget: Budget): Breach[] | undefined {
   const search = new BreachSearch(findings, budget);
   for (const key of distinct(findings.initial.because.filled(), findings.readsFrom.key))
@@ -26,7 +26,7 @@ export function writesFollowReads(findings: Findings, budget: Budget): Breach[] 
   return search.breaches;
 }
 
-/** The different ones among these, or among what they stand for. */
+/** The distinct ids, or the distinct values of `of[id]` if `of` is given. */
 function distinct(ids: Int32Array, of?: Int32Array): Set<number> {
   const found = new Set<number>();
   for (const id of ids) found.add(of ? (of[id] ?? 0) : id);
@@ -37,7 +37,7 @@ class BreachSearch {
   readonly breaches: Breach[] = [];
   private readonly findings: Findings;
   private readonly budget: Budget;
-  /** By operation: its place in the order of co. */
+  /** Per operation, its position in the topological order of co. */
   private readonly place: Int32Array;
 
   constructor(findings: Findings, budget: Budget) {
@@ -48,7 +48,7 @@ class BreachSearch {
     for (let at = 0; at < sequence.length; at++) this.place[sequence[at] ?? 0] = at;
   }
 
-  /** Looks for a read of the initial value of a key after a read of something that comes after a write of the key. */
+  /** Searches for a read of the key's initial value that causally follows a read of a write of that key. */
   addInitial(key: number): boolean {
     if (this.breaches.length >= breachesMax) return true;
     const { readsFrom } = this.findings;
@@ -72,7 +72,7 @@ class BreachSearch {
     return true;
   }
 
-  /** Looks for a read of a write after a read of something that comes after it. */
+  /** Searches for a read of `write` that causally follows a read of a later write of the same key. */
   addReplaced(write: number): boolean {
     if (this.breaches.length >= breachesMax) return true;
     const { readsFrom } = this.findings;
@@ -100,7 +100,7 @@ class BreachSearch {
     return true;
   }
 
-  /** A route that does not go beyond the last of some operations, in the order of co. */
+  /** Finds a route that does not go past the latest operation of `last` in the topological order of co. */
   private travel(
     starts: readonly number[],
     last: readonly number[],
