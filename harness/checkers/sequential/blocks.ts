@@ -1,21 +1,21 @@
 /**
- * The values of every key in blocks that stand together in any sequential order: a value that was written blindly (or
- * the initial one), then what a cas made of it, what the next cas made of that, and so on.
+ * Groups the values of each key into blocks that are contiguous in any sequential order. A block starts with a blind
+ * write or the initial value, followed by the chain of cas operations that derive from it.
  */
 import { fromInitial, none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
 
-/** Nodes are values: the number of the write that left it, or `initialNode` of the key. */
+/** Each node is a value, identified by the number of its write or by the key's `initialNode`. */
 export class Blocks {
-  /** By node: the first node of its block, and its place in it. */
+  /** Per node, the first node of its block, and its position in the block. */
   readonly head: Int32Array;
   readonly place: Int32Array;
-  /** By node: the cas that saw it, or `none`. */
+  /** Per node, the cas that matched it, or `none`. */
   readonly next: Int32Array;
-  /** Pairs of cas that saw the same value. */
+  /** Pairs of cas operations that matched the same value. */
   readonly forks: (readonly [number, number])[] = [];
   private readonly readsFrom: ReadsFrom;
 
-  /** For a history in which no cas depends on itself. O(operations). */
+  /** Requires that no cas depends on itself. O(operations). */
   constructor(readsFrom: ReadsFrom) {
     const { length, keyCount, writes, from } = readsFrom;
     const count = length + keyCount;
@@ -45,12 +45,12 @@ export class Blocks {
     return source === fromInitial ? this.initialNode(this.readsFrom.key[id] ?? 0) : source;
   }
 
-  /** The value that stood when an operation was done: what it left, or what it saw. */
+  /** The key's value after an operation: the value that it wrote, or else the value that it saw. */
   leftNode(id: number): number {
     return this.readsFrom.writes[id] === 1 ? id : this.seenNode(id);
   }
 
-  /** The cas by which one value of a block became a later one. */
+  /** The cas operations that lead from one value of a block to a later one. */
   changesBetween(earlier: number, later: number): number[] {
     const changes: number[] = [];
     for (let node = earlier; node !== later && node !== none;) {

@@ -1,9 +1,9 @@
 /**
- * Sequential consistency by a search on the spec itself, where values cannot be followed to their writers: each key alone,
- * then all of them. An order that keeps even that of time is one: keys that are linearizable are so together (Herlihy &
- * Wing 1990, §3.3), which no key-by-key search in sessions can say.
+ * Checks sequential consistency by searching over the spec's states, for histories whose reads cannot be matched to
+ * writes. It searches each key alone, then all keys together. Linearizability is tried first: it implies sequential
+ * consistency and, unlike it, can be proved key by key (Herlihy & Wing 1990, §3.3).
  *
- * Every level that follows from this one asks it, one after the other: each goes on where the one before it gave up.
+ * The weaker levels fall back on this search one after another, and each resumes where the previous one stopped.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { undecided, type Verdict } from '../../contract/verdict.ts';
@@ -18,13 +18,15 @@ import { explainRefuted } from './explain.ts';
 import { Search } from './search.ts';
 import { rowsOf, specProblem } from './specProblem.ts';
 
-/** The share of the budget for linearizability, which is near-linear mostly where a search in sessions is not. */
+/**
+ * The share of the budget for linearizability, which is usually near-linear even when the sequential search is not.
+ */
 const linearShare = 0.2;
 
 /** The latest search of each history, which a later check resumes. */
 const searches = new WeakMap<History, SpecSearch>();
 
-/** Decides whether all operations fit into one order that keeps the order of every session. */
+/** Decides whether all operations fit one total order that respects each session's order. */
 export function bySpec(
   history: History,
   spec: SequentialSpec,
@@ -36,7 +38,7 @@ export function bySpec(
   return search.verdict(budget);
 }
 
-/** The verdict of somebody who asked the same before, if an order was found. */
+/** The verdict of an earlier search with the same arguments, if it found an order. */
 export function heldBefore(
   history: History,
   spec: SequentialSpec,
@@ -61,10 +63,10 @@ class SpecSearch {
   held: Verdict | undefined;
   private readonly history: History;
   private readonly rows: Int32Array;
-  /** Whether some order keeps that of time, too. */
+  /** The linearizability verdict. */
   private byTime: Verdict | undefined;
   private whole: Search | undefined;
-  /** The rows of each key of which no order is known. */
+  /** The rows of each key for which no order has been found yet. */
   private openKeys: readonly Int32Array[] | undefined;
 
   constructor(history: History, spec: SequentialSpec, initial: Json | undefined) {
@@ -99,7 +101,7 @@ class SpecSearch {
     return new Search(specProblem(this.history, this.spec, this.initial, rows));
   }
 
-  /** The search that found no order of a single key. */
+  /** Searches each key alone, and returns the first search that is refuted. */
   private refutedKey(keyCount: number, budget: Budget): Search | undefined {
     const open: Int32Array[] = [];
     for (const rows of this.openKeys ?? rowsByKey(this.history, this.rows)) {
@@ -121,7 +123,7 @@ function rowsByKey({ operations }: History, rows: Int32Array): readonly Int32Arr
 
 const statesTooMany = 'the search reached its memory limit';
 
-/** What a search found out. */
+/** Converts the status of a search to a verdict. */
 export function verdictOf(search: Search, stats: Verdict['stats']): Verdict {
   switch (search.status) {
     case 'found':

@@ -1,8 +1,8 @@
 /**
- * Sequential consistency of each key alone ("coherence"), for values that were written once, in linear time. The order
- * of each session says which block of values comes before which. There is an order of a key's operations exactly if
- * that is no cycle, nothing comes before the initial value, no two cas saw the same value, and inside each block no
- * session goes back.
+ * Checks coherence (sequential consistency of each key alone) in linear time, for values that are written once.
+ * Session order induces an order on the blocks of values. A key's operations can be ordered if and only if that order
+ * is acyclic, no block precedes the initial value, no two cas operations matched the same value, and no session moves
+ * backwards within a block.
  */
 import { Digraph } from '../graph/cycles.ts';
 import { Edges } from '../graph/edges.ts';
@@ -11,11 +11,11 @@ import { none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
 import { Blocks } from './blocks.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** So many violations are explained. */
+/** Maximum number of violations to explain. */
 const explainedMax = 8;
 const kind = 'non-coherent';
 
-/** What is wrong with single keys, in a history without cycles of co. O(operations). */
+/** Finds the coherence violations. Requires that co is acyclic. O(operations). */
 export function incoherences(readsFrom: ReadsFrom): Anomaly[] {
   const blocks = new Blocks(readsFrom);
   const forked = blocks.forks.slice(0, explainedMax).map(([first, second]) => {
@@ -35,13 +35,13 @@ export function incoherences(readsFrom: ReadsFrom): Anomaly[] {
 }
 
 interface Steps {
-  /** Operations that follow each other in a session, on one key, and cannot. */
+  /** Pairs of consecutive operations by one session on one key whose order is impossible. */
   readonly backward: readonly (readonly [id: number, next: number])[];
-  /** From the head of a block to that of another one; `because` is the later of the two operations. */
+  /** Edges between block heads, each labelled with the later of the two operations. */
   readonly between: Edges;
 }
 
-/** Goes through each session, key by key. */
+/** Examines each pair of consecutive operations by one session on one key. */
 function stepsOf({ length, session, key, keyCount, from, writes }: ReadsFrom, blocks: Blocks): Steps {
   const last = new Int32Array(keyCount).fill(none);
   const backward: [number, number][] = [];
@@ -82,7 +82,7 @@ function explainBackward(readsFrom: ReadsFrom, blocks: Blocks, id: number, next:
   );
 }
 
-/** Cycles of blocks: one for each key that has some, up to a number. */
+/** Reports one cycle of blocks per affected key, up to `explainedMax`. */
 function cyclesAmong(readsFrom: ReadsFrom, blocks: Blocks, between: Edges): Anomaly[] {
   const cycles = new Digraph(between, readsFrom.length + readsFrom.keyCount);
   const keys = new Set<number>();
@@ -123,7 +123,7 @@ function explainCycle(
   );
 }
 
-/** The operation before, on the same key, in the same session. */
+/** The previous operation on the same key in the same session. */
 function previousOnKey({ key }: ReadsFrom, id: number): number {
   let before = id - 1;
   while (key[before] !== key[id]) before--;

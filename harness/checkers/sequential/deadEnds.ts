@@ -1,4 +1,4 @@
-/** Configurations that lead nowhere, kept whole: a hash only says where to look. */
+/** A set of dead-end configurations. They are stored in full, so hash collisions cannot affect the result. */
 
 /** 64 MB. */
 const wordsMax = 16 * 1024 * 1024;
@@ -6,13 +6,13 @@ const wordsMax = 16 * 1024 * 1024;
 export class DeadEnds {
   private readonly width: number;
   private readonly countMax: number;
-  /** Configuration after configuration. */
+  /** The configurations, stored contiguously. */
   private entries: Int32Array;
   private count = 0;
-  /** Open addressing, at most half full: number of an entry plus one; 0 is empty. */
+  /** Open addressing with a load factor of at most 1/2. A slot holds an entry number + 1, or 0 if empty. */
   private slots = new Int32Array(1024);
 
-  /** For configurations of `width` numbers. */
+  /** `width` is the number of integers per configuration. */
   constructor(width: number) {
     this.width = width;
     this.countMax = Math.floor(wordsMax / Math.max(1, width));
@@ -23,7 +23,7 @@ export class DeadEnds {
     return (this.slots[this.slotOf(configuration)] ?? 0) > 0;
   }
 
-  /** Remembers it as long as there is room; without it a search takes longer, and is still right. */
+  /** Adds a configuration unless the set is full. Dropping one only slows the search down. */
   add(configuration: Int32Array): void {
     const slot = this.slotOf(configuration);
     if ((this.slots[slot] ?? 0) > 0 || this.count === this.countMax) return;

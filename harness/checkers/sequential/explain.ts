@@ -1,4 +1,4 @@
-/** Why a search found no order: how far one got, and why no session could go on. */
+/** Explains a refuted search: the longest order that it found, and why no session could continue from there. */
 import { describeOperation, describeWithAnswer } from '../describe.ts';
 import { eventsOfRows } from '../explain.ts';
 import { none } from '../readsFrom.ts';
@@ -6,7 +6,7 @@ import { impossible, type Problem } from './problem.ts';
 import type { Search } from './search.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** Of so many sessions it is told why they cannot go on. */
+/** Maximum number of blocked sessions to describe. */
 const toldMax = 12;
 
 /** The anomaly of a refuted search. O(operations). */
@@ -31,7 +31,7 @@ export function explainRefuted({ problem, longest }: Search): Anomaly {
   };
 }
 
-/** Where an order ended. */
+/** The configuration at the end of an order. */
 class End {
   readonly position: Int32Array;
   readonly prefix: readonly { readonly op: number; readonly state: string }[];
@@ -57,7 +57,7 @@ class End {
     return this.problem.row[id] ?? 0;
   }
 
-  /** Why an operation cannot come next. */
+  /** Explains why an operation cannot come next. */
   obstacleOf(id: number): string {
     const { problem } = this;
     const operation = problem.history.operation(this.name(id));
@@ -73,7 +73,7 @@ class End {
       : `${describeOperation(operation)} must wait for ${this.phraseOf(earlier)}`;
   }
 
-  /** The events of all operations that were named. */
+  /** The events of all operations mentioned so far. */
   named(): number[] {
     return eventsOfRows(this.problem.history, this.rows);
   }
@@ -88,7 +88,7 @@ class End {
     return describeOperation(this.problem.history.operation(this.name(id)));
   }
 
-  /** Another operation that must still see the value that this one would replace. */
+  /** Another pending operation that must see the value that `id` would overwrite, or `none`. */
   private stillToSee(id: number, state: number): number {
     const { sees, key, length, initialState } = this.problem;
     const value = state === initialState ? length + 1 + (key[id] ?? 0) : state;
@@ -97,7 +97,7 @@ class End {
     return none;
   }
 
-  /** An operation that must come before this one and has not. */
+  /** A pending operation that must precede `id`, or `none`. */
   private awaitedBy(id: number): number {
     const { before, after } = this.problem;
     if (!before || !after) return none;

@@ -1,10 +1,10 @@
 /**
- * What a search for a sequential order works on: operations in sessions, and how each changes the state of its key.
- * States are small numbers.
+ * The input of the search for a sequential order: operations grouped into sessions, and the effect of each on the
+ * state of its key. States are small integers.
  */
 import type { History } from '../../history/columns/history.ts';
 
-/** The operation cannot happen in this state. */
+/** Returned by `step` if the operation is not allowed in the state. */
 export const impossible = -1;
 
 export interface Problem {
@@ -18,25 +18,25 @@ export interface Problem {
   readonly sessionStart: Int32Array;
   readonly key: Int32Array;
   readonly keyCount: number;
-  /** 1 for what never changes a state. */
+  /** 1 for an operation that never changes the state. */
   readonly observes: Uint8Array;
-  /** 1 for what may never have happened; nothing follows it in its session. */
+  /** 1 for an operation that may not have taken effect. It is always the last in its session. */
   readonly isOptional: Uint8Array;
-  /** Which of several operations to try first: the least. */
+  /** Candidates are tried in ascending order of rank. */
   readonly rank: Int32Array;
   readonly initialState: number;
   /** The state after an operation, or `impossible`. */
   step(id: number, state: number): number;
   /**
-   * Where values are written once: by operation, a number for the value that it sees, or `none`. That of the initial
-   * value of key k is `length + 1 + k`, others are the number of their state.
+   * Present if values are written once. Per operation, the number of the value that it sees, or `none`. The initial
+   * value of key k has number `length + 1 + k`, and every other value has the number of its state.
    */
   readonly sees?: Int32Array;
-  /** Operations that must come before others, besides the order of sessions: from `before` to `after`. */
+  /** Ordering constraints in addition to session order: `before[i]` must precede `after[i]`. */
   readonly before?: Int32Array;
   readonly after?: Int32Array;
-  /** Whether the states no longer fit into memory, and the search must stop. */
+  /** Whether the states have exceeded the memory limit, so that the search must stop. */
   isFull(): boolean;
-  /** A state in words. */
+  /** Formats a state for display. */
   nameOf(state: number): string;
 }

@@ -1,9 +1,9 @@
 /**
- * Searches for one order of all operations that keeps the order of every session: depth first over positions in the
- * sessions. The problem is NP-complete (Gibbons & Korach 1997), so the search spends a budget.
+ * A depth-first search over session positions for a total order that respects each session's order. The problem is
+ * NP-complete (Gibbons & Korach 1997), so the search runs on a budget.
  *
- * What never changes a state is taken as soon as it fits: to move it forward to now disturbs nobody. Positions and
- * states from which there is no way on are remembered, whole, so that no two are ever confused.
+ * An operation that never changes the state is applied as soon as it fits, since moving it earlier is harmless.
+ * Dead-end configurations (positions and states) are memoised in full, so two are never confused.
  */
 import type { Budget } from '../checker.ts';
 import { groupBy, type Groups } from '../graph/groups.ts';
@@ -12,30 +12,30 @@ import { DeadEnds } from './deadEnds.ts';
 import { impossible, type Problem } from './problem.ts';
 
 const stepsPerSpend = 1_024;
-/** Of longer histories the longest order is not remembered. */
+/** The longest order is not recorded for histories with more operations than this. */
 const rememberedMax = 10_000;
 
 export class Search {
   status: 'searching' | 'found' | 'refuted' = 'searching';
-  /** The most operations that could ever be put into an order. */
+  /** The longest valid prefix found. */
   longest: Int32Array = new Int32Array(0);
   readonly problem: Problem;
   /** The next operation of each session, then the state of each key. */
   private readonly configuration: Int32Array;
   private readonly position: Int32Array;
   private readonly state: Int32Array;
-  /** The operations in the order found so far, and the state of its key before each. */
+  /** The operations ordered so far, and the state of each one's key before it. */
   private readonly trail: Int32Array;
   private readonly stateBefore: Int32Array;
   private done = 0;
-  /** How many operations must still be done. */
+  /** Number of mandatory operations not yet ordered. */
   private mandatoryLeft = 0;
-  /** By value, where values are written once: how many must still see it. */
+  /** Per value, the number of pending operations that must see it. Present if values are written once. */
   private readonly seenLeft: Int32Array | undefined;
-  /** By operation: how many must still be done before it, and the edges to those after it. */
+  /** Per operation, the number of pending predecessors, and its outgoing edges. */
   private readonly awaited: Int32Array;
   private readonly outgoing: Groups | undefined;
-  /** By depth: the length of the trail before the choice, and the session chosen last. */
+  /** Per depth, the length of the trail before the choice, and the last session chosen. */
   private readonly marks: Int32Array;
   private readonly chosen: Int32Array;
   private depth = 0;
@@ -69,7 +69,7 @@ export class Search {
     return this.trail.subarray(0, this.done);
   }
 
-  /** Goes on until it is decided or the budget is used up. */
+  /** Runs until the search is decided or the budget runs out. */
   run(budget: Budget): void {
     while (this.status === 'searching') {
       if (this.mandatoryLeft === 0) this.status = 'found';
@@ -81,7 +81,7 @@ export class Search {
     }
   }
 
-  /** Makes the next choice at this depth, or gives it up. */
+  /** Tries the next choice at this depth, or backtracks. */
   private turn(): void {
     const session = this.nextChoice(this.chosen[this.depth] ?? none);
     if (session === none) {
@@ -104,7 +104,7 @@ export class Search {
     else this.undo(this.marks[--this.depth] ?? 0);
   }
 
-  /** The session whose next operation can be taken and is the next to try after that of `last`, or `none`. */
+  /** The session with the lowest-ranked enabled operation that ranks above that of session `last`, or `none`. */
   private nextChoice(last: number): number {
     const { rank, sessionCount, sessionStart } = this.problem;
     const least = last === none ? -1 : (rank[this.position[last] ?? 0] ?? 0);
@@ -130,7 +130,7 @@ export class Search {
     const next = this.problem.step(id, state);
     if (next === impossible) return false;
     if (!this.seenLeft || next === state) return true;
-    // The value will never be back: whoever is still to see it would be too late. A cas sees it now itself.
+    // An overwritten value never returns, so no other pending operation may need it. A cas itself sees it now.
     const value = state === this.problem.initialState ? this.problem.length + 1 + key : state;
     return (this.seenLeft[value] ?? 0) === (this.problem.sees?.[id] === value ? 1 : 0);
   }
@@ -139,7 +139,9 @@ export class Search {
     if (this.seenLeft && value !== none) this.seenLeft[value] = (this.seenLeft[value] ?? 0) + change;
   }
 
-  /** Takes every observer that can be taken and changes nothing: one that tells the unknown is a choice. */
+  /**
+   * Applies every enabled observer that leaves the state unchanged. One that reveals an unknown state is a choice.
+   */
   private settle(): void {
     const { sessionCount, sessionStart, observes, key } = this.problem;
     for (let hasMoved = true; hasMoved;) {
@@ -179,7 +181,7 @@ export class Search {
     }
   }
 
-  /** Keeps count of what is left: an operation was done (−1) or undone (+1). */
+  /** Updates the counters after an operation was applied (`change` is −1) or undone (+1). */
   private account(id: number, change: number): void {
     this.spent++;
     if (this.problem.isOptional[id] === 0) this.mandatoryLeft += change;

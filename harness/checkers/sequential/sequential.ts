@@ -1,10 +1,10 @@
 /**
- * Sequential consistency (Lamport 1979) of the whole store: all operations fit into one order that keeps the order of
- * every session, and in which each answers what the spec says.
+ * Checks sequential consistency (Lamport 1979) of the whole store: all operations fit one total order that respects
+ * each session's order, and in which every output follows the spec.
  *
- * That is NP-complete, so what is cheap comes first, and each of it is necessary: causal convergence, every key alone,
- * causal memory. What is left is searched for within the budget. Where values cannot be followed to their writers, the
- * search works on the spec itself: each key alone, then all of them.
+ * The problem is NP-complete, so cheap necessary conditions come first: causal convergence, coherence of each key,
+ * and causal memory. The rest is decided by a search within the budget. If reads cannot be matched to writes, the
+ * search runs over the spec's states, first for each key alone and then for all keys.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -22,11 +22,11 @@ import { valueProblem } from './valueProblem.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 
 export interface SequentialOptions {
-  /** The state of every key before the first operation, in the form that the spec's `init` takes. */
+  /** The initial state of every key, in the form that the spec's `init` accepts. */
   readonly initial?: Json;
 }
 
-/** Decides whether all operations fit into one order that keeps the order of every process. */
+/** Creates the sequential consistency checker for workloads that follow `spec`. */
 export function sequential(spec: SequentialSpec, options: SequentialOptions = {}): Checker {
   return {
     name: 'sequential',
@@ -35,7 +35,7 @@ export function sequential(spec: SequentialSpec, options: SequentialOptions = {}
   };
 }
 
-/** The share of the budget for a search before causal memory is asked, and for causal memory. */
+/** The shares of the budget for the first search, and for the causal memory check that follows it. */
 const firstShare = 0.2;
 const memoryShare = 0.3;
 
@@ -49,7 +49,7 @@ function check(history: History, spec: SequentialSpec, options: SequentialOption
   if (!findings) return { valid: 'unknown', anomalies: [], reason: budgetUsedUp, stats };
   const anomalies = incoherences(readsFrom);
   if (anomalies.length > 0) return { valid: false, anomalies, stats };
-  // Reads that cannot be traced were left out so far.
+  // The checks so far have ignored reads that cannot be matched to a write.
   if (doubtOf(readsFrom) !== undefined) return bySpec(history, spec, options.initial, budget);
   const search = new Search(valueProblem(findings));
   search.run(limited(shareOf(budget, firstShare), readsFrom.length));
@@ -61,7 +61,7 @@ function check(history: History, spec: SequentialSpec, options: SequentialOption
   return verdictOf(search, stats);
 }
 
-/** At first only what a search without many wrong turns needs. */
+/** Limits the first attempt to what a search with little backtracking needs. */
 function limited(budget: Budget, operations: number): Budget {
   let left = 200 * operations + 100_000;
   return { spend: (nodes) => (left -= nodes) >= 0 && budget.spend(nodes) };

@@ -1,4 +1,4 @@
-/** The problem for any sequential spec: states are those of the spec, numbered when they are first reached. */
+/** The search problem for an arbitrary sequential spec. The spec's states are numbered as they are reached. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
@@ -8,7 +8,7 @@ import { groupBy } from '../graph/groups.ts';
 import { sessionNumbers } from '../sessionNumbers.ts';
 import { impossible, type Problem } from './problem.ts';
 
-/** The operations of a history, or of some of its rows, that may have happened. */
+/** Builds the problem from `rows`, by default all operations that may have taken effect. */
 export function specProblem(
   history: History,
   spec: SequentialSpec,
@@ -44,7 +44,7 @@ export function specProblem(
   };
 }
 
-/** Rows that matter: not those that failed, nor observers without a response. */
+/** The relevant rows: all except failed operations and open observers. */
 export function rowsOf({ operations, events }: History, spec: SequentialSpec): Int32Array {
   const rows = new Int32Array(operations.length);
   let count = 0;
@@ -57,11 +57,11 @@ export function rowsOf({ operations, events }: History, spec: SequentialSpec): I
   return rows.subarray(0, count);
 }
 
-/** The names of states may have so many characters in all, and so many steps are remembered. */
+/** Limits on the total length of state names, and on the number of memoised steps. */
 const charactersMax = 64 * 1024 * 1024;
 const stepsMax = 4 * 1024 * 1024;
 
-/** Steps of the spec, each made once as long as there is room. */
+/** Memoises the steps of the spec, up to `stepsMax`. */
 class Steps {
   private readonly history: History;
   private readonly spec: SequentialSpec;
@@ -98,7 +98,7 @@ class Steps {
     const name = this.spec.nameOf(state);
     const known = this.numberOf.get(name);
     if (known !== undefined) return known;
-    // What a state takes besides its name is counted as 64 characters.
+    // The overhead of a state is counted as 64 characters.
     this.characters += name.length + 64;
     this.numberOf.set(name, this.states.length);
     return this.states.push(state) - 1;

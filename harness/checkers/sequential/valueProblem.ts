@@ -1,6 +1,6 @@
 /**
- * The problem for values that were written once: a state is the write whose value stands there. It never comes back, so
- * it may only go when everybody has read it who ever will; and whatever a read has seen overwritten came before.
+ * The search problem for values that are written once. A state is the write whose value the key holds. A value never
+ * returns, so it may be overwritten only after all its reads. Conflict edges further constrain the order of writes.
  */
 import type { Findings } from '../causal/findings.ts';
 import { Explainer } from '../causal/explainer.ts';
@@ -9,7 +9,9 @@ import { impossible, type Problem } from './problem.ts';
 
 const initialState = 0;
 
-/** The problem of a history that is causally convergent; the order of its conflicts tells what to try first. */
+/**
+ * Builds the problem for a causally convergent history. The conflict order determines which candidates to try first.
+ */
 export function valueProblem({ readsFrom, conflictOrder, conflicts }: Findings): Problem {
   const { history, length, from, writes, key, keyCount } = readsFrom;
   const { row, session, sessionCount, sessionStart } = readsFrom;
