@@ -1,10 +1,10 @@
 /**
- * The times of events, made to agree with their order, which is authoritative: a time that goes back counts as the
- * latest one before it.
+ * Makes timestamps consistent with the event order, which is authoritative. A timestamp that goes backwards is
+ * replaced by the latest one before it.
  */
 import type { Events } from '../../history/columns/events.ts';
 
-/** By index of an event: nanoseconds, never descending. O(events). */
+/** Per event, a non-decreasing time in nanoseconds. O(events). */
 export function clockOf({ length, timeNs }: Events): Float64Array {
   const clock = new Float64Array(length);
   let latest = -Infinity;

@@ -1,16 +1,16 @@
 /**
- * The zones of Gibbons & Korach on stretched operations: how far operations must be stretched until a register with
- * unique writes is linearizable. Every two versions conflict on their own, and stretching more never makes a conflict;
- * so what is needed is found by bisection over the versions that conflict at all.
+ * Applies the zones of Gibbons & Korach to stretched operations, to find how much stretching makes a register with
+ * unique writes linearizable. Conflicts are pairwise, and stretching never creates one. So the amount is found by
+ * binary search, using only the versions that conflict without stretching.
  *
- * Δ-atomicity (Golab, Li & Shah, PODC 2011) lets reads begin Δ earlier. Γ (Golab et al., ICDCS 2014) lets every
- * operation begin Γ earlier and end Γ later, for two operations the same as beginning 2Γ earlier.
+ * Δ-atomicity (Golab, Li & Shah, PODC 2011) lets reads start Δ earlier. Γ (Golab et al., ICDCS 2014) lets every
+ * operation start Γ earlier and end Γ later, which for any two operations is the same as starting 2Γ earlier.
  */
 import { never } from '../../history/columns/operations.ts';
 import { firstWhere } from '../../history/columns/sorted.ts';
 import { initialVersion, type Versions } from './versions.ts';
 
-/** How much earlier operations begin, in nanoseconds; 0 is not at all, even where clocks show no difference. */
+/** How much earlier operations start, in nanoseconds. At 0, event order decides even if timestamps are equal. */
 export interface Slack {
   readonly readsNs: number;
   readonly writesNs: number;
@@ -18,14 +18,14 @@ export interface Slack {
 
 const noSlack: Slack = { readsNs: 0, writesNs: 0 };
 
-/** The versions of a key that are known to have been there, by first end. */
+/** The versions of a key that are known to have taken effect, sorted by first completion. */
 export interface Zones {
   readonly versions: Versions;
   readonly clock: Float64Array;
   readonly order: Int32Array;
 }
 
-/** `atEvent` is room by event. O(n log n). */
+/** `atEvent` is scratch space with one entry per event. O(n log n). */
 export function zonesOf(versions: Versions, clock: Float64Array, atEvent: Int32Array): Zones {
   const { count, firstEnd, lastRead, writeEnd } = versions;
   const ends = new Int32Array(count);
@@ -37,14 +37,14 @@ export function zonesOf(versions: Versions, clock: Float64Array, atEvent: Int32A
     ends[known++] = end;
   }
   const inOrder = ends.subarray(0, known).sort();
-  // The initial version ended before all.
+  // The initial version completes before all others.
   const first = (lastRead[initialVersion] ?? -1) >= 0 ? 1 : 0;
   const order = new Int32Array(first + known).fill(initialVersion, 0, first);
   for (let at = 0; at < known; at++) order[first + at] = atEvent[inOrder[at] ?? 0] ?? 0;
   return { versions, clock, order };
 }
 
-/** Whether an operation on a version began after an event, even stretched. */
+/** Whether an operation on `version` started after `event`, even when stretched. */
 function beganAfter({ versions, clock }: Zones, version: number, event: number, slack: Slack): boolean {
   const write = versions.writeStart[version] ?? 0;
   const read = versions.lastRead[version] ?? 0;
@@ -56,15 +56,15 @@ function isLater(clock: Float64Array, start: number, event: number, slackNs: num
   return slackNs === 0 || (clock[start] ?? 0) - (event < 0 ? -Infinity : (clock[event] ?? 0)) > slackNs;
 }
 
-/** Two versions, each of which began before something of the other ended. */
+/** Two versions, each of which has an operation that completed before an operation on the other started. */
 export interface Conflict {
   readonly outer: number;
   readonly inner: number;
 }
 
 /**
- * Two versions that conflict, if any do. O(versions): in the order of first ends the forward zones met before do not
- * overlap, so only the last of them can contain what comes next.
+ * Returns two conflicting versions, if there are any. O(versions): in order of first completion, the forward zones
+ * visited so far are disjoint, so only the last of them can contain the next zone.
  */
 export function conflictOf(zones: Zones, slack: Slack): Conflict | undefined {
   const { order, versions } = zones;
@@ -82,7 +82,7 @@ export function conflictOf(zones: Zones, slack: Slack): Conflict | undefined {
   return undefined;
 }
 
-/** The zones that conflict with others when nothing is stretched. O(n log n). */
+/** The zones that conflict with another zone without stretching. O(n log n). */
 export function conflicting(zones: Zones): Zones {
   const { order, versions } = zones;
   const lastStart = (version: number): number =>
@@ -95,7 +95,7 @@ export function conflicting(zones: Zones): Zones {
   const soonest = suffixMinima(backward, firstEnd);
   const isConflicting = (version: number): boolean => {
     const [from, to] = [firstEnd(version), lastStart(version)];
-    // Forward zones that began before this one ended.
+    // The number of forward zones that start before this zone ends (or, if it is forward, before it starts).
     const overlapping = countBelow(forward, firstEnd, isForward(version) ? from : to);
     if (overlapping > 0 && (reach[overlapping - 1] ?? 0) > from) return true;
     if (!isForward(version)) return false;
@@ -119,14 +119,14 @@ function suffixMinima(items: Int32Array, of: (item: number) => number): Int32Arr
   return minima;
 }
 
-/** How many items, which are sorted, are below a bound. */
+/** The number of sorted items whose key is below `bound`. */
 function countBelow(items: Int32Array, of: (item: number) => number, bound: number): number {
   return firstWhere(items.length, (at) => of(items[at] ?? 0) >= bound);
 }
 
 /**
- * The least whole number of nanoseconds for which no two zones conflict; undefined if none is enough, or the budget is
- * not. O(conflicting zones) for each of at most 53 steps.
+ * The smallest slack, in whole nanoseconds, at which no zones conflict. Returns undefined if no slack is enough or
+ * the budget runs out. Takes at most 53 steps of O(conflicting zones) each.
  */
 export function leastSlackNs(
   zones: Zones,

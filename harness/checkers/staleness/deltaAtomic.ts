@@ -1,9 +1,9 @@
 /**
- * Δ-atomicity (Golab, Li & Shah, "Analyzing Consistency Properties for Fun and Profit", PODC 2011): every read returns a
- * value that was current at some moment from Δ before its start to its end; the history is linearizable once reads
- * begin Δ earlier. Decided for registers whose values are written once each, by zones (`conflicts.ts`).
+ * Checks Δ-atomicity (Golab, Li & Shah, "Analyzing Consistency Properties for Fun and Profit", PODC 2011): every read
+ * returns a value that was current at some moment between Δ before its start and its completion. Equivalently, the
+ * history is linearizable if all reads start Δ earlier. Uses zones (`conflicts.ts`), so it requires unique writes.
  *
- * What is before what is the order of the history; its times only say how long before. O(n log n).
+ * Precedence comes from the event order. Timestamps only provide durations. O(n log n).
  */
 import { nsPerMs } from '../../contract/event.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -24,13 +24,15 @@ import { versionsByKey } from './versions.ts';
 import { type Anomaly, type Verdict, undecided } from '../../contract/verdict.ts';
 
 export interface DeltaAtomicOptions {
-  /** The value of every key before the first operation. */
+  /** The initial value of every key. */
   readonly initial?: Json;
 }
 
-/** No more violations than this are explained. */
+/** Maximum number of violations to explain. */
 const explainedMax = 16;
-/** Decides whether no read returned a value that had been replaced more than `deltaMs` before it began. */
+/**
+ * Creates a checker that rejects reads of a value that was overwritten more than `deltaMs` before the read started.
+ */
 export function deltaAtomic(
   deltaMs: number,
   spec: SequentialSpec,

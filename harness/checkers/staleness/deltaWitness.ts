@@ -1,4 +1,4 @@
-/** Why a read was staler than allowed, in words. */
+/** Explains why a read was staler than allowed. */
 import { nsPerMs } from '../../contract/event.ts';
 import type { Accesses } from '../accesses.ts';
 import { type Fact, known, notAgain, factOf } from '../linearizable/fast/facts.ts';
@@ -16,7 +16,9 @@ export interface Scene {
 const elapsedNs = (clock: Float64Array, from: number, to: number): number =>
   (clock[to] ?? 0) - (clock[from] ?? 0);
 
-/** Two versions each of which was there before something of the other began, by more than the slack. */
+/**
+ * Explains two versions, each of which completed an operation more than the slack before one on the other started.
+ */
 export function tooStale(scene: Scene, { outer, inner }: Conflict, { readsNs }: Slack): Anomaly {
   const { accesses, timeline, zones } = scene;
   const { firstEnd, lastRead, writeStart } = zones.versions;
@@ -25,7 +27,7 @@ export function tooStale(scene: Scene, { outer, inner }: Conflict, { readsNs }: 
     const [read, end] = [lastRead[old] ?? 0, firstEnd[newer] ?? 0];
     return read > end ? elapsedNs(zones.clock, end, read) : -1;
   };
-  // Of two that conflict, at least one was read too late; the initial version cannot have replaced the other.
+  // At least one of the two versions was read too late. The initial version cannot have overwritten the other.
   const isTooLate = (old: number, newer: number): boolean =>
     newer !== initialVersion && agoNs(old, newer) > (readsNs === 0 ? -1 : readsNs);
   const isSwapped =

@@ -1,4 +1,4 @@
-/** Sums of a growing set of positions (Fenwick, 1994): both operations are O(log size). */
+/** A Fenwick tree (Fenwick 1994) that counts a growing set of positions. Both operations are O(log size). */
 export class Fenwick {
   private readonly tree: Int32Array;
   private total = 0;
@@ -13,7 +13,7 @@ export class Fenwick {
       this.tree[at] = (this.tree[at] ?? 0) + 1;
   }
 
-  /** How many were added at this position or after it. */
+  /** The number of added positions that are at least `position`. */
   countFrom(position: number): number {
     let before = 0;
     for (let at = Math.min(position, this.tree.length - 1); at > 0; at -= at & -at)

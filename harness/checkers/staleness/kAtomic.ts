@@ -1,11 +1,11 @@
 /**
- * k-atomicity (Aiyer, Alvisi & Bazzi, "On the Availability of Non-strict Quorum Systems", DISC 2005): the operations
- * take effect one after the other, each in its interval, and every read returns one of the last k values. That is
- * linearizability of another object, a register that remembers its last k values, and is decided as such.
+ * Checks k-atomicity (Aiyer, Alvisi & Bazzi, "On the Availability of Non-strict Quorum Systems", DISC 2005): each
+ * operation takes effect atomically within its interval, and every read returns one of the last k values. This is
+ * checked as linearizability of a register that keeps its last k values. A cas must match one of those values, and
+ * adds a new value unless its old and new values are equal.
  *
- * Two rules save most searches: a key that is linearizable is k-atomic for every k, and one with a read that k writes
- * separate from its own write is not. A cas must find one of the last k values, and
- * leaves a new one unless it is the same.
+ * Two rules avoid most searches. A linearizable key is k-atomic for every k, and a key is not k-atomic if k writes
+ * separate a read from the write that it returned.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -27,14 +27,14 @@ import { initialVersion, type KeyAccesses, type Versions, versionsByKey } from '
 import { type Anomaly, type Verdict, undecided } from '../../contract/verdict.ts';
 
 export interface KAtomicOptions {
-  /** The value of every key before the first operation. */
+  /** The initial value of every key. */
   readonly initial?: Json;
 }
 
-/** No more violations than this are explained. */
+/** Maximum number of violations to explain. */
 const explainedMax = 16;
 
-/** Decides whether every read returned one of the last `k` values; k is at least 1. */
+/** Creates a checker that requires every read to return one of the last `k` values. `k` must be at least 1. */
 export function kAtomic(k: number, spec: SequentialSpec, options: KAtomicOptions = {}): Checker {
   if (!Number.isInteger(k) || k < 1) throw new RangeError(`k must be an integer of at least 1, not ${k}`);
   return {
@@ -63,7 +63,7 @@ function check(
   return { ...verdict, anomalies: verdict.anomalies.map((found) => called(found, kindOf(k))) };
 }
 
-/** Under another name. It is not copied value by value: an explanation is made when somebody reads it. */
+/** Copies an anomaly with a different kind. Copying property descriptors keeps its explanation lazy. */
 function called(found: Anomaly, kind: string): Anomaly {
   const properties = Object.getOwnPropertyDescriptors(found);
   return Object.defineProperties({}, { ...properties, kind: { value: kind, enumerable: true } }) as Anomaly;
@@ -83,7 +83,7 @@ function unsettledRows(history: History, spec: SequentialSpec, initial: Json | u
   return unsettled.sort((a, b) => a - b);
 }
 
-/** Reads that at least k writes separate from the write of their value, whatever the order. */
+/** Finds reads that are separated from the write of their value by at least k writes in every order. */
 function separatedReads(history: History, accesses: Accesses, initial: number, k: number): Anomaly[] {
   const clock = clockOf(history.events);
   const found: Anomaly[] = [];
@@ -96,7 +96,7 @@ function separatedReads(history: History, accesses: Accesses, initial: number, k
   return found;
 }
 
-/** The read, k writes between it and its own one, and what shows that that one had happened before them. */
+/** Reports the read, k writes between it and its source, and the operations that show that the source came first. */
 function separatedRead(
   { accesses, at }: KeyAccesses,
   { readOf, firstEnd }: Versions,

@@ -4,10 +4,10 @@ import { nameOfValue, sameValue } from '../../specs/describe.ts';
 import { casOf } from '../../specs/register.ts';
 import { type Input, type Output, type SequentialSpec, isRefusal } from '../../specs/spec.ts';
 
-/** The last k values, the newest last. */
+/** The last k values, oldest first. */
 type LastValues = readonly Json[];
 
-/** The object of `spec`, which must have accesses, but with reads that may miss up to k - 1 values. */
+/** A variant of `spec` whose reads may miss up to k - 1 values. `spec` must define `accesses`. */
 export function lastValuesOf(k: number, spec: SequentialSpec): SequentialSpec<LastValues> {
   const meant = (value: Json): Json => (spec.emptyIsAbsent && isEmpty(value) ? null : value);
   const written = (state: LastValues, value: Json): LastValues => [...state, meant(value)].slice(-k);
@@ -19,7 +19,7 @@ export function lastValuesOf(k: number, spec: SequentialSpec): SequentialSpec<La
     if (isRefusal(output))
       return state.every((known) => sameValue(known, meant(from))) ? 'inconsistent' : state;
     if (!has(state, from)) return 'inconsistent';
-    // From a value to itself it is a read, as everywhere: it leaves nothing that was not there.
+    // As in the other checkers, a cas from a value to itself is a read and adds no new value.
     return sameValue(meant(from), meant(to)) ? state : written(state, to);
   };
 

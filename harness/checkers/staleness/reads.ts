@@ -1,7 +1,7 @@
 /**
- * How stale single reads were (after Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012): a read was stale
- * if a newer version than the one it saw had been acknowledged before it began. Which versions are newer is known only of
- * writes that began when the version was there already, so everything here is a lower bound.
+ * Measures the staleness of individual reads (after Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012).
+ * A read is stale if a newer version was acknowledged before it started. A version is known to be newer only if its
+ * write started after the older version was acknowledged or read, so all results are lower bounds.
  */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import { never } from '../../history/columns/operations.ts';
@@ -9,15 +9,15 @@ import { noValue, readAccess } from '../accesses.ts';
 import { Fenwick } from './fenwick.ts';
 import { initialVersion, unjudged, type KeyAccesses, type Versions } from './versions.ts';
 
-/** One read. */
+/** The measurements of one read. */
 export interface MeasuredRead {
-  /** How many newer versions had been acknowledged when it began; it was stale if there was one. */
+  /** Number of newer versions acknowledged before the read started. The read is stale if this is positive. */
   readonly lag: number;
-  /** Nanoseconds since the first of them was acknowledged; 0 if there was none. */
+  /** Nanoseconds since the first newer version was acknowledged, or 0 if there was none. */
   readonly ageNs: number;
-  /** Nanoseconds since the last write before it was acknowledged; infinite when there was none. */
+  /** Nanoseconds since the most recent write acknowledgement, or Infinity if there was none. */
   readonly sinceWriteNs: number;
-  /** Whether the session had read a newer version before. */
+  /** Whether the session had already read a newer version. */
   readonly isOlderThanSeen: boolean;
 }
 
@@ -51,7 +51,7 @@ export function measureReads(
   }
 }
 
-/** How many reads of a key have a version that nobody can tell. */
+/** The number of reads of a key whose version cannot be determined. */
 export function unjudgedReads({ accesses, at }: KeyAccesses, { readOf }: Versions): number {
   let count = 0;
   for (let position = 0; position < at.length; position++) {
@@ -65,16 +65,16 @@ export function unjudgedReads({ accesses, at }: KeyAccesses, { readOf }: Version
 const elapsedNs = (clock: Float64Array, from: number, to: number): number =>
   (clock[to] ?? 0) - (clock[from] ?? 0);
 
-/** The writes of a key that were acknowledged up to a moment, by version: in the order in which they began. */
+/** The writes of a key that were acknowledged up to some event. Versions are numbered in order of write start. */
 class AcknowledgedWrites {
-  /** The index at which the last one was acknowledged, or -1. */
+  /** The index of the latest acknowledgement, or -1. */
   lastEnd = -1;
   private readonly versions: Versions;
   private readonly acknowledged: Fenwick;
-  /** Versions by the ends of their writes. */
+  /** Versions, sorted by write completion. */
   private readonly byEnd: Int32Array;
   private next = 0;
-  /** By version: the first end of its write or of one that began later. */
+  /** Per version, the earliest completion among its write and all writes that started later. */
   private readonly soonestEnd: Int32Array;
 
   constructor(versions: Versions) {
@@ -102,13 +102,13 @@ class AcknowledgedWrites {
     }
   }
 
-  /** The first version whose write began after an event; the count of versions if none did. */
+  /** The first version whose write started after event `index`, or the version count if there is none. */
   firstBegunAfter(index: number): number {
     const { count, writeStart } = this.versions;
     return firstNotBelow(writeStart, index + 1, 1, count);
   }
 
-  /** How many of this version and later ones have been acknowledged. */
+  /** The number of acknowledged versions from `version` on. */
   countFrom(version: number): number {
     return this.acknowledged.countFrom(version);
   }

@@ -1,17 +1,17 @@
 /**
- * Regular registers (Lamport, "On Interprocess Communication", 1986), with many writers: a read may return the value of
- * a write w unless w was invoked after the read ended, or some other write lies entirely between w and the read. The
- * initial value counts as written before everything.
+ * Checks multi-writer regular registers (Lamport, "On Interprocess Communication", 1986). A read may return the value
+ * of a write w unless w was invoked after the read completed, or another write lies entirely between w and the read.
+ * The initial value counts as written before all operations.
  *
- * A write without a response never ended, so nothing comes entirely after it. A cas that succeeded is a read of the value
- * that it found and a write of the one that it left; one that did not match is not looked at. Of a value that was
- * written several times, one write that may be returned is enough.
+ * An open write never completes, so no operation lies entirely after it. A successful cas is a read of the old value
+ * and a write of the new one. A mismatched cas is ignored. If a value was written several times, one eligible write
+ * is enough.
  *
- * Whatever is linearizable is regular: a read returns the last write w before it in the order; no other write can lie
- * between the two in time, since it would stand between them in the order as well.
+ * Every linearizable history is regular: a read returns the last write w before it in the linearization, and any
+ * write that lay between them in real time would also lie between them in the linearization.
  *
- * One sweep over the events, O(events): a read needs a write that ended no sooner than the last start of all writes that
- * had ended when the read began.
+ * The check is one O(events) sweep. A read needs a write that completed no earlier than the latest start among the
+ * writes that had completed when the read started.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -25,15 +25,15 @@ import { timelineOf } from './timeline.ts';
 import { type Verdict, undecided } from '../../contract/verdict.ts';
 
 export interface RegularOptions {
-  /** The value of every key before the first operation. */
+  /** The initial value of every key. */
   readonly initial?: Json;
 }
 
-/** No more violations than this are explained. */
+/** Maximum number of violations to explain. */
 const explainedMax = 16;
 const eventsPerSpend = 1 << 16;
 
-/** Decides whether every read returned a value that a regular register may return. */
+/** Creates a checker that requires every read to return a value that a regular register allows. */
 export function regular(spec: SequentialSpec, options: RegularOptions = {}): Checker {
   return {
     name: 'regular',
@@ -59,22 +59,22 @@ function check(history: History, budget: Budget, spec: SequentialSpec, initial: 
   };
 }
 
-/** Nothing has ended. */
+/** No write has completed yet. */
 const nothing = -1;
 
-/** What is known at an event. */
+/** The state of the sweep at one event. */
 class Sweep {
   reads = 0;
   readonly irregular: IrregularRead[] = [];
   private readonly accesses: Accesses;
   private readonly initial: number;
   private readonly writers: Writers;
-  /** By key: of the writes that have ended, the one that began last, and when. */
+  /** Per key, the completed write that started last, and its start. */
   private readonly lastBegun: Int32Array;
   private readonly lastBegunAt: Int32Array;
-  /** By first writer of a value: of its writers that have begun, the one that ends last. */
+  /** Per value (identified by its first writer), the started write of that value that completes last. */
   private readonly lastEnding: Int32Array;
-  /** By read: what stood in `lastBegun` when it began. */
+  /** Per read, its key's entry in `lastBegun` when the read started. */
   private readonly bound: Int32Array;
 
   constructor(accesses: Accesses, initial: number) {
@@ -87,7 +87,7 @@ class Sweep {
     this.bound = new Int32Array(accesses.length);
   }
 
-  /** An entry of a timeline. */
+  /** Processes one timeline entry. */
   step(entry: number): void {
     if (entry > 0) this.begin(entry - 1);
     else if (entry < 0) this.complete(-entry - 1);
@@ -122,7 +122,7 @@ class Sweep {
     const source = first === noWriter ? noWriter : (this.lastEnding[first] ?? noWriter);
     if (source !== noWriter && (replaced === noWriter || (end[source] ?? 0) >= (start[replaced] ?? 0)))
       return;
-    // Written later or never, unless it was there from the beginning.
+    // Without a source, the value was written later or never, unless it is the initial value.
     const isReplaced = source !== noWriter || value === this.initial;
     this.irregular.push(
       isReplaced ? { read, source, replaced } : { read, source: first, replaced: noWriter },

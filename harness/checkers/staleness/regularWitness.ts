@@ -1,4 +1,4 @@
-/** Why a regular register cannot have given a value, in words. */
+/** Explains why a regular register cannot have returned a value. */
 import type { Accesses } from '../accesses.ts';
 import { explainWrittenLater, explainUnwritten, anomalyOfRows } from '../explain.ts';
 import { describeOutcome } from '../describe.ts';
@@ -6,7 +6,9 @@ import { known, notAgain, operationOf, type Fact, factOf } from '../linearizable
 import { noWriter } from '../writers.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-/** `stale-read`, `future-read` or `garbage-read` (nobody wrote it), with the operations that prove it. */
+/**
+ * Creates a `stale-read`, `future-read` or `garbage-read` (never written) anomaly with the operations that prove it.
+ */
 export function anomalyOf(accesses: Accesses, { read, source, replaced }: IrregularRead): Anomaly {
   const { history } = accesses;
   const fact = factOf(accesses, read);
@@ -35,11 +37,11 @@ export function anomaly(
   return anomalyOfRows(read.history, kind, rows, `${describeOutcome(operationOf(read))}, but ${why}.`);
 }
 
-/** A read that a regular register cannot have given; indices of accesses. */
+/** A read that a regular register does not allow. The fields are access indices. */
 export interface IrregularRead {
   readonly read: number;
-  /** A write of its value: the last that could be, or the first of those that came too late; else `noWriter`. */
+  /** A write of the value: the last candidate, or else the first that started too late, or else `noWriter`. */
   readonly source: number;
-  /** The write that had replaced that; `noWriter` if it came too late or never. */
+  /** The write that had overwritten the value, or `noWriter` if the value was written too late or never. */
   readonly replaced: number;
 }

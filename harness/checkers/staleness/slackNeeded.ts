@@ -1,4 +1,4 @@
-/** Gathers over keys how far operations must be stretched: Δ and Γ of a history. */
+/** Computes Δ and Γ of a history: the most that operations must be stretched on any key. */
 import { nsPerMs } from '../../contract/event.ts';
 import type { Budget } from '../checker.ts';
 import { conflicting, leastSlackNs, zonesOf } from './conflicts.ts';
@@ -6,7 +6,7 @@ import type { Versions } from './versions.ts';
 
 export class SlackNeeded {
   private readonly clock: Float64Array;
-  /** Room by event. */
+  /** Scratch space with one entry per event. */
   private readonly atEvent: Int32Array;
   private readonly budget: Budget;
   private deltaNs: number | null = 0;
@@ -20,7 +20,7 @@ export class SlackNeeded {
     this.budget = budget;
   }
 
-  /** Adds a key. A key that zones do not decide leaves both unknown. */
+  /** Adds a key. If zones cannot decide it, both Δ and Γ become unknown. */
   add(versions: Versions): void {
     if (versions.doubt !== undefined || versions.unexplained.length > 0) {
       this.deltaNs = null;
@@ -52,7 +52,7 @@ export class SlackNeeded {
     const { deltaNs, gammaNs, writtenVersions, conflictingVersions } = this;
     return {
       deltaMs: deltaNs === null ? null : deltaNs / nsPerMs,
-      // Two operations that are stretched by Γ each meet when one begins 2Γ earlier.
+      // Stretching two operations by Γ each is the same as starting one of them 2Γ earlier.
       gammaMs: gammaNs === null ? null : gammaNs / 2 / nsPerMs,
       writtenVersions,
       conflictingVersions,

@@ -1,4 +1,4 @@
-/** Staleness as a checker: it measures, and refuses nothing; with the sentence that tells what was measured. */
+/** Staleness measurement as a checker that never fails, and a one-line summary of its result. */
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { shareOf } from '../budget.ts';
@@ -8,7 +8,7 @@ import { kAtomic } from './kAtomic.ts';
 import { stalenessOf, type StalenessOptions, type StalenessReport } from './stalenessOf.ts';
 import { type Verdict, undecided } from '../../contract/verdict.ts';
 
-/** Measures how stale reads were; its stats say what `stalenessOf` reports. */
+/** Measures how stale reads were. The verdict's stats summarise the report of `stalenessOf`. */
 export function staleness(spec: SequentialSpec, options: Omit<StalenessOptions, 'budget'> = {}): Checker {
   return {
     name: 'staleness',
@@ -39,7 +39,7 @@ function check(
 
 const kMax = 4;
 
-/** The least k for which every read returned one of the last k values; undefined beyond `kMax`, or when undecided. */
+/** The smallest k for which the history is k-atomic. Undefined if it exceeds `kMax` or is unknown. */
 function leastK(
   history: History,
   budget: Budget,
@@ -54,7 +54,7 @@ function leastK(
   return undefined;
 }
 
-/** Events of formats without times have their indices instead. O(events). */
+/** Whether the history has real timestamps. Formats without them use event indices instead. O(events). */
 function isTimed({ events: { timeNs, length } }: History): boolean {
   for (let index = 0; index < length; index++) if (timeNs[index] !== index) return true;
   return false;
@@ -85,7 +85,7 @@ function timesOf({ ageMs, deltaMs, gammaMs }: StalenessReport): Record<string, n
 
 const timeNames: ReadonlySet<string> = new Set(['ageMedianMs', 'ageP99Ms', 'ageMaxMs', 'deltaMs', 'gammaMs']);
 
-/** The same measurement of a history whose times have no unit. */
+/** Removes the durations from a verdict, for histories whose timestamps have no known unit. */
 export function withoutTimes(verdict: Verdict): Verdict {
   const counts = Object.entries(verdict.stats).filter(([name]) => !timeNames.has(name));
   return { ...verdict, stats: Object.fromEntries(counts) };
@@ -93,7 +93,7 @@ export function withoutTimes(verdict: Verdict): Verdict {
 
 const fraction = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
 
-/** What a verdict of `staleness` measured, in a line: `2 of 31 reads were stale, by at most 1 version and 12.3 ms; …`. */
+/** Summarises a `staleness` verdict in one line: `2 of 31 reads were stale, by at most 1 version and 12.3 ms; …`. */
 export function stalenessInWords({ stats }: Verdict): string {
   const { reads = 0, staleReads = 0, ageMaxMs, versionsBehindMax = 0, leastK: k, deltaMs, gammaMs } = stats;
   if (reads === 0) return 'no read could be used to measure staleness';

@@ -1,4 +1,4 @@
-/** How stale the reads of a history were: a report in numbers, for tables and plots. */
+/** A numeric report on the staleness of a history's reads, for tables and plots. */
 import { nsPerMs } from '../../contract/event.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -13,59 +13,65 @@ import { SlackNeeded } from './slackNeeded.ts';
 import { versionsByKey } from './versions.ts';
 
 export interface StalenessOptions {
-  /** The value of every key before the first operation. */
+  /** The initial value of every key. */
   readonly initial?: Json;
-  /** Bounds the search for Δ and Γ, which are null when it is used up. */
+  /** Limits the search for Δ and Γ, which are null if it runs out. */
   readonly budget?: Budget;
 }
 
-/** Of some numbers; all 0 when there are none. */
+/** Summary statistics of a sample. All are 0 if the sample is empty. */
 export interface Distribution {
   readonly median: number;
   readonly p99: number;
   readonly max: number;
 }
 
-/** Reads that began so long after the last write before them was acknowledged. */
+/** The reads that started between `fromMs` and `toMs` after the most recent write acknowledgement. */
 export interface Bucket {
   readonly fromMs: number;
-  /** Infinite in the last one. */
+  /** Infinity for the last bucket. */
   readonly toMs: number;
   readonly reads: number;
   readonly stale: number;
 }
 
 export interface StalenessReport {
-  /** Answered reads whose version is known. */
+  /** Completed reads whose version is known. */
   readonly reads: number;
   /** Reads of values that were written several times, never, or only later. */
   readonly unjudged: number;
-  /** Reads that began after a newer version had been acknowledged: at least so many. */
+  /** A lower bound on the reads that started after a newer version had been acknowledged. */
   readonly stale: number;
-  /** Of stale reads: milliseconds since the first newer version was acknowledged. */
+  /** For stale reads, the milliseconds since the first newer version was acknowledged. */
   readonly ageMs: Distribution;
-  /** Of stale reads: how many newer versions had been acknowledged. */
+  /** For stale reads, the number of newer versions that had been acknowledged. */
   readonly versions: Distribution;
-  /** Reads of an older version than the session had read before. */
+  /** Reads that returned an older version than their session had already read. */
   readonly nonMonotonic: number;
-  /** How likely a read was stale, by the time since the last write before it: PBS's t-visibility. */
+  /** The frequency of stale reads by time since the most recent write (t-visibility in PBS). */
   readonly bySinceWrite: readonly Bucket[];
   /**
-   * The least Δ in milliseconds for which the history is Δ-atomic: every read returns a value that was current at some
-   * moment from Δ before its start to its end. Null when none is enough or it could not be found out.
+   * The smallest Δ, in milliseconds, for which the history is Δ-atomic: every read returns a value that was current
+   * at some moment between Δ before its start and its completion. Null if no Δ is enough, or if it is unknown.
    */
   readonly deltaMs: number | null;
-  /** Γ in milliseconds: how far operations must be stretched at both ends to make the history linearizable; or null. */
+  /**
+   * Γ in milliseconds: how far operations must be stretched at both ends to make the history linearizable. May be
+   * null.
+   */
   readonly gammaMs: number | null;
-  /** Versions that were there, and how many of them conflict with another one; of keys that zones decide. */
+  /**
+   * The versions that took effect, and how many of them conflict with another. Counts only keys that zones can
+   * decide.
+   */
   readonly writtenVersions: number;
   readonly conflictingVersions: number;
 }
 
 const bucketEdgesMs = [0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, Infinity];
 /**
- * Measures the staleness of reads. Undefined when the history has operations that are no accesses to values. Times are
- * those of the events and as good as their clock; what is before what is the order of the history. O(n log n).
+ * Measures the staleness of reads. Returns undefined if any operation is not a register access. Precedence comes from
+ * the event order, while durations come from timestamps and are only as accurate as their clock. O(n log n).
  */
 export function stalenessOf(
   history: History,
@@ -89,7 +95,7 @@ export function stalenessOf(
   return { ...tally.report(), ...slack.report() };
 }
 
-/** Gathers reads. */
+/** Accumulates read measurements. */
 class Tally {
   unjudged = 0;
   private reads = 0;

@@ -1,9 +1,9 @@
-/** The accesses of a history in the order of events. */
+/** The accesses of a history in event order. */
 import { never } from '../../history/columns/operations.ts';
 import type { Accesses } from '../accesses.ts';
 
 /**
- * By index of an event: access + 1 if one begins there, -(access + 1) if one ends there, 0 if neither does.
+ * Per event: access + 1 if an access starts there, -(access + 1) if one completes there, and otherwise 0.
  * `eventCount` is the length of the history. O(events).
  */
 export function timelineOf({ length, start, end }: Accesses, eventCount: number): Int32Array {

@@ -1,50 +1,49 @@
 /**
- * The versions of one key: the values that writes left there, with the initial one, and which of them each read saw.
- * By the first event at which an operation on a version ended, acknowledged or seen, that version was there: whatever
- * write began later is newer. By the start of its last read it was still returned.
+ * The versions of one key (its initial value and one per write), and the version that each read saw. A version is
+ * known to exist once its write is acknowledged or a read of it completes, so any write that starts later is newer.
+ * It was still being returned at the start of its last read.
  */
 import { never } from '../../history/columns/operations.ts';
 import { mismatchAccess, noValue, readAccess, updateAccess, type Accesses } from '../accesses.ts';
 import { groupBy, membersOfGroup } from '../graph/groups.ts';
 import { noWriter, Writers } from '../writers.ts';
 
-/** The initial version. */
 export const initialVersion = 0;
-/** A read whose version nobody can tell, or that nobody had written; anything that is no read. */
+/** Marks a read whose version is ambiguous or had not been written, and any access that is not a read. */
 export const unjudged = -1;
 /** Before the first event. */
 const before = -1;
 
-/** Indices of events by version, in the order in which writes began. */
+/** Event indices per version. Versions are numbered in order of write start. */
 export interface Versions {
   readonly count: number;
-  /** -1 of the initial version. */
+  /** -1 for the initial version. */
   readonly writeStart: Int32Array;
-  /** `never` of a write without a response; -1 of the initial version. */
+  /** `never` for an open write, and -1 for the initial version. */
   readonly writeEnd: Int32Array;
-  /** The first end of its operations; -1 of the initial version, `never` if none ended. */
+  /** The first completion among its operations: -1 for the initial version, `never` if none completed. */
   readonly firstEnd: Int32Array;
-  /** The last start of its reads; -1 if nobody read it. */
+  /** The start of its last read, or -1 if it was never read. */
   readonly lastRead: Int32Array;
-  /** By position in the key's accesses: the version that was read, or `unjudged`. */
+  /** Per position in the key's accesses, the version that was read, or `unjudged`. */
   readonly readOf: Int32Array;
-  /** Reads of what nothing had written when they ended: their accesses, each with the write that came too late. */
+  /** Reads of a value that had not been written when they completed, each with the later write, if there is one. */
   readonly unexplained: readonly { readonly read: number; readonly writer: number }[];
-  /** Why not all can be told about the key: it has a cas, or reads whose version nobody can tell. */
+  /** Why the key cannot be fully analysed: it has a cas, or reads whose version is ambiguous. */
   readonly doubt: Doubt | undefined;
 }
 
 export type Doubt = 'cas' | 'ambiguous';
 
-/** The accesses of a key, in the order of their starts. */
+/** The accesses of a key, sorted by start. */
 export interface KeyAccesses {
   readonly accesses: Accesses;
-  /** Indices of accesses. */
+  /** Access indices. */
   readonly at: Int32Array;
   readonly key: number;
 }
 
-/** The accesses of each key with its versions, one key at a time. O(accesses). */
+/** Yields the accesses and versions of each key in turn. O(accesses). */
 export function* versionsByKey(
   accesses: Accesses,
   initial: number,
@@ -58,7 +57,7 @@ export function* versionsByKey(
   }
 }
 
-/** `versionOf` is scratch space by access, shared by all keys. */
+/** `versionOf` is scratch space with one entry per access, shared by all keys. */
 function versionsOf(
   { accesses, at, key }: KeyAccesses,
   writers: Writers,
