@@ -1,10 +1,10 @@
 /**
- * Operations on objects that hold one value a key, as reads and writes of numbered values: what all checkers work on
- * that follow a value from its writer to its readers.
+ * Represents operations on registers (one value per key) as reads and writes of value ids. This is the input of every
+ * checker that matches reads to writes.
  *
- * Failed operations and reads without a response are left out: they constrain nothing. So is a cas from a value to
- * itself without a response; one that matched is a read. A cas that answered `false` is an observation of another
- * value, not of a value; whether a checker can use it, it says itself.
+ * Failed operations and open reads constrain nothing, and are dropped. A cas from a value to itself is a read if it
+ * matched, and is dropped if it is open. A cas that returned `false` shows only which value was absent; each checker
+ * decides whether it can use that.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { History } from '../history/columns/history.ts';
@@ -12,32 +12,32 @@ import { falseId, nullId } from '../history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../history/columns/operations.ts';
 import type { AccessKind, SequentialSpec } from '../specs/spec.ts';
 
-/** What a row does; a cas that matched, or may have, is an `update`: it saw one value and left another. */
+/** Access kinds. A cas that matched, or may have matched, is an update: it saw one value and left another. */
 export const readAccess = 0;
 export const writeAccess = 1;
 export const updateAccess = 2;
-/** A cas that answered `false`: the value was not `seen`. */
+/** A cas that returned `false`: the register held a value other than `seen`. */
 export const mismatchAccess = 3;
 
-/** Nothing was seen, or nothing left. */
+/** The access did not read a value, or did not write one. */
 export const noValue = -1;
 
-/** The columns of accesses, in the order of invocations. */
+/** The accesses in columns, in invocation order. */
 export interface Accesses {
   readonly history: History;
   readonly length: number;
   /** The row in `history.operations`. */
   readonly row: Int32Array;
   readonly kind: Uint8Array;
-  /** Dense numbers of keys, from 0; `keyCount` of them. */
+  /** Dense key numbers, from 0 to `keyCount` - 1. */
   readonly key: Int32Array;
   readonly keyCount: number;
-  /** Dense numbers of processes, from 0; `sessionCount` of them. The operations of a session are one after the other. */
+  /** Dense process numbers, from 0 to `sessionCount` - 1. The operations of a session never overlap. */
   readonly session: Int32Array;
   readonly sessionCount: number;
-  /** The value that it saw (of a cas its `from`), or `noValue`. */
+  /** Id of the value read (for a cas, its `from`), or `noValue`. */
   readonly seen: Int32Array;
-  /** The value that it left behind, or `noValue`. */
+  /** Id of the value written, or `noValue`. */
   readonly left: Int32Array;
   /** Index of the invocation. */
   readonly start: Int32Array;
@@ -45,7 +45,7 @@ export interface Accesses {
   readonly end: Int32Array;
 }
 
-/** The accesses of a history; undefined when it has an operation that is none. O(operations). */
+/** The accesses of a history, or undefined if any operation is not a register access. O(operations). */
 export function accessesOf(history: History, spec: SequentialSpec): Accesses | undefined {
   const { length, f, outcome, start, end, process, key } = history.operations;
   const column = (): Int32Array => new Int32Array(history.operations.length);
@@ -95,7 +95,7 @@ export function accessesOf(history: History, spec: SequentialSpec): Accesses | u
   };
 }
 
-/** The id of a value before the first operation, as accesses name it. */
+/** The id of the initial value, normalised in the same way as the values of accesses. */
 export function initialId(history: History, spec: SequentialSpec, initial: Json | undefined): number {
   if (initial === undefined) return nullId;
   const id = history.events.values.idOf(initial);
@@ -106,12 +106,12 @@ function absentIds({ events: { values } }: History, spec: SequentialSpec): reado
   return spec.emptyIsAbsent ? [values.idOf(''), values.idOf([])] : [];
 }
 
-/** Reads rows, one after the other: `kind`, `seen` and `left` are those of the last one. */
+/** Decodes rows one at a time. `kind`, `seen` and `left` describe the last row decoded. */
 export class AccessReader {
   kind = readAccess;
   seen = noValue;
   left = noValue;
-  /** Whether the row neither saw a value nor can have left one. */
+  /** Whether the row neither read a value nor can have written one. */
   isNothing = false;
   private readonly history: History;
   private readonly kinds: readonly (AccessKind | undefined)[];
@@ -130,7 +130,7 @@ export class AccessReader {
     return this.kinds[f] !== undefined;
   }
 
-  /** Reads a row that did not fail; false when it has not the form of its operation. */
+  /** Decodes a row that did not fail. Returns false if it is not a well-formed access. */
   read(row: number, isOk: boolean): boolean {
     const { f, input, output } = this.history.operations;
     this.isNothing = false;
@@ -173,7 +173,7 @@ export class AccessReader {
     this.left = left;
   }
 
-  /** Values that mean that nothing is there are one value. */
+  /** Maps all values that mean "absent" to null. */
   private meant(id: number): number {
     return this.aliases.includes(id) ? nullId : id;
   }
@@ -183,7 +183,7 @@ export function accessKind(spec: SequentialSpec, f: string): AccessKind | undefi
   return spec.accesses && Object.hasOwn(spec.accesses, f) ? spec.accesses[f] : undefined;
 }
 
-/** Numbers ids from 0 in the order of first sight; small ids through an array. */
+/** Assigns dense numbers to ids in order of first use. Small ids use an array, and the rest a map. */
 class Numbering {
   count = 0;
   private readonly small: Int32Array;

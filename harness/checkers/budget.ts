@@ -1,7 +1,7 @@
-/** Budgets: of search nodes, which need no clock, and of time, with a clock that the caller gives. */
+/** Budgets that count search nodes, which need no clock, and budgets that count time on a caller-supplied clock. */
 import type { Budget } from './checker.ts';
 
-/** A budget of `nodes` search nodes: the same verdict on every machine. */
+/** A budget of `nodes` search nodes. It gives the same verdict on every machine. */
 export function nodeBudget(nodes: number): Budget {
   let left = nodes;
   return {
@@ -14,7 +14,7 @@ export function nodeBudget(nodes: number): Budget {
   };
 }
 
-/** Nothing is left once `nowMs` is more than `ms` later than now. */
+/** A budget that runs out `ms` milliseconds from now, as measured by `nowMs`. */
 export function deadlineBudget(nowMs: () => number, ms: number): Budget {
   const deadlineMs = nowMs() + ms;
   return {
@@ -23,20 +23,20 @@ export function deadlineBudget(nowMs: () => number, ms: number): Budget {
   };
 }
 
-/** Never gives up. */
+/** A budget that never runs out. */
 export const unlimited: Budget = { spend: () => true };
 
-/** A budget of this part (0 to 1) of what is left; one that cannot be divided is given whole. */
+/** A fraction (0 to 1) of the remaining budget. A budget that cannot be divided is returned whole. */
 export function shareOf(budget: Budget, part: number): Budget {
   return budget.share?.(part) ?? budget;
 }
 
-/** The same budget, of which no more than so many nodes may be spent: a limit that is the same on every machine. */
+/** Caps a budget at `nodes` search nodes, a limit that is the same on every machine. */
 export function atMost(nodes: number, budget: Budget): Budget {
   return within(nodeBudget(nodes), budget);
 }
 
-/** What is spent is spent of both, and neither may be used up. */
+/** Charges both budgets, and runs out when either does. */
 function within(inner: Budget, outer: Budget): Budget {
   return {
     spend(count) {

@@ -1,4 +1,7 @@
-/** Operations in words: `read of k3 at n1 (process 7, ops 120–123)`. Without nodes: `read of k3 by process 7 (ops 120–123)`. */
+/**
+ * Formats operations for messages: `read of k3 at n1 (process 7, ops 120–123)`, or if the node is unknown, `read of
+ * k3 by process 7 (ops 120–123)`.
+ */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Op, Operation } from '../contract/event.ts';
 import { describeAsked, describeValue, isSaleOf, withoutMiddle } from '../specs/describe.ts';
@@ -15,18 +18,18 @@ export function reference({ invocation, completion }: Operation): string {
   return completion.type === 'info' ? `${range}, outcome unknown` : range;
 }
 
-/** The node that answered, or was asked; a history from elsewhere may not know. */
+/** The node that responded, or else the node that received the request. An imported history may record neither. */
 export function nodeOf({ invocation, completion }: Operation): string | undefined {
   return completion?.node ?? invocation.node;
 }
 
-/** ` at n1`, or nothing. */
+/** ` at n1`, or an empty string if the node is unknown. */
 export function atNode(operation: Operation): string {
   const node = nodeOf(operation);
   return node === undefined ? '' : ` at ${withoutMiddle(node)}`;
 }
 
-/** `process 7, ops 120–123`: for who looks it up. */
+/** `process 7, ops 120–123`, which locates the operation in the history. */
 export function processAndOps(operation: Operation): string {
   return `process ${operation.invocation.process}, ${reference(operation)}`;
 }
@@ -37,12 +40,14 @@ function asked(op: Op): string {
   return `${f} ${withoutMiddle(describeAsked({ f, value }))}${isKeyless(op) ? '' : ` on ${withoutMiddle(String(key))}`}`;
 }
 
-/** Whether nothing need be said of the key: there is none, or what was asked names it, as a sale does its product. */
+/**
+ * Whether the key can be omitted, because there is none or the input already names it, as a sale names its product.
+ */
 export function isKeyless({ value, key }: Pick<Op, 'value' | 'key'>): boolean {
   return key === undefined || isSaleOf(value, key);
 }
 
-/** What was asked, of which node, by whom, and where it stands in the history. */
+/** Describes the request, its node, its process and its position in the history. */
 export function describeOperation(operation: Operation): string {
   const { invocation } = operation;
   return nodeOf(operation) === undefined
@@ -50,7 +55,7 @@ export function describeOperation(operation: Operation): string {
     : `${asked(invocation)}${atNode(operation)} (${processAndOps(operation)})`;
 }
 
-/** The same with what was answered, where the answer says more than the question. */
+/** Like `describeOperation`, with the response added unless it only repeats the request. */
 export function describeWithAnswer(operation: Operation, verb = 'returned'): string {
   const { invocation, completion } = operation;
   if (completion?.type !== 'ok') return describeOperation(operation);
@@ -60,7 +65,7 @@ export function describeWithAnswer(operation: Operation, verb = 'returned'): str
     : `${describeOperation(operation)} ${verb} ${describeValue(completion.value)}`;
 }
 
-/** What happened, and that it did: `read of x by process 0 (ops 1–2) returned 3`, `write … (ops 1–2) succeeded`. */
+/** Describes a successful operation: `read of x by process 0 (ops 1–2) returned 3`, `write … (ops 1–2) succeeded`. */
 export function describeOutcome(operation: Operation): string {
   const words = describeWithAnswer(operation);
   return words === describeOperation(operation) ? `${words} succeeded` : words;
@@ -78,14 +83,14 @@ export function valueSeenBy({ invocation, completion }: Operation): Json {
 }
 
 interface ActionOptions {
-  /** Whether to describe it as a read: a cas from a value to itself is one. */
+  /** Whether to describe the operation as a read. A cas from a value to itself counts as one. */
   readonly isRead?: boolean;
   readonly isInitial?: boolean;
-  /** What to show for a read of null. */
+  /** The value to show for a read of null. */
   readonly empty?: Json;
 }
 
-/** A predicate for "process 1 …": `wrote 5 to x at n1 (ops 0–1)`, `read 5 from x (ops 2–3)`. */
+/** A verb phrase to follow "process 1": `wrote 5 to x at n1 (ops 0–1)`, `read 5 from x (ops 2–3)`. */
 export function describeAction(operation: Operation, options: ActionOptions = {}): string {
   const { f, key, value } = operation.invocation;
   const { isRead = f === 'read', isInitial = false, empty = null } = options;
@@ -105,7 +110,7 @@ export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-/** `a`, `a or b`, `a, b or c`; the first `max` of more. */
+/** `a`, `a or b`, `a, b or c`. A longer list is truncated to `max` items. */
 export function listed(items: readonly string[], conjunction: 'and' | 'or', max = 6): string {
   if (items.length > max) return `${items.slice(0, max).join(', ')} … (${items.length} in all)`;
   if (items.length < 2) return items.join('');

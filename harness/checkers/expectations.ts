@@ -1,11 +1,13 @@
 /**
- * Whether operations ended as a directed test expects it: answered where the system can answer, refused where it must not. The
- * history holds what was expected, in events of the nemesis:
+ * Checks that operations ended as a directed test expects: successfully if the system should be available, and
+ * unsuccessfully if it must not serve them. The history records each expectation as a nemesis event:
  *
  *   {"process": "nemesis", "f": "expected", "value": {"op": 12, "outcome": "refusal", "since": "a majority was out of reach"}}
  *
- * `op` is an invocation. `answer`: it has to succeed. `refusal`: it must not; an outcome that is left open is none. `done`: the
- * test needs it, and shows nothing if it did not succeed.
+ * `op` is the index of an invocation, and `outcome` is one of:
+ * - `answer`: the operation must succeed.
+ * - `refusal`: it must not succeed. An unknown outcome does not count as success.
+ * - `done`: the test depends on it, and is inconclusive if it did not succeed.
  */
 import { fieldsOf } from '../../nodes/kernel/wire.ts';
 import type { NemesisEvent, Operation } from '../contract/event.ts';
@@ -78,7 +80,7 @@ function anomalyOf(operation: Operation, outcome: string, since: string): Anomal
   };
 }
 
-/** What became of an operation that did not succeed. */
+/** Describes how an unsuccessful operation ended. */
 function endOf({ completion }: Operation): string {
   if (completion?.error === undefined || completion.error === 'timeout') return 'got no response';
   return completion.type === 'info'

@@ -1,4 +1,6 @@
-/** What all checkers share when they report an anomaly: the clauses that follow "but", and the anomaly itself. */
+/**
+ * Shared helpers for reporting anomalies: the clauses that follow "but" in an explanation, and the anomaly itself.
+ */
 import type { Operation } from '../contract/event.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Anomaly } from '../contract/verdict.ts';
@@ -8,7 +10,7 @@ import { describeValue } from '../specs/describe.ts';
 import { describeOperation } from './describe.ts';
 import { failedWriteOf } from './failedWrites.ts';
 
-/** That `earlier` wrote or read `value` before an operation named `f` started. */
+/** States that `earlier` wrote or read `value` before an operation named `f` started. */
 export function explainKnown(earlier: Operation, value: Json, isRead: boolean, f = 'read'): string {
   return isRead
     ? `the earlier ${describeOperation(earlier)} had already seen ${describeValue(value)}`
@@ -21,13 +23,16 @@ export function explainNotAgain(value: Json): string {
     : `${describeValue(value)} was not written again`;
 }
 
-/** Why a value that was read has no source, and the rows that this names: a failed write of it, if there is one. */
+/** Why a value that was read has no source. `rows` holds a failed write of the value, if there is one. */
 export interface Unwritten {
   readonly words: string;
   readonly rows: readonly number[];
 }
 
-/** Explains a read of a value (an id) that no successful operation wrote. `verb`: `written`, `appended` … */
+/**
+ * Explains a read of a value (given by id) that no successful operation wrote. `verb` is e.g. `written` or
+ * `appended`.
+ */
 export function explainUnwritten(history: History, read: number, value: number, verb = 'written'): Unwritten {
   const failed = failedWriteOf(history, read, value);
   const shown = describeValue(history.events.values.get(value));
@@ -40,22 +45,27 @@ export function explainWrittenLater(value: Json, writer: Operation): string {
   return `${describeValue(value)} was not written until later, by ${describeOperation(writer)}`;
 }
 
-/** A read of a value that was never written, as Elle names it. `verb`: `written`, `appended` … */
+/** Describes a read of a value that was never written, using Elle's term. `verb` is e.g. `written` or `appended`. */
 export function garbageRead(verb: string, value: string): string {
   return `no operation had ${verb} ${value} (a garbage read)`;
 }
 
-/** One read sees a new value and a later one the old (Lamport 1986): a regular register may do that, an atomic one not. */
+/**
+ * One read sees a new value and a later read sees the old one (Lamport 1986). A regular register allows this, but an
+ * atomic register does not.
+ */
 export const newOldInversion = ' (a new–old inversion)';
 
-/** The events of these rows of `history.operations`, ascending and distinct. */
+/** The event indices of these rows of `history.operations`, sorted and deduplicated. */
 export function eventsOfRows(history: Pick<History, 'operations'>, rows: Iterable<number>): number[] {
   const { start, completion } = history.operations;
   const events = new Set([...rows].flatMap((row) => [start[row] ?? 0, completion[row] ?? noEvent]));
   return [...events].filter((event) => event !== noEvent).sort((a, b) => a - b);
 }
 
-/** An anomaly that these rows prove. Its key is that of `keyRow`: the first row by default, none if −1. */
+/**
+ * Creates an anomaly that these rows prove. It takes its key from `keyRow` (default: the first row; −1 for no key).
+ */
 export function anomalyOfRows(
   history: History,
   kind: string,

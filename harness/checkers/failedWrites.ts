@@ -1,15 +1,17 @@
-/** Which operation would have written a value, had it taken effect: the first suspect when somebody read what nobody else wrote. */
+/**
+ * Finds a failed write of a value, the likeliest source when a read returns a value that no other operation wrote.
+ */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { History } from '../history/columns/history.ts';
 import { falseId, nullId } from '../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';
 
-/** Rows by key and value. */
+/** Per history, the failed writes by key and value. */
 const known = new WeakMap<History, ReadonlyMap<string, number>>();
 
 /**
- * The first operation that was to write the value (an id) to the key of this read, and was invoked before the read ended; it failed,
- * or is a cas that did not match. O(operations) the first time.
+ * The first failed write or mismatched cas of this value (an id) to the read's key, provided that it was invoked
+ * before the read completed. O(operations) on the first call.
  */
 export function failedWriteOf(history: History, read: number, value: number): number | undefined {
   let rows = known.get(history);
@@ -32,7 +34,7 @@ function gather({ operations, events }: History): ReadonlyMap<string, number> {
       value = Array.isArray(asked) && asked.length === 2 ? events.values.idOf(asked[1] as Json) : nullId;
     }
     const name = `${key[row]} ${value}`;
-    // Reads have null there.
+    // This skips reads, whose input is null.
     if (value !== nullId && !rows.has(name)) rows.set(name, row);
   }
   return rows;

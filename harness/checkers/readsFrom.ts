@@ -1,14 +1,14 @@
 /**
- * Sessions that write and read: which write every read has read from. This is all that causal levels, session
- * guarantees and sequential consistency look at, when no value that is read was written twice to its key ("unique
- * writes", Bouajjani et al., POPL 2017, section 3).
+ * The reads-from relation, which matches each read to its write. Together with session order, it is all that the
+ * causal levels, the session guarantees and sequential consistency need, provided that no value that is read was
+ * written twice to its key ("unique writes", Bouajjani et al., POPL 2017, section 3).
  *
- * What may have happened at any later time is ordered before nothing: an open write that nobody read is left out, and one
- * that was read may be a session of its own (sessionNumbers.ts).
+ * An open write may take effect arbitrarily late, so no later operation of its process is ordered after it. It is
+ * dropped if it was never read, and otherwise may form its own session (sessionNumbers.ts).
  *
- * What cannot be traced to one write is set aside, and said: reads of values that several operations wrote, and a cas
- * that did not match. A history without them holds whatever it holds with them, so a violation found without them is
- * one; but that none is found then proves nothing.
+ * Reads of values with several writers, and mismatched cas operations, cannot be matched to one write. They are set
+ * aside and counted. Removing them cannot create a violation, so any violation found is real, but finding none proves
+ * nothing.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { History } from '../history/columns/history.ts';
@@ -19,19 +19,19 @@ import { groupBy } from './graph/groups.ts';
 import { sessionNumbers } from './sessionNumbers.ts';
 import { noWriter, Writers } from './writers.ts';
 
-/** The read saw the value before the first operation. */
+/** The read saw the initial value. */
 export const fromInitial = -1;
-/** The operation reads nothing. */
+/** The operation does not read. */
 export const readsNothing = -2;
-/** Nobody wrote the value. */
+/** No operation wrote the value. */
 const fromThinAir = -3;
-/** Several wrote the value. */
+/** The value has several possible sources. */
 const fromMany = -4;
 
 /** No operation. */
 export const none = -1;
 
-/** The operations in columns, numbered session by session, and in each in its order. */
+/** The operations in columns, numbered by session and then in session order. */
 export interface ReadsFrom {
   readonly history: History;
   readonly length: number;
@@ -43,26 +43,31 @@ export interface ReadsFrom {
   readonly sessionStart: Int32Array;
   readonly key: Int32Array;
   readonly keyCount: number;
-  /** 1 for what leaves a value: writes, and cas, which also read. */
+  /** 1 for an operation that writes: a plain write or a cas. */
   readonly writes: Uint8Array;
   /** The write that it read from, or `fromInitial`, or `readsNothing`. */
   readonly from: Int32Array;
-  /** The operations in the order of their invocations. */
+  /** The operations in invocation order. */
   readonly byStart: Int32Array;
-  /** Rows of reads, and cas, of values that nobody wrote. They take no part otherwise. */
+  /**
+   * Rows of reads and cas operations that saw a value that was never written. These observations are otherwise
+   * ignored.
+   */
   readonly thinAir: readonly number[];
   readonly setAside: SetAside;
 }
 
-/** What was set aside, each with an example. */
+/** Counts of the operations that were set aside, with an example of an ambiguous read. */
 export interface SetAside {
   readonly ambiguousReads: number;
-  /** Rows: the read, and two that wrote its value; the second is `none` when it is the initial value. */
+  /**
+   * The rows of the read and of two writes of its value. `second` is `none` if the other source is the initial value.
+   */
   readonly ambiguous?: readonly [read: number, first: number, second: number];
   readonly mismatches: number;
 }
 
-/** Reads of values that nobody wrote are listed up to this number. */
+/** Maximum length of `thinAir`. */
 const thinAirMax = 64;
 
 interface Traced {
@@ -71,10 +76,10 @@ interface Traced {
   readonly readsFrom: ReadsFrom | undefined;
 }
 
-/** The last answer for each history: one is asked level after level. */
+/** Caches the last result for each history, because several levels need it. */
 const traced = new WeakMap<History, Traced>();
 
-/** Traces every read to its write; undefined when some operation is neither read, write nor cas. O(operations). */
+/** Matches every read to its write. Returns undefined if any operation is not a read, write or cas. O(operations). */
 export function readsFromOf(
   history: History,
   spec: SequentialSpec,
@@ -100,7 +105,7 @@ function trace(history: History, spec: SequentialSpec, initial: Json | undefined
   };
 }
 
-/** By access: what it read from, as an access. */
+/** Per access, the access that it read from. */
 function sourcesOf(accesses: Accesses, writers: Writers, initial: number): Int32Array {
   const { length, key, seen } = accesses;
   const from = new Int32Array(length).fill(readsNothing);
@@ -114,11 +119,11 @@ function sourcesOf(accesses: Accesses, writers: Writers, initial: number): Int32
   return from;
 }
 
-/** By access: 1 if it has taken effect, which of an open one is known only when somebody read it. */
+/** Per access, 1 if it is known to have taken effect. For an open access, that requires a read of its value. */
 function whatHappened({ length, end }: Accesses, from: Int32Array): Uint8Array {
   const happened = new Uint8Array(length);
   for (let at = 0; at < length; at++) {
-    // A chain of open cas is as long as the history at most, and nothing is followed twice.
+    // Follow chains of open cas operations. Each access is visited once, so the total is linear.
     if (end[at] === never) continue;
     for (let next = at; next >= 0 && happened[next] === 0; next = from[next] ?? none) happened[next] = 1;
   }
@@ -152,7 +157,7 @@ function setAsideOf(
   return { thinAir, setAside: { ambiguousReads, ambiguous, mismatches } };
 }
 
-/** The accesses that take part, session by session. */
+/** Builds the columns from the relevant accesses, grouped by session. */
 function columnsOf(
   history: History,
   accesses: Accesses,
@@ -193,7 +198,7 @@ function columnsOf(
     columns.session[id] = sessions.session[place] ?? 0;
     columns.key[id] = accesses.key[at] ?? 0;
     columns.writes[id] = accesses.left[at] === noValue ? 0 : 1;
-    // A cas whose value cannot be traced is still a write.
+    // A cas whose source is unknown still counts as a write.
     columns.from[id] = source >= 0 ? (idOf[source] ?? none) : Math.max(source, readsNothing);
   }
   return {

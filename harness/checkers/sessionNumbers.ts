@@ -1,20 +1,21 @@
 /**
- * Sessions: what a process did, one operation after the other. An operation without a response may take effect at any later
- * time, also after what its process does next: where that goes on, the open operation is a session of its own.
+ * Assigns operations to sessions. A session is the sequence of operations of one process. An open operation may take
+ * effect arbitrarily late, even after the next operation of its process, so if the process continues, the open
+ * operation forms its own session.
  */
 import type { History } from '../history/columns/history.ts';
 import { Numbers } from '../history/columns/numbers.ts';
 import { okOutcome } from '../history/columns/operations.ts';
 
 export interface SessionNumbers {
-  /** By place in the rows that were asked for: a number below `count`. */
+  /** Per position in `rows`, a session number below `count`. */
   readonly session: Int32Array;
   readonly count: number;
 }
 
 /**
- * The sessions of some rows of `history.operations`, which are in their order. A process goes on where one of `followers`
- * comes later: rows that may take no part themselves. O(rows).
+ * Numbers the sessions of `rows`, which are ascending rows of `history.operations`. A process counts as continuing if
+ * it has a later row in `followers`, which may be a superset of `rows`. O(rows).
  */
 export function sessionNumbers(
   { operations }: Pick<History, 'operations'>,

@@ -1,4 +1,6 @@
-/** Counts outcomes. If no operation of some kind succeeded, the run says nothing about it and the result is unknown. */
+/**
+ * Counts outcomes. If no operation of some kind succeeded, the run did not test that kind, and the result is unknown.
+ */
 import { listed } from './describe.ts';
 import type { History } from '../history/columns/history.ts';
 import { okOutcome, failOutcome } from '../history/columns/operations.ts';
@@ -9,7 +11,7 @@ import { conclude } from './undecided.ts';
 export interface Outcomes {
   ok: number;
   fail: number;
-  /** Without an answer, or with one that leaves the outcome open. */
+  /** Operations with no response, or with a response that leaves the outcome unknown. */
   info: number;
 }
 
@@ -27,7 +29,7 @@ function outcomesByF({ operations, events }: History): Map<string, Outcomes> {
   return new Map([...counts].map(([f, outcomes]) => [events.fNames.get(f), outcomes]));
 }
 
-/** The outcomes of all client operations together. */
+/** The total outcomes of all client operations. */
 export function outcomesOf(history: History): Outcomes {
   const total = { ok: 0, fail: 0, info: 0 };
   for (const { ok, fail, info } of outcomesByF(history).values()) {

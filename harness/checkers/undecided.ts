@@ -1,10 +1,10 @@
-/** Verdicts from what a checker found, and the reasons for `unknown` that several checkers share. */
+/** Builds verdicts from a checker's findings, and defines the reasons for `unknown` that several checkers share. */
 import { undecided, type Verdict, type Anomaly } from '../contract/verdict.ts';
 import { describeValue } from '../specs/describe.ts';
 import { describeOperation, valueSeenBy, counted } from './describe.ts';
 import { none, type ReadsFrom } from './readsFrom.ts';
 
-/** Invalid if there are anomalies; otherwise unknown if there is a reason for it, and valid if not. */
+/** Invalid if there are anomalies. Otherwise unknown if `reason` is given, and valid if not. */
 export function conclude(anomalies: readonly Anomaly[], stats: Verdict['stats'], reason?: string): Verdict {
   if (anomalies.length === 0 && reason !== undefined) return { valid: 'unknown', anomalies, reason, stats };
   return { valid: anomalies.length === 0, anomalies, stats };
@@ -21,7 +21,7 @@ export function checkReadsFrom(
   return typeof found === 'string' ? conclude([], stats, found) : conclude(found, stats, doubtOf(readsFrom));
 }
 
-/** A sentence, or undefined when every operation was looked at. */
+/** Explains which operations were set aside, or returns undefined if none were. */
 export function doubtOf({ history, setAside }: ReadsFrom): string | undefined {
   const { ambiguousReads, ambiguous, mismatches } = setAside;
   if (ambiguous) {
@@ -43,7 +43,7 @@ export function doubtOf({ history, setAside }: ReadsFrom): string | undefined {
   return undefined;
 }
 
-/** Why a history is none of reads and writes of single values. */
+/** The reason given for a history with operations other than register accesses. */
 export const notAccesses =
   'this check supports only read, write and cas on single values, and the history has other operations';
 

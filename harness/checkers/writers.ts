@@ -1,15 +1,15 @@
-/** The index from key and value to the writing access: a hash table that allocates nothing per write. */
+/** A hash table from key and value to the access that wrote it. It allocates nothing per write. */
 import { noValue, type Accesses } from './accesses.ts';
 
-/** Nobody wrote it. */
+/** No operation wrote the value. */
 export const noWriter = -1;
 
-/** The writers of a history's values. O(accesses) to build, O(1) to ask. */
+/** The writers of a history's values. O(accesses) to build, O(1) per lookup. */
 export class Writers {
   private readonly accesses: Accesses;
-  /** Open addressing, at most half full: index of the first writer of a value, plus one; 0 is empty. */
+  /** Open addressing with a load factor of at most 1/2. A slot holds a value's first writer + 1, or 0 if empty. */
   private readonly slots: Int32Array;
-  /** By first writer: another one of the same value, or `noWriter`. */
+  /** Per first writer, another writer of the same value, or `noWriter`. */
   private readonly second: Int32Array;
 
   constructor(accesses: Accesses) {
@@ -27,7 +27,7 @@ export class Writers {
     return (this.slots[this.slotOf(key, value)] ?? 0) - 1;
   }
 
-  /** Another write of the value that `first` was the first to write, or `noWriter`. */
+  /** Given the first write of a value, another write of that value, or `noWriter`. */
   secondOf(first: number): number {
     return this.second[first] ?? noWriter;
   }
@@ -45,7 +45,7 @@ export class Writers {
     else this.second[first] = at;
   }
 
-  /** Where the value stands, or the empty slot where it would. */
+  /** The slot that holds the value, or the empty slot where it belongs. */
   private slotOf(key: number, value: number): number {
     const { slots } = this;
     const mask = slots.length - 1;
@@ -65,7 +65,7 @@ function capacityFor(writes: number): number {
   return capacity;
 }
 
-/** Murmur's last steps: ids that follow each other land far apart. */
+/** A Murmur-style finaliser, which spreads consecutive ids across the table. */
 function mix(key: number, value: number): number {
   let hash = Math.imul(key, 0x9e3779b1) ^ Math.imul(value, 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);

@@ -1,16 +1,16 @@
 /**
  * Pooled allocation of small typed arrays. A search of eighty operations needs fifty of them, and V8 takes longer to
- * allocate one than to fill it. So they are cut from shared blocks; no part is reused, so each starts as zeros.
+ * allocate one than to fill it. So they are carved from shared blocks. Memory is never reused, so each starts zeroed.
  */
 
 const blockLength = 16 * 1024;
-/** Longer ones are made alone: they would keep too much of a block from the others. */
+/** Longer arrays are allocated separately, because they would use up too much of a block. */
 const smallMax = blockLength / 16;
 
 let block = new ArrayBuffer(4 * blockLength);
 let used = 0;
 
-/** So many zeros. */
+/** Allocates a zeroed array. */
 export function zeros(length: number): Int32Array<ArrayBuffer> {
   if (length > smallMax) return new Int32Array(length);
   if (used + length > blockLength) {
@@ -22,14 +22,14 @@ export function zeros(length: number): Int32Array<ArrayBuffer> {
   return new Int32Array(block, 4 * from, length);
 }
 
-/** The same numbers in an array. */
+/** Copies the numbers into a typed array. */
 export function arrayOf(numbers: readonly number[]): Int32Array<ArrayBuffer> {
   const array = zeros(numbers.length);
   for (let at = 0; at < numbers.length; at++) array[at] = numbers[at] as number;
   return array;
 }
 
-/** The same numbers at the beginning of a longer array; zeros follow. */
+/** Copies the numbers into a new array of the given length, padded with zeros. */
 export function lengthened(numbers: Int32Array, length: number): Int32Array<ArrayBuffer> {
   const longer = zeros(length);
   longer.set(numbers.length > length ? numbers.subarray(0, length) : numbers);

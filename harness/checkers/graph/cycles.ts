@@ -2,7 +2,9 @@
 import type { Edges } from './edges.ts';
 import { groupBy, membersOfGroup, type Groups } from './groups.ts';
 
-/** The edges of a shortest cycle through `start`, beginning there; empty if there is none. Breadth-first search. */
+/**
+ * The edges of a shortest cycle through `start`, in order from `start`. Empty if there is none. Breadth-first search.
+ */
 export function shortestCycleThrough<E>(
   start: number,
   edgesFrom: (node: number) => Iterable<E>,
@@ -25,10 +27,10 @@ export function shortestCycleThrough<E>(
   return cycle.reverse();
 }
 
-/** How many start nodes are compared in the search for a short cycle. */
+/** Maximum number of start nodes to try when searching for a short cycle. */
 const startsMax = 16;
 
-/** The edges as they are at construction. */
+/** A directed graph of the edges that exist at construction time. */
 export class Digraph {
   /** A topological order (Kahn 1962) of the nodes that no cycle reaches. */
   readonly order: Int32Array;
@@ -36,7 +38,7 @@ export class Digraph {
   readonly unordered: number[] = [];
   readonly edges: Edges;
   private readonly outgoing: Groups;
-  /** By unordered node: an edge to it from another unordered node. */
+  /** Per unordered node, an incoming edge from another unordered node. */
   private readonly incoming: Int32Array;
 
   /** O(nodes + edges). */
@@ -65,7 +67,7 @@ export class Digraph {
       if (indegree[before[edge] ?? 0] !== 0) this.incoming[after[edge] ?? 0] = edge;
   }
 
-  /** The edges of a short cycle through one of the first nodes that lie on any. */
+  /** The edges of a short cycle through one of the lowest-numbered nodes that are on a cycle. */
   firstCycle(): readonly number[] {
     let shortest: readonly number[] = [];
     let starts = 0;

@@ -5,7 +5,10 @@ export class MinHeap {
   private readonly items: Int32Array;
   private readonly priorities: Float64Array | undefined;
 
-  /** `items` is the storage, and bounds the size. Items are ordered by `priorities[item]`, or else by themselves. */
+  /**
+   * `items` is the storage, and bounds the size. Items are ordered by `priorities[item]` if given, and otherwise by
+   * value.
+   */
   constructor(items: Int32Array, priorities?: Float64Array) {
     this.items = items;
     this.priorities = priorities;
