@@ -1,16 +1,16 @@
 /**
- * Sums of amounts as people mean them: 0.1 and 0.2 are 0.3. How the system under test rounds, nobody knows, so what differs
- * by rounding alone is the same to a spec. Whole numbers are exact.
+ * Decimal arithmetic on amounts, in which 0.1 + 0.2 equals 0.3. The rounding of the system under test is unknown, so
+ * specs treat amounts that differ only by rounding as equal. Integers are exact.
  */
 
-/** The sum, with no more decimals than its parts have. */
+/** The sum, rounded to as many decimal places as the operands have. */
 export function plus(a: number, b: number): number {
   const sum = a + b;
   if (Number.isInteger(a) && Number.isInteger(b)) return sum;
   return Number(sum.toFixed(Math.min(100, Math.max(decimalsOf(a), decimalsOf(b)))));
 }
 
-/** How many decimals a number is written with: 2 of 0.25, 8 of 1e-8. */
+/** The number of decimal places: 2 for 0.25, 8 for 1e-8. */
 function decimalsOf(value: number): number {
   const [digits = '', exponent = '0'] = String(value).split('e');
   return Math.max(0, (digits.split('.')[1] ?? '').length - Number(exponent));
@@ -18,12 +18,12 @@ function decimalsOf(value: number): number {
 
 const roundingMax = 1e-12;
 
-/** Whether two amounts are the same, but for rounding. */
+/** Whether two amounts are equal up to rounding. */
 export function sameAmount(a: number, b: number): boolean {
   return a === b || mayBeRounded(a, b);
 }
 
-/** Whether one is less than the other, or can have seemed so. */
+/** Whether `a` is less than `b`, or could appear so because of rounding. */
 export function mayBeLess(a: number, b: number): boolean {
   return a < b || mayBeRounded(a, b);
 }

@@ -1,7 +1,7 @@
 /**
- * Banks: money moves between accounts, and none is made or lost. `bank` refuses what an account cannot pay, with the
- * answer false; in `overdraft-bank` accounts may go below zero. Refusing more than that is a bank's business, if it says
- * so.
+ * Banks, in which money moves between accounts and the total is conserved. In `bank`, a transfer with insufficient
+ * funds returns false. In `overdraft-bank`, balances may go negative. A bank may still reject any transfer by
+ * reporting a failure.
  */
 import { fieldsOf, isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
@@ -27,7 +27,7 @@ export function transferOf(value: Json): Transfer {
 const isName = (value: Json | undefined): value is string | number =>
   typeof value === 'string' || typeof value === 'number';
 
-/** The balances in an answer, by account or listed in the order of the accounts; one without a balance holds nothing. */
+/** Parses balances, given by account name or as a list in account order. A null balance is 0. */
 export function balancesOf(value: Json): BankState {
   const isList = Array.isArray(value);
   if (value !== null && !isObject(value) && !isList)
@@ -58,7 +58,7 @@ function transfer(state: BankState, value: Json, output: Output, canPay: CanPay)
   return after.set(to, plus(after.get(to) ?? 0, amount));
 }
 
-/** An account that never had money need not be shown. */
+/** Omits zero balances, so that an empty account equals an absent one. */
 export const nameOfBalances = (state: BankState): string =>
   nameOfValue(Object.fromEntries([...state].filter(([, balance]) => balance !== 0)));
 

@@ -1,6 +1,6 @@
 /**
- * Counters: amounts are added, the sum is read. A bounded counter does not go below zero, and a summing one answers every
- * addition with the sum.
+ * Counters, which support adding an amount and reading the sum. A bounded counter never goes below zero, and a
+ * summing counter returns the new sum from every add.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';

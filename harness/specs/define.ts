@@ -1,5 +1,5 @@
 /**
- * Sequential specs of your own: an initial state and a step.
+ * Defines a custom sequential spec from an initial state and a step function.
  *
  *     const stack = defineSpec<readonly Json[]>({
  *       name: 'stack',
@@ -13,8 +13,7 @@
  *     });
  *     linearizable(stack).check(history, budget)
  *
- * States are JSON. They are frozen, so that a step which changes one in place fails and says so, instead of making
- * wrong verdicts.
+ * States are JSON. They are frozen, so a step that mutates one throws an error instead of producing a wrong verdict.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { messageOf } from '../contract/exit.ts';
@@ -26,33 +25,38 @@ import type { Input, Output, SequentialSpec } from './spec.ts';
 
 export interface SpecDefinition<S extends Json> {
   readonly name: string;
-  /** What the object is, in a few words. */
+  /** A short description of the object. */
   readonly meaning?: string;
-  /** The state before the first operation, or how it follows from the initial value that `check` was given, if any. */
+  /**
+   * The initial state, or a function that computes it from the `initial` option of `check` (undefined if not given).
+   */
   readonly init: S | ((initial: Json | undefined) => S);
   /**
-   * The state after the operation with this output, or `inconsistent` when it cannot have answered that. The output is
-   * `unknown` of an operation without a response: then the state must follow that follows from any answer. It must not
-   * change what it is given, and must answer the same whenever it is asked the same.
+   * Returns the state after the operation, or `inconsistent` if it cannot produce this output. The output is
+   * `unknown` for an operation without a response; the step must then return the state that any possible output would
+   * lead to. It must be deterministic, and must not mutate its arguments.
    */
   step(state: S, input: Input, output: Output): S | 'inconsistent';
-  /** The operations that change no state, whatever they answer. Naming them makes checks much faster. None by default. */
+  /**
+   * The operations that never change the state, whatever they return. Listing them makes checks much faster. Default:
+   * none.
+   */
   readonly observers?: readonly string[];
-  /** Whether operations on different keys are independent; true by default. */
+  /** Whether operations on different keys are independent. Default: true. */
   readonly byKey?: boolean;
-  /** The operations and the forms of their values, for people. */
+  /** Documents the operations and the formats of their values. */
   readonly operations?: SequentialSpec['operations'];
-  /** How a state is spelled: equal names mean equal states. Its JSON by default. */
+  /** Converts a state to a string. States with equal names are treated as equal. Default: its JSON. */
   nameOf?(state: S): string;
   /** Splits the history into independent parts, each with its own state. Default: by the key of each operation. */
   readonly partition?: NonNullable<SequentialSpec['partition']>;
-  /** An operation as reports show it. */
+  /** Formats an operation for reports. */
   readonly describeOperation?: (input: Input, output: Output) => string;
-  /** A state as reports show it. Unlike `nameOf`, it need not tell all states apart. */
+  /** Formats a state for reports. Unlike `nameOf`, it need not distinguish all states. */
   describeState?(state: S): string;
 }
 
-/** A spec by its definition. Throws TypeError, with all that is wrong with the definition. */
+/** Creates a spec. Throws a TypeError that lists all problems if the definition is invalid. */
 export function defineSpec<S extends Json>(definition: SpecDefinition<S>): SequentialSpec<S> {
   const problems = problemsOf(definition);
   if (problems.length > 0) throw new TypeError(`invalid spec: ${problems.join('; ')}`);
@@ -87,7 +91,7 @@ export function defineSpec<S extends Json>(definition: SpecDefinition<S>): Seque
   };
 }
 
-/** A hook that only describes must not change the verdict, so its error becomes the description. */
+/** A formatting hook must not affect the verdict, so if it throws, the error becomes the description. */
 function guarded<A extends unknown[]>(describe: (...args: A) => unknown): (...args: A) => string {
   return (...args) => {
     try {
@@ -132,7 +136,7 @@ function problemsOf(definition: SpecDefinition<Json>): string[] {
   return problems;
 }
 
-/** Says it plainly when a step tried to change what is frozen. */
+/** Runs a step, and throws a clearer error if it tries to mutate a frozen value. */
 function untouched<T>(step: () => T): T {
   try {
     return step();

@@ -1,14 +1,14 @@
-/** How operations and values are spelled, in explanations, tables and tests alike. */
+/** Formats operations and values for explanations, tables and tests. */
 import { fieldsOf, isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { exactText } from '../contract/exactJson.ts';
 import type { Input, Output } from './spec.ts';
 
-/** A value as a person writes it: names without quotes where nothing is lost, and long ones without their middle. */
+/** Formats a value for display. Omits quotes where that is unambiguous, and elides the middle of long values. */
 export function describeValue(value: Json): string {
   return withoutMiddle(wholeValue(value));
 }
 
-/** The same, however long. */
+/** Like `describeValue`, but never shortened. */
 export function wholeValue(value: Json): string {
   if (typeof value === 'string') return isName(value) ? value : exactText(value);
   if (!isObject(value)) return exactText(value);
@@ -18,10 +18,10 @@ export function wholeValue(value: Json): string {
 }
 
 const lengthMax = 240;
-/** Of a longer text so much is shown of its end: lists grow there. */
+/** Number of trailing characters to keep. The end matters because lists grow there. */
 const endLength = 80;
 
-/** Nobody reads thousands of characters; the history has them all. No character is cut in two. */
+/** Elides the middle of a long text; the history has it in full. Never splits a surrogate pair. */
 export function withoutMiddle(text: string): string {
   if (text.length <= lengthMax) return text;
   const head = text.slice(0, lengthMax - endLength).replace(/[\ud800-\udbff]$/, '');
@@ -33,13 +33,13 @@ function isName(text: string): boolean {
   return /^[\w.:-]+$/.test(text) && !/^(-?\d|true$|false$|null$)/.test(text);
 }
 
-/** What an operation was asked, however long, beside its name: `5`, `3 of p0 in EU-WEST`, `5 from a0 to a1`, `append x 1, r y`. */
+/** Formats an operation's input in full: `5`, `3 of p0 in EU-WEST`, `5 from a0 to a1`, `append x 1, r y`. */
 export function describeAsked({ f, value }: Input): string {
   if (f === 'txn') return describeMicros(value, false) ?? wholeValue(value);
   return describeSale(value) ?? describeTransfer(value) ?? wholeValue(value);
 }
 
-/** Units of a product in a region, as far as they are named; undefined if it is something else. */
+/** Formats a product with its optional quantity and region. Returns undefined for any other value. */
 function describeSale(value: Json): string | undefined {
   if (!isObject(value)) return undefined;
   const { producto_id: product, cantidad: units, region, ...others } = value;
@@ -51,27 +51,27 @@ function describeSale(value: Json): string | undefined {
   ].join(' ');
 }
 
-/** Whether its words name this product. */
+/** Whether the value is a sale that names this product. */
 export function isSaleOf(value: Json, product: string): boolean {
   if (describeSale(value) === undefined) return false;
   return (value as Readonly<Record<string, Json>>)['producto_id'] === product;
 }
 
-/** What was answered; of what the question named already, the number of units alone. */
+/** Formats a response. For a sale, shows only the quantity, because the request already names the product. */
 export function describeAnswer(value: Json): string {
   if (describeSale(value) === undefined) return wholeValue(value);
   const { cantidad: units } = fieldsOf(value);
   return wholeValue(units ?? value);
 }
 
-/** Money from one account to another. */
+/** Formats a bank transfer. Returns undefined for any other value. */
 function describeTransfer(value: Json): string | undefined {
   const [amount, from, to] = valuesOf(value, ['amount', 'from', 'to']) ?? [];
   if (amount === undefined || from === undefined || to === undefined) return undefined;
   return `${wholeValue(amount)} from ${wholeValue(from)} to ${wholeValue(to)}`;
 }
 
-/** The values of these fields, if it has them and no others. */
+/** The values of these fields, or undefined unless the object has exactly these fields. */
 function valuesOf(value: Json, names: readonly string[]): Json[] | undefined {
   if (!isObject(value)) return undefined;
   if (Object.keys(value).length !== names.length) return undefined;
@@ -80,7 +80,7 @@ function valuesOf(value: Json, names: readonly string[]): Json[] | undefined {
     : undefined;
 }
 
-/** `append x 1, r y → [2]`, or without what reads saw; undefined if it is no transaction. */
+/** `append x 1, r y → [2]`, with read results only if `isAnswered`. Undefined if the value is not a transaction. */
 export function describeMicros(value: Json, isAnswered: boolean): string | undefined {
   if (!Array.isArray(value) || value.length === 0) return undefined;
   const texts = (value as readonly Json[]).map((micro) => {
@@ -105,7 +105,7 @@ export function describeOperation(input: Input, output: Output): string {
 const isPlain = (value: Json): value is null | boolean | number | string =>
   value === null || typeof value !== 'object';
 
-/** Equal values have equal names: the order of an object's fields does not count. */
+/** A canonical string for a value, which ignores the order of object fields. */
 export function nameOfValue(value: Json): string {
   if (isPlain(value)) return JSON.stringify(value);
   if (Array.isArray(value)) {
@@ -116,12 +116,12 @@ export function nameOfValue(value: Json): string {
   return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${nameOfValue(field)}`).join(',')}}`;
 }
 
-/** A key of any form as a name. */
+/** Converts a key of any JSON type to a string. */
 export function keyText(key: Json): string {
   return typeof key === 'string' ? key : nameOfValue(key);
 }
 
-/** Whether two values are the same, field by field. */
+/** Deep equality of JSON values. */
 export function sameValue(a: Json, b: Json): boolean {
   if (a === b) return true;
   return typeof a === 'object' && typeof b === 'object' && nameOfValue(a) === nameOfValue(b);

@@ -1,4 +1,4 @@
-/** A service that answers what it is told. */
+/** A service that returns its input. */
 import { describeOperation, sameValue } from './describe.ts';
 import type { SequentialSpec } from './spec.ts';
 

@@ -23,7 +23,7 @@ type Transaction = {
   readonly when?: readonly EtcdCondition[];
   readonly success?: readonly EtcdOperation[];
   readonly failure?: readonly EtcdOperation[];
-  /** If the outcome is unknown: the only revisions that it can have made. */
+  /** For a transaction with an unknown outcome, the only revisions that it can have created. */
   readonly revisions?: readonly number[];
 };
 
@@ -33,7 +33,7 @@ interface Store {
   readonly revision: number;
   /** Sorted by key. */
   readonly entries: readonly Entry[];
-  /** The ids as JSON, sorted. */
+  /** The lease ids as JSON, sorted. */
   readonly leases: readonly string[];
 }
 
@@ -85,7 +85,7 @@ function revoke(store: Store, lease: Json): Store {
   };
 }
 
-/** The next state, and the response without its revision; no response if it cannot be predicted. */
+/** The next state, and the response without its revision. The response is omitted if it cannot be predicted. */
 function apply(store: Store, { f, value }: Input): [Store, Result?] | 'inconsistent' {
   if (f === 'grant') return [{ ...store, leases: [...store.leases, JSON.stringify(value)].sort() }, {}];
   if (f === 'revoke') return [revoke(store, value), {}];

@@ -1,16 +1,16 @@
 /**
- * A lock with a time to live. It may be handed on while its last holder believes to hold it still, so holding says
- * nothing; what protects is the fencing token: every acquisition gets a larger one, and storage refuses smaller ones
- * (Kleppmann 2016, "How to do distributed locking").
+ * A lock with a time to live. It may be granted again while the previous holder still believes that it holds the
+ * lock, so mutual exclusion is not checked. Safety comes from the fencing token: every acquisition gets a larger one,
+ * and storage rejects smaller ones (Kleppmann 2016, "How to do distributed locking").
  */
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** The largest token that was seen; −Infinity before the first. */
+/** The largest token seen so far, initially −Infinity. */
 export type FencedLockState = number;
 
-/** The token in the answer of an acquisition: a number, or a field `token` or `fence`; undefined when there is none. */
+/** The token in an acquire response: a number, or a `token` or `fence` field. Undefined if there is none. */
 export function tokenOf(answer: Json): number | undefined {
   if (typeof answer === 'number') return answer;
   if (!isObject(answer)) return undefined;

@@ -1,14 +1,16 @@
-/** Holds values to be JSON, and keeps them from being changed. */
+/** Validates that values are JSON, and deep-freezes them. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
-/** Deeper than any state should be, and far from the end of the stack. */
+/** Deeper than any reasonable state, and well below the call stack limit. */
 const depthMax = 1_000;
 
 export class FrozenJson {
-  /** What was looked through already. */
+  /** Objects that were already validated and frozen. */
   private readonly known = new WeakSet();
 
-  /** The value, frozen. Throws TypeError, naming `what`, when it is no JSON. O(what is new of it). */
+  /**
+   * Freezes and returns the value. Throws a TypeError that names `what` if it is not JSON. O(size of its new parts).
+   */
   of<T extends Json>(value: T, what: string): T {
     this.freeze(value, what, 0);
     return value;

@@ -1,4 +1,4 @@
-/** The registry of sequential specs: one line each. */
+/** The registry of sequential specs. */
 import { bank, overdraftBank } from './bank.ts';
 import { boundedCounter, counter, summingCounter } from './counter.ts';
 import { echo } from './echo.ts';
@@ -26,7 +26,7 @@ export { whyNotInitial } from './initial.ts';
 export { olderBankOf } from './olderBank.ts';
 export { determinised, type NondeterministicSpec } from './nondeterministic.ts';
 
-/** Every spec; where the operations of a history fit several, the first one is meant. */
+/** All built-in specs. If a history's operations fit several, the first is used. */
 export const specs: readonly SequentialSpec[] = [
   register,
   casRegister,
@@ -59,7 +59,7 @@ export const specs: readonly SequentialSpec[] = [
   longForkStore,
 ];
 
-/** The spec of this name, or undefined. */
+/** The spec with this name, or undefined. */
 export function specNamed(name: string): SequentialSpec | undefined {
   return specs.find((spec) => spec.name === name);
 }

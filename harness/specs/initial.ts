@@ -1,8 +1,8 @@
-/** Whether a history of a spec can begin with a value that somebody gives. */
+/** Validates a user-supplied initial value against a spec. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from './spec.ts';
 
-/** Why the objects of this spec cannot begin with `initial`; undefined when they can. */
+/** Returns why `initial` is invalid for this spec, or undefined if it is valid. */
 export function whyNotInitial(spec: SequentialSpec, initial: Json): string | undefined {
   if (spec.startsEmpty === true) return `${spec.name} always starts empty and takes no initial value`;
   try {

@@ -1,25 +1,25 @@
 /**
- * An inventory: units of products, restocked and sold. A sale takes no more than what is there, or it is refused with
- * false. A product has one stock, wherever it is sold: the region says only where somebody asked.
+ * An inventory of products that are restocked and sold. A sale that exceeds the stock returns false. Each product has
+ * one stock for all regions; the region only records where a request was made.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
 
-/** The units by shelf: a product. */
+/** The units in stock per shelf, with one shelf per product. */
 export type InventoryState = ReadonlyMap<string, number>;
 
-/** So many units of what stands on one shelf. */
+/** A quantity of one product. */
 export interface Lot {
-  /** The name of the product; empty where the key says which. */
+  /** The product's name, or an empty string if the key identifies the product. */
   readonly shelf: string;
   readonly units: number;
 }
 
 /**
- * What an operation concerns: `{producto_id, cantidad, region}`, of which any may be absent (one unit of what the key
- * says); or a bare number of units. Undefined for anything else.
+ * Parses an operation's argument: either a number of units, or `{producto_id, cantidad, region}`. All fields are
+ * optional, and the default is one unit of the product that the key identifies. Returns undefined for anything else.
  */
 export function lotOf(value: Json): Lot | undefined {
   if (value === null) return { shelf: '', units: 1 };
@@ -30,7 +30,7 @@ export function lotOf(value: Json): Lot | undefined {
   return { shelf: producto_id === null ? '' : nameOfValue(producto_id), units: cantidad };
 }
 
-/** The units that a read answered, a number or the field `cantidad`; undefined for anything else. */
+/** The units that a read returned, as a number or in the field `cantidad`. Undefined for anything else. */
 export function unitsRead(answer: Json): number | undefined {
   if (answer === null) return 0;
   return typeof answer === 'boolean' || typeof answer === 'string' ? undefined : lotOf(answer)?.units;
@@ -63,7 +63,7 @@ function step(state: InventoryState, { f, value }: Input, output: Output): Inven
   }
 }
 
-/** `initial` is a number of units where keys name the shelves, or a list of `{producto_id, cantidad, region}`. */
+/** `initial` is a list of `{producto_id, cantidad, region}`, or a number of units if keys identify the products. */
 function init(initial: Json = null): InventoryState {
   if (initial === null) return new Map();
   const lots = (Array.isArray(initial) ? (initial as readonly Json[]) : [initial]).map((value) =>

@@ -1,7 +1,7 @@
 /**
- * Keys that hold strings or lists. `kv` speaks as Porcupine's logs do (get, put, append on strings), `append` as
- * Jepsen's list workloads (append, read). A key that was never written, an empty string and an empty list are the
- * same: absent, read as null, "" or [].
+ * Keys that hold strings or lists. `kv` follows Porcupine's logs (get, put and append on strings), and `append`
+ * follows Jepsen's list workloads (append and read). An unwritten key, an empty string and an empty list all count as
+ * absent, and may be read as null, "" or [].
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, describeValue, nameOfValue, sameValue } from './describe.ts';
@@ -37,7 +37,7 @@ function get(state: Cell, output: Output): Cell | 'inconsistent' {
   return output === 'unknown' || sameValue(state.value, present(output.value)) ? state : 'inconsistent';
 }
 
-/** A cas in which an empty string or list stands for an absent key, as everywhere here. */
+/** A cas in which an empty string or list means an absent key, as in the other operations. */
 function cas(state: Cell, input: Input, output: Output): Cell | 'inconsistent' {
   const [from, to] = casOf(input.value);
   return stepCas(state, { f: 'cas', value: [present(from), present(to)] }, output);
@@ -112,12 +112,14 @@ function footprintOfAppend(input: Input, output: Output): Footprint<Cell> {
   }
 }
 
-/** Texts grow at the end; what is no text has only itself as a beginning. */
+/**
+ * Strings grow at the end, so a string is its own path. Any other value gets a path that no appended string shares.
+ */
 function pathOfText({ value }: Cell): string {
   return value === null || typeof value === 'string' ? (value ?? '') : `\0${nameOfValue(value)}`;
 }
 
-/** The elements one after the other: a list begins with another exactly if its path does. */
+/** Concatenates the elements, so that one list is a prefix of another if and only if its path is. */
 function pathOfList({ value }: Cell): string {
   if (value !== null && !Array.isArray(value)) return `\0${nameOfValue(value)}`;
   return ((value ?? []) as readonly Json[]).map((element) => `${nameOfValue(element)},`).join('');
@@ -153,7 +155,7 @@ export const kv: SequentialSpec<Cell> = {
   pathOf: pathOfText,
 };
 
-/** Throws TypeError for what is no list. */
+/** Throws TypeError if the value is not a list. */
 function listCell(initial: Json): Cell {
   const first = cell(initial);
   if (first.value !== null && !Array.isArray(first.value))

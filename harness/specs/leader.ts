@@ -1,22 +1,25 @@
-/** Who leads: sightings `{leader, term}`. A term has one leader, which is decided when somebody first hears of it. */
+/**
+ * Leader election, observed through `{leader, term}` responses. Each term has one leader, fixed by the first response
+ * that names it.
+ */
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** What a client was told. */
+/** A leader and term reported to a client. */
 export interface Sighting {
   readonly leader: Json;
   readonly term: Json;
 }
 
-/** The sighting in an answer; undefined when it names no leader or no term, and so says nothing. */
+/** Parses a response. Returns undefined if it lacks a leader or a term, in which case it constrains nothing. */
 export function sightingOf(answer: Json): Sighting | undefined {
   if (!isObject(answer)) return undefined;
   const { leader = null, term = null } = answer;
   return leader === null || term === null ? undefined : { leader, term };
 }
 
-/** The name of the leader by the name of the term. */
+/** Maps each term's name to its leader's name. */
 export type LeaderState = ReadonlyMap<string, string>;
 
 function step(state: LeaderState, { f }: Input, output: Output): LeaderState | 'inconsistent' {

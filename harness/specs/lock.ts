@@ -1,4 +1,6 @@
-/** A lock: held by at most one at a time. Owners are named by the value; null is a lock without names. */
+/**
+ * A lock with at most one holder at a time. An operation's value names the owner, or is null if owners are anonymous.
+ */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
 import { type Footprint, type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';

@@ -1,10 +1,9 @@
 /**
- * Logs of messages, as the partitions of Kafka: every message gets an offset, greater than all before it, and a poll
- * answers those from an offset on, as many as the log likes to answer at a time. How much greater an offset gets is the
- * log's choice.
+ * Message logs, like Kafka partitions. Every message gets an offset that is higher than all earlier ones, by an
+ * amount that the log chooses. A poll returns any number of consecutive messages from a given offset on.
  *
- * The offset that was committed last is where a consumer goes on that knows nothing. A greater one may be answered,
- * since some logs keep the greatest.
+ * A consumer with no state of its own resumes at the last committed offset. `committed` may return a higher offset,
+ * because some logs keep the highest one committed.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { sameValue } from './describe.ts';
@@ -12,15 +11,15 @@ import { determinised } from './nondeterministic.ts';
 import { greatest, jsonOf, least, moved, offsetOf, pageOf, type Numbered, type Offset } from './offsets.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** A message, and the least and the greatest offset that it can have; null where there is none. */
+/** A message with the lower and upper bounds of its offset. Null means unbounded. */
 type Entry = readonly [least: Json, most: Json, message: Json];
 
-/** The messages in their order, and the offset that was committed last. */
+/** The messages in order, and the last committed offset. */
 export type LogState = readonly [messages: readonly Entry[], committed: Json];
 
 type Messages = readonly Entry[];
 
-/** Throws TypeError for anything but an offset or null. */
+/** Parses an offset or null. Throws TypeError for anything else. */
 function told(value: Json, what: string): Offset | null {
   const offset = value === null ? null : offsetOf(value);
   if (offset === undefined)
@@ -33,7 +32,9 @@ const bound = (offset: Offset): Json => (offset === Infinity || offset === -Infi
 const next = (offset: Offset, by: 1 | -1): Offset =>
   offset === Infinity || offset === -Infinity ? offset : moved(offset, by);
 
-/** The same messages with the narrowest bounds that their order leaves; none if one has no place. */
+/**
+ * Tightens the offset bounds as far as the message order allows. Returns no result if the bounds are unsatisfiable.
+ */
 function inOrder(messages: Messages): Messages[] {
   const bounds = messages.map(([low, high]) => [boundOf(low, -Infinity), boundOf(high, Infinity)] as const);
   let below: Offset = -Infinity;
@@ -51,7 +52,7 @@ function inOrder(messages: Messages): Messages[] {
   ];
 }
 
-/** All of these messages have offsets below this one. */
+/** Constrains all these messages to offsets below `offset`. */
 function endingBefore(offset: Offset | null, messages: Messages): Messages {
   if (offset === null) return messages;
   return messages.map(([low, high, message]) => [
@@ -61,7 +62,9 @@ function endingBefore(offset: Offset | null, messages: Messages): Messages {
   ]);
 }
 
-/** What a log can hold that answered a poll with this page: of messages whose offsets nobody was told, several. */
+/**
+ * The log contents that are consistent with a poll that returned `page`. There may be several if offsets are unknown.
+ */
 function polled(messages: Messages, from: Offset | null, page: readonly Numbered[]): Messages[] {
   if (page.length === 0) return inOrder(endingBefore(from, messages));
   if (from !== null && page.some(([offset]) => offset < from)) return [];
@@ -101,7 +104,7 @@ function step([messages, committed]: LogState, { f, value }: Input, output: Outp
       told(value, 'the argument of commit');
       return [[messages, value]];
     case 'committed': {
-      // Without one, consumers begin at 0.
+      // Without a committed offset, consumers start at 0.
       const offset = output === 'unknown' ? Infinity : (told(output.value, 'the result of committed') ?? 0);
       return offset >= (offsetOf(committed) ?? -Infinity) ? [[messages, committed]] : [];
     }

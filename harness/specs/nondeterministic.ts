@@ -1,7 +1,8 @@
 /**
- * Specs that leave a choice: a step leads to several states, and nobody sees to which. A register that may lose a write
- * keeps the old value or takes the new one; a search through both at once is a search through sets of states (the
- * power-set construction, as for automata). An answer that fits some of them rules out the others.
+ * Nondeterministic specs, in which a step may lead to several states and the choice is not observable. For example, a
+ * register that may lose a write either keeps the old value or takes the new one. The search runs over sets of
+ * possible states (the powerset construction for automata), and each output eliminates the states that it does not
+ * fit.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { defineSpec, type SpecDefinition } from './define.ts';
@@ -13,25 +14,28 @@ export interface NondeterministicSpec<S extends Json> extends Pick<
   'partition' | 'describeOperation' | 'describeState'
 > {
   readonly name: string;
-  /** What the object is, in a few words. */
+  /** A short description of the object. */
   readonly meaning?: string;
-  /** The states that are possible before the first operation. */
+  /** The possible initial states. */
   init(initial?: Json): readonly S[];
-  /** The states that are possible after the operation with this output; none when it cannot have answered that. */
+  /** The possible states after the operation. Empty if it cannot produce this output. */
   step(state: S, input: Input, output: Output): readonly S[];
-  /** The operations that change no state, whatever they answer: they may only rule states out. */
+  /** The operations that never change the state, whatever they return. They can only eliminate states. */
   readonly observers?: readonly string[];
   readonly byKey?: boolean;
   readonly operations?: SequentialSpec['operations'];
 }
 
-/** More states than this at once are not followed. */
+/** Maximum number of simultaneously possible states. */
 const statesMax = 10_000;
 
-/** The spec whose states are the sets of states that are possible. Throws TypeError for a definition that is none. */
+/**
+ * Converts to a deterministic spec whose states are sets of possible states. Throws TypeError if the definition is
+ * invalid.
+ */
 export function determinised<S extends Json>(spec: NondeterministicSpec<S>): SequentialSpec<readonly S[]> {
   return defineSpec<readonly S[]>({
-    // With all that is misspelled, to be refused.
+    // Pass on all fields, so that misspelled ones are rejected.
     ...spec,
     init: (initial) => setOf(initial === undefined ? spec.init() : spec.init(initial)),
     step(states, input, output) {
@@ -44,7 +48,7 @@ export function determinised<S extends Json>(spec: NondeterministicSpec<S>): Seq
   });
 }
 
-/** The distinct states, in the order of their names: equal sets are equal lists. */
+/** Deduplicates the states and sorts them by name, so that equal sets are equal lists. */
 function setOf<S extends Json>(states: readonly S[]): readonly S[] {
   const byName = new Map(states.map((state) => [nameOfValue(state), state]));
   if (byName.size > statesMax) throw new RangeError(`more than ${statesMax} states are possible at once`);

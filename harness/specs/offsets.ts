@@ -1,11 +1,11 @@
-/** Offsets of logs: whole numbers of any size, since some logs number messages by nanoseconds. */
+/** Log offsets. They are integers of any size, because some logs use nanosecond timestamps as offsets. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { exactNumber } from '../contract/exactJson.ts';
 
-/** A number as long as it is exact. Two offsets are compared with `<`, and the same if they are `===`. */
+/** A number if it is a safe integer, and otherwise a bigint, so that both `<` and `===` work. */
 export type Offset = number | bigint;
 
-/** A message with its offset, as polls answer it. */
+/** A message with its offset, as a poll returns it. */
 export type Numbered = readonly [offset: Offset, message: Json];
 
 const of = (whole: bigint): Offset => {
@@ -13,11 +13,11 @@ const of = (whole: bigint): Offset => {
   return Number.isSafeInteger(near) ? near : whole;
 };
 
-/** The offset in a value; undefined for anything but a whole number. */
+/** Parses an offset. Returns undefined unless the value is an integer. */
 export function offsetOf(value: Json): Offset | undefined {
   if (Number.isSafeInteger(value)) return value as number;
   if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : undefined;
-  // So whole numbers are kept that a double would round.
+  // Integers that a double would round are stored as strings with an N suffix.
   return typeof value === 'string' && /^-?\d{1,40}N$/.test(value)
     ? of(BigInt(value.slice(0, -1)))
     : undefined;
@@ -25,13 +25,13 @@ export function offsetOf(value: Json): Offset | undefined {
 
 export const jsonOf = (offset: Offset): Json => exactNumber(String(offset));
 
-/** The offset so many places further on. */
+/** The next or previous offset. */
 export const moved = (offset: Offset, by: 1 | -1): Offset => of(BigInt(offset) + BigInt(by));
 
 export const least = (one: Offset, other: Offset): Offset => (other < one ? other : one);
 export const greatest = (one: Offset, other: Offset): Offset => (other > one ? other : one);
 
-/** What a poll answered, null for nothing; undefined if it is no list of [offset, message]. */
+/** Parses a poll response, treating null as empty. Returns undefined unless it is a list of [offset, message]. */
 export function pageOf(answer: Json): readonly Numbered[] | undefined {
   if (answer === null) return [];
   if (!Array.isArray(answer)) return undefined;

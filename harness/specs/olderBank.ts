@@ -1,7 +1,7 @@
 /**
- * A bank that was there before the history, as in Jepsen's tests: its accounts are never opened, and nobody says what
- * they held. The first read tells, up to what was transferred until then; so whatever it answers is right, if the
- * transfers before it fit, and all that follows has to fit.
+ * A bank that predates the history, as in Jepsen's tests: its accounts are never opened, and their initial balances
+ * are unknown. The first read determines them. That read may return any balances that are consistent with the earlier
+ * transfers, and all later operations must be consistent with it.
  */
 import { mayBeLess, plus } from './amounts.ts';
 import { bank, balancesOf, nameOfBalances, overdraftBank, transferOf, type BankState } from './bank.ts';
@@ -9,13 +9,16 @@ import { describeOperation } from './describe.ts';
 import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
 
 export interface OlderBankState {
-  /** The balances, from the first read on. */
+  /** The balances, known from the first read on. */
   readonly known?: BankState;
-  /** Until then, what transfers have added to each account. */
+  /** Before the first read, the net amount transferred into each account. */
   readonly moved: BankState;
-  /** Until then, what accounts held less than in the beginning, as refused transfers have shown. */
+  /** Before the first read, exclusive upper bounds on the initial balances, derived from rejected transfers. */
   readonly less: BankState;
-  /** Until then, what accounts held at least in the beginning, as transfers have shown that no overdraft paid. */
+  /**
+   * Before the first read, lower bounds on the initial balances, derived from transfers that succeeded without
+   * overdraft.
+   */
   readonly least: BankState;
 }
 
@@ -30,7 +33,7 @@ function moved(state: OlderBankState, { value }: Input): OlderBankState {
   return { ...state, moved: after.set(to, plus(held(after, to), amount)) };
 }
 
-/** The state before a transfer, and that its account could pay. */
+/** Records that the source account could cover a transfer. Does not apply the transfer. */
 function paid(state: OlderBankState, { value }: Input): OlderBankState {
   const { from, amount } = transferOf(value);
   const bound = Math.max(plus(amount, -held(state.moved, from)), held(state.least, from));
@@ -44,7 +47,7 @@ function refused(state: OlderBankState, { value }: Input): OlderBankState {
   return { ...state, less: new Map(state.less).set(from, least) };
 }
 
-/** Whether some balances in the beginning explain all transfers. */
+/** Returns the state if some initial balances satisfy all bounds, and otherwise `inconsistent`. */
 function fitting(state: OlderBankState, mayOverdraw: boolean): OlderBankState | 'inconsistent' {
   const { less, least } = state;
   const fits = mayOverdraw || [...less].every(([account, bound]) => mayBeLess(held(least, account), bound));
@@ -112,7 +115,7 @@ function older(spec: SequentialSpec<BankState>): SequentialSpec<OlderBankState> 
 
 const olderBanks = [bank, overdraftBank].map((spec) => ({ spec, older: older(spec) }));
 
-/** What a bank is in histories in which no accounts are opened, and nobody says what they hold; undefined of others. */
+/** The variant of a bank spec with unknown initial balances, or undefined if `spec` is not a bank. */
 export function olderBankOf(spec: SequentialSpec): SequentialSpec<OlderBankState> | undefined {
   return olderBanks.find((one) => one.spec.step === spec.step)?.older;
 }

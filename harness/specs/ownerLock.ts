@@ -1,7 +1,7 @@
 /**
- * Locks that answer who holds them: `{client, fence, uid}`, as in Jepsen's tests of Hazelcast, where every request has a
- * fresh id. Fencing tokens, if there are any, grow with every new holder. A `reentrant-lock` can be acquired again by who
- * holds it, and is free after as many releases.
+ * Locks whose responses name the holder, as `{client, fence, uid}` does in Jepsen's Hazelcast tests, where every
+ * request has a fresh id. Fencing tokens, if present, increase with every new holder. A `reentrant-lock` can be
+ * acquired again by its holder, and becomes free after the same number of releases.
  */
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
@@ -9,22 +9,22 @@ import { tokenOf } from './fencedLock.ts';
 import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
 
 export interface OwnerLockState {
-  /** How often it was acquired and not released; 0 when it is free. */
+  /** The number of acquisitions not yet released. 0 if the lock is free. */
   readonly held: number;
-  /** The name of the holder; null when it is free, or nobody was told who holds it. */
+  /** The holder's name, or null if the lock is free or the holder is unknown. */
   readonly by: string | null;
-  /** The largest fencing token that was given out. */
+  /** The largest fencing token issued so far. */
   readonly fence: number;
 }
 
-/** The owner that an answer names, `{client}` or `{owner}`; undefined when it names none. */
+/** The owner in a response, `{client}` or `{owner}`. Undefined if there is none. */
 export function ownerIn(answer: Json): Json | undefined {
   if (!isObject(answer)) return undefined;
   const { client, owner = client } = answer;
   return owner === null ? undefined : owner;
 }
 
-/** The name of the owner; undefined when nobody says who it is. */
+/** The owner's name, or undefined if the output does not give one. */
 function ownerOf(output: Output): string | undefined {
   const owner = output === 'unknown' ? undefined : ownerIn(output.value);
   return owner === undefined ? undefined : nameOfValue(owner);
@@ -45,7 +45,7 @@ function acquire(
       `acquire must return the owner as {client} or {owner}, not ${JSON.stringify(output.value)}`,
     );
   if (by !== null && by !== owner) return 'inconsistent';
-  // Some answer 0 where there is no token.
+  // Some systems return 0 to mean no token.
   const token = tokenOf(output.value) ?? 0;
   const isNew = held === 0 ? token > fence : token >= fence;
   if (token > 0 && !isNew) return 'inconsistent';

@@ -1,9 +1,9 @@
 /**
- * Detects a `step` written for Porcupine, which returns `[ok, state]`, or one that returns a boolean. Either would be
- * taken for the next state, and then every history would be valid.
+ * Detects a `step` that returns a boolean, or `[ok, state]` as in Porcupine. Either would be mistaken for the next
+ * state, which would make every history valid.
  *
- * A state may legitimately look like that, so a result is rejected only if nothing else explains it: the initial state has
- * another shape, and the boolean did not come from the operation.
+ * A state may legitimately have that shape, so a result is rejected only if nothing else explains it: the initial
+ * state has a different shape, and the boolean did not come from the operation.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Input, Output } from './spec.ts';
@@ -41,7 +41,7 @@ function isVerdict(result: boolean | readonly [boolean, Json], step: Step): bool
   if (result === state) return false;
   const isGiven = (flag: boolean): boolean =>
     contains(input.value, flag) || (output !== 'unknown' && contains(output.value, flag));
-  // Null is how a state of any type starts, so only an observer is suspect there.
+  // A state of any type may start as null, so from a null state only an observer is suspect.
   const hasShape = state !== null || isObserver;
   if (typeof result === 'boolean')
     return typeof initial !== 'boolean' && typeof state !== 'boolean' && hasShape && !isGiven(result);

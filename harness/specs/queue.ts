@@ -1,9 +1,9 @@
-/** A FIFO queue: what was enqueued first is dequeued first; dequeuing from an empty queue answers null. */
+/** A FIFO queue. Dequeuing from an empty queue returns null. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** The elements, first out first. */
+/** The elements, head first. */
 export type QueueState = readonly Json[];
 
 function dequeue(state: QueueState, output: Output): QueueState | 'inconsistent' {

@@ -1,6 +1,6 @@
 /**
- * Registers: one value that is read and written, and in cas-register also compared and set. A state wraps its value,
- * so that no value can be mistaken for the answer `inconsistent`.
+ * Registers, which hold one value that can be read and written. `cas-register` adds compare-and-set. A state wraps
+ * its value, so that no value can be mistaken for the result `inconsistent`.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, describeValue, nameOfValue, sameValue } from './describe.ts';
@@ -58,7 +58,9 @@ function values({ f, value }: Input, output: Output): Values {
   return output === 'unknown' ? { left: to } : { seen: from, left: to };
 }
 
-/** What reads, writes and cas do, wherever a spec has them; `cell` is the state that holds a value. */
+/**
+ * The footprint of a read, write, clear or cas, shared by all specs that have them. `cell` wraps a value in a state.
+ */
 export function footprintOfAccess(
   kind: AccessKind,
   { value }: Input,

@@ -1,9 +1,9 @@
-/** A set of values: elements are added and removed, one is looked up or all are read. */
+/** A set of values that supports add, remove, a membership test, and reading all elements. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** The names of the elements, ascending and distinct. */
+/** The names of the elements, sorted and distinct. */
 export type SetState = readonly string[];
 
 const added = (state: SetState, name: string): SetState =>
@@ -16,7 +16,7 @@ function namesOf(answered: Json): SetState {
   return (answered as readonly Json[]).map(nameOfValue).sort();
 }
 
-/** An element that is listed twice is not in any state, so such a read is always inconsistent. */
+/** No state contains duplicates, so a read that lists an element twice is always inconsistent. */
 const same = (a: SetState, b: SetState): boolean =>
   a.length === b.length && a.every((name, at) => name === b[at]);
 

@@ -1,15 +1,16 @@
 /**
- * A sequential specification: what a checker steps through. States are immutable JSON-like values; `step` is pure.
+ * A sequential specification: the state machine that a checker steps through. States are immutable JSON-like values,
+ * and `step` is pure.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
-/** An operation as a spec sees it. */
+/** An operation's name and argument. */
 export interface Input {
   readonly f: string;
   readonly value: Json;
 }
 
-/** The value that an operation saw, and the one that it left behind. */
+/** The value that an operation read, and the value that it wrote. */
 export interface Values {
   readonly seen?: Json;
   readonly left?: Json;
@@ -19,15 +20,15 @@ export interface Values {
 export type Output = { readonly value: Json } | 'unknown';
 
 /**
- * How an operation accesses the one value of its key: `read` answers it, `write` replaces it by the invocation's value,
- * `clear` by null, `cas` does both: [from, to].
+ * How an operation accesses its key's value. `read` returns it, `write` replaces it with the invocation's value,
+ * `clear` replaces it with null, and `cas` compares and replaces it, given [from, to].
  */
 export type AccessKind = 'read' | 'write' | 'clear' | 'cas';
 
 /**
- * What one operation does alone. It can take effect in the state that it `needs`, else in all states but the one that
- * it `avoids`, else in all; it leads to the state that it `leaves`, else (`grows`) to one that is built on what was
- * there, else it changes nothing.
+ * The precondition and effect of one operation. It can take effect only in the state that it `needs`, or in any state
+ * except the one that it `avoids`, or, if neither is set, in any state. It then sets the state to `leaves`, or
+ * extends the current state (`grows`), or, if neither is set, changes nothing.
  */
 export interface Footprint<S> {
   readonly needs?: S;
@@ -36,7 +37,10 @@ export interface Footprint<S> {
   readonly grows?: true;
 }
 
-/** Whether the operation completed with `false`: its condition did not hold. That is an observation, not a failure. */
+/**
+ * Whether the operation completed with `false`, meaning that its condition did not hold. That is an observation, not
+ * a failure.
+ */
 export function isRefusal(output: Output): boolean {
   return output !== 'unknown' && output.value === false;
 }
@@ -44,51 +48,53 @@ export function isRefusal(output: Output): boolean {
 export interface SequentialSpec<S = unknown> {
   readonly name: string;
   readonly meaning: string;
-  /** The operations and the forms of their values, for `check --list` and for people who record histories. */
+  /**
+   * Documents the operations and the formats of their values, for `check --list` and for users who record histories.
+   */
   readonly operations: readonly { readonly f: string; readonly invoked: string; readonly answered: string }[];
-  /** The state before the first operation; `initial` overrides the default where the spec allows. */
+  /** Returns the initial state. `initial` overrides the default if the spec supports that. */
   init(initial?: Json): S;
-  /** Whether there is only one state to begin with, so that an initial value makes no sense. */
+  /** Whether the initial state is fixed, so that the spec accepts no initial value. */
   readonly startsEmpty?: boolean;
-  /** The state after the operation with this output, or `inconsistent` when it cannot have answered that. */
+  /** Returns the state after the operation, or `inconsistent` if it cannot produce this output. */
   step(state: S, input: Input, output: Output): S | 'inconsistent';
-  /** Equal states have equal names. */
+  /** A canonical string for a state. Equal states have equal names. */
   nameOf(state: S): string;
   /** Whether operations on different keys are independent (P-compositionality). */
   readonly byKey: boolean;
   /** The key of an operation, for histories that record it elsewhere, such as in the input. */
   partition?(operation: Input & { readonly key?: string }): string | number;
   /**
-   * Operations that change nothing, whatever they answer: without a response they constrain nothing. The state after one
-   * may only tell more exactly what was there before it.
+   * Operations that never change the object, whatever they return, so that without a response they constrain nothing.
+   * Their step may only refine what is known about the state.
    */
   readonly observers: readonly string[];
   /**
-   * For objects that hold one value a key: how each operation, by its f, accesses it. Checkers that follow values from
-   * writers to readers decide histories in which every operation stands here.
+   * For objects that hold one value per key: the access kind of each operation, by its f. Checkers that match reads
+   * to writes apply only if every operation of the history is listed here.
    */
   readonly accesses?: Readonly<Record<string, AccessKind>>;
-  /** Whether an empty string or list is the same as null: nothing is there. */
+  /** Whether an empty string or list is equivalent to null, meaning absent. */
   readonly emptyIsAbsent?: boolean;
   /**
-   * For explanations: the one value that an operation saw, and the one that it left behind, neither if it did not.
-   * Undefined when what it leaves behind depends on what was there.
+   * For explanations: the value that an operation read and the value that it wrote, each omitted if there is none.
+   * Returns undefined if the written value depends on the previous state.
    */
   values?(input: Input, output: Output): Values | undefined;
   /**
-   * For a faster search: what an operation does, whatever happens around it. A spec that has it, has it for all of its
-   * operations.
+   * For a faster search: an operation's precondition and effect, independent of context. If defined, it must cover
+   * all operations of the spec.
    */
   footprint?(input: Input, output: Output): Footprint<S>;
   /**
-   * For a faster search, where footprints say `grows`: an operation that grows leads from a state only to states whose
-   * path begins with the path of that state.
+   * For a faster search if footprints use `grows`: a string such that a growing operation leads only to states whose
+   * path starts with the path of the current state.
    */
   pathOf?(state: S): string;
-  /** Whether an operation has a form that histories of no other spec have: `check` takes it to mean this one. */
+  /** Whether an operation has a form that is unique to this spec. `check` uses this to infer the spec. */
   recognises?(input: Input, output: Output): boolean;
-  /** `write(5)`, `read() → 3`. */
+  /** Formats an operation: `write(5)`, `read() → 3`. */
   describe(input: Input, output: Output): string;
-  /** A state as reports show it. Default: its name. */
+  /** Formats a state for reports. Default: its name. */
   describeState?(state: S): string;
 }

@@ -1,9 +1,9 @@
-/** A stack: what was pushed last is popped first; popping from an empty stack answers null. */
+/** A LIFO stack. Popping from an empty stack returns null. */
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
 import { queue, type QueueState } from './queue.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** The elements, the first one at the bottom. */
+/** The state lists the elements from bottom to top. */
 function step(state: QueueState, { f, value }: Input, output: Output): QueueState | 'inconsistent' {
   switch (f) {
     case 'push':

@@ -1,17 +1,17 @@
 /**
- * Transactions over a store of keys: a list of micro-operations that take effect together. `list-append` keeps a list a
- * key, `rw-register` one value. A key that was never written reads as null (a list also as []).
+ * Transactions over a key-value store, each a list of micro-operations that take effect atomically. `list-append`
+ * holds one list per key, and `rw-register` one value. An unwritten key reads as null (or, for a list, as []).
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeMicros, nameOfValue, sameValue, wholeValue, withoutMiddle } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** What keys hold, by the names of the keys; those that hold nothing are not there. */
+/** Maps key names to values. Empty keys are omitted. */
 export type Store = ReadonlyMap<string, Json>;
 
 export type MicroOperation = readonly [f: string, key: Json, value?: Json];
 
-/** The micro-operations of a transaction. Throws TypeError for values that are none. */
+/** Parses the micro-operations of a transaction. Throws TypeError if the value is malformed. */
 export function microOperationsOf(value: Json): readonly MicroOperation[] {
   if (!Array.isArray(value))
     throw new TypeError(`a transaction must be a list, not ${JSON.stringify(value)}`);
@@ -21,7 +21,7 @@ export function microOperationsOf(value: Json): readonly MicroOperation[] {
   return value as readonly MicroOperation[];
 }
 
-/** What a key holds after a micro-operation on it; undefined when it cannot have answered that. */
+/** Returns a key's value after a micro-operation, or undefined if the micro-operation cannot produce its result. */
 type MicroStep = (held: Json, f: string, value: Json, isAnswered: boolean) => Json | undefined;
 
 function stepBy(microStep: MicroStep): SequentialSpec<Store>['step'] {
@@ -40,7 +40,7 @@ function stepBy(microStep: MicroStep): SequentialSpec<Store>['step'] {
   };
 }
 
-/** An empty list is the same as none. */
+/** An empty list is equivalent to null. */
 const present = (list: Json): Json => (Array.isArray(list) && list.length === 0 ? null : list);
 
 function appendStep(held: Json, f: string, value: Json, isAnswered: boolean): Json | undefined {
@@ -72,7 +72,7 @@ function nameOfStore(state: Store): string {
   return `{${entries.sort().join(', ')}}`;
 }
 
-/** `txn(append x 1, r y → [2])`. What a read saw is left out when nobody knows it. */
+/** `txn(append x 1, r y → [2])`. Read results are omitted if the outcome is unknown. */
 export function describeTransaction({ value }: Input, output: Output): string {
   const isAnswered = output !== 'unknown';
   const known = isAnswered ? output.value : value;
@@ -129,7 +129,7 @@ export const rwRegister = store(
   registerStep,
 );
 
-/** The same store as `rw-register`; the name says that its histories are made to show long forks. */
+/** The same store as `rw-register`. The name marks workloads that are designed to expose long forks. */
 export const longForkStore: SequentialSpec<Store> = {
   ...rwRegister,
   name: 'long-fork',

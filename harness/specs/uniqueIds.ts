@@ -1,8 +1,8 @@
-/** A source of unique ids. Which id comes next is the source's choice; it never repeats one. */
+/** A generator of unique ids. It may return any id that it has not returned before. */
 import { describeOperation, nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** The names of the ids that were given out. */
+/** The names of the ids issued so far. */
 export type IdsState = ReadonlySet<string>;
 
 function step(state: IdsState, { f }: Input, output: Output): IdsState | 'inconsistent' {

@@ -1,9 +1,9 @@
 /**
- * Queues that promise no order. What went into an `unordered-queue` comes out once; out of an `at-least-once-queue` it
- * may come again, since such a queue repeats what it has no word of.
+ * Queues with no ordering guarantee. An `unordered-queue` delivers each element once. An `at-least-once-queue` may
+ * deliver an element again, as such queues do when an acknowledgement is lost.
  *
- * Nobody knows what a dequeue without a response took. Its element is chosen when the queue is found empty: until then
- * the dequeue may as well be still to come.
+ * The element that an open dequeue removed is unknown. It is chosen only when the queue is found empty, because until
+ * then the dequeue might not have taken effect yet.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
@@ -14,11 +14,11 @@ import type { Input, Output, SequentialSpec } from './spec.ts';
 type Bag = readonly string[];
 
 export interface UnorderedQueueState {
-  /** What has not come out, as far as anybody knows. */
+  /** The elements that are not known to have been dequeued. */
   readonly waiting: Bag;
-  /** How many dequeues without a response took one of those. */
+  /** The number of waiting elements that open dequeues removed. */
   readonly taken: number;
-  /** What may come out again, each once. */
+  /** The distinct elements that may be redelivered. */
   readonly repeatable: Bag;
 }
 
@@ -36,7 +36,7 @@ function dequeue(state: UnorderedQueueState, output: Output): UnorderedQueueStat
   return { waiting: without(waiting, name), taken, repeatable };
 }
 
-/** What comes out again changes nothing; what comes out may come again. */
+/** A redelivery changes nothing, and every delivered element may be redelivered. */
 function dequeueRepeating(state: UnorderedQueueState, output: Output): UnorderedQueueState | 'inconsistent' {
   const { waiting, taken, repeatable } = state;
   if (output === 'unknown') return dequeue(state, output);

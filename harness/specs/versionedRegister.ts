@@ -1,8 +1,8 @@
 /**
- * A register that numbers what is written: every write gets a larger version, and a read answers the value with its
- * version. Tests write both as `[version, value]` (Jepsen's of etcd) or `{value, version}` (or `revision`), and ask with null in the
- * place of what they do not know. How much larger a version gets is the store's choice: some count the writes of a key,
- * others those of all keys.
+ * A register in which every write gets a higher version, and a read returns the value with its version. Histories
+ * record the pair as `[version, value]` (Jepsen's etcd test) or as `{value, version}` (or `revision`), with null for
+ * the parts that a request does not know yet. Versions may increase by any amount, because some stores count writes
+ * per key and others globally.
  */
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
@@ -11,13 +11,13 @@ import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.
 
 interface Versioned {
   readonly value: Json;
-  /** Null when it is not told. */
+  /** Null if not reported. */
   readonly version: number | null;
 }
 
 export interface VersionedState {
   readonly value: Json;
-  /** The version, or, as long as nobody was told it, the least that it can be. */
+  /** The version if `isTold`, and otherwise its lower bound. */
   readonly version: number;
   readonly isTold: boolean;
 }
@@ -25,7 +25,7 @@ export interface VersionedState {
 const isVersion = (value: Json | undefined): value is number | null =>
   value === null || (typeof value === 'number' && Number.isInteger(value));
 
-/** A value with its version, in either form; undefined when it is none. */
+/** Parses a value with its version, in either form. Returns undefined for anything else. */
 function versionedOf(given: Json): Versioned | undefined {
   if (Array.isArray(given)) {
     const [version, value = null] = given as readonly Json[];
@@ -36,14 +36,14 @@ function versionedOf(given: Json): Versioned | undefined {
   return value !== undefined && isVersion(version) ? { value, version } : undefined;
 }
 
-/** The version that an answer names, with its value or alone; null when it names none. */
+/** The version in a response, with or without a value. Null if there is none. */
 export function versionIn(answer: Json): number | null {
   if (answer === null || typeof answer !== 'object') return null;
   const named = Array.isArray(answer) ? answer : { value: null, ...answer };
   return versionedOf(named)?.version ?? null;
 }
 
-/** What a write asks for: `[null, value]`, `{value}`, `{value, version: null}`, or the value alone. */
+/** The value to write, given as `[null, value]`, `{value}`, `{value, version: null}` or the bare value. */
 function askedOf(value: Json): Json {
   const versioned = versionedOf(isObject(value) ? { version: null, ...value } : value);
   return versioned?.version === null ? versioned.value : value;
@@ -55,7 +55,7 @@ function casAsked(value: Json): readonly [from: Json, to: Json] {
   return casOf(Array.isArray(asked) && asked.length === 2 ? asked : value);
 }
 
-/** The version that a write was given; null when its answer names none. */
+/** The version assigned to a write, or null if its response does not report one. */
 function versionGiven({ value: asked }: Input, written: readonly Json[], output: Output): number | null {
   if (output === 'unknown' || output.value === null || typeof output.value !== 'object') return null;
   if (sameValue(output.value, asked)) return null;
@@ -113,7 +113,7 @@ function step(state: VersionedState, input: Input, output: Output): VersionedSta
   }
 }
 
-/** Whether a write was answered with its version, or a read asked for one: plain registers do neither. */
+/** Whether a write returned a version or a read requested one. Plain registers do neither. */
 function recognises(input: Input, output: Output): boolean {
   const asked = versionedOf(input.value);
   if (input.f === 'read') return asked !== undefined && asked.version === null && asked.value === null;
@@ -121,7 +121,7 @@ function recognises(input: Input, output: Output): boolean {
   return !sameValue(output.value, input.value) && typeof versionedOf(output.value)?.version === 'number';
 }
 
-/** Before the first write; stores begin with no version, 0 or −1. */
+/** The lower bound before the first write. Stores start with no version, 0 or −1. */
 const versionAtFirst = -1;
 
 export const versionedRegister: SequentialSpec<VersionedState> = {

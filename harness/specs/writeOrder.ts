@@ -1,6 +1,6 @@
 /**
- * Values that are written one by one, and never replaced: a read lists all that are there (Jepsen's `comments` and
- * `causal-reverse`). Their tests look for a read that shows a later write and misses an earlier one.
+ * Values that are inserted one by one and never replaced, with reads that return all of them (Jepsen's `comments` and
+ * `causal-reverse`). Those tests look for a read that contains a later write but misses an earlier one.
  */
 import { set, type SetState } from './set.ts';
 import type { SequentialSpec } from './spec.ts';
