@@ -1,4 +1,7 @@
-/** What a benchmarked subject provides, and which of several is cheapest. The recommendations and the report's controls share it. */
+/**
+ * Determines what a benchmarked subject guarantees, and which of several subjects is cheapest. Shared by the
+ * recommendations and the report's controls.
+ */
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { SubjectResults } from '../contract/bench.ts';
 import { isBroken, measurementsOf, wasLinearizable } from '../contract/benchFindings.ts';
@@ -30,15 +33,16 @@ function claims({ claim }: SubjectResults, level: Guarantee): boolean {
   return claim.guarantees.some((claimed) => implies(claimed, level));
 }
 
-/** Runs without a violation prove nothing, so the subject must also claim it. */
+/** Runs without a violation prove nothing, so the subject must also claim linearizability. */
 export function isLinearizable(results: SubjectResults): Validity {
   return !isBroken(results) && claims(results, 'linearizable') && wasLinearizable(results);
 }
 
 /**
- * Whether 99.9 % of reads are fresh this long after a write. A thousand fresh reads do not show that by themselves. They count
- * if the prediction agrees, or the claim does: a regular register returns the last acknowledged write or a later one. Likewise,
- * a lower share counts if the prediction is lower too.
+ * Whether 99.9% of reads are fresh `afterMs` after a write. A thousand fresh reads are too few to show that, so they
+ * count only if the prediction agrees or the subject claims to be regular (a regular register returns the last
+ * acknowledged write or a later one). Likewise, a slightly lower share counts against it only if the prediction is
+ * lower too.
  */
 export function isFresh(results: SubjectResults, afterMs: number): Validity {
   if (isBroken(results)) return false;

@@ -1,10 +1,10 @@
 /**
- * The checkers as a library: a history and what it should have held go in, a verdict comes out.
+ * The library interface to the checkers: `check` takes a history and the guarantees to check, and returns a verdict.
  *
  *     const result = check(history, { spec: 'cas-register', guarantee: 'linearizable' });
  *     if (result.valid === false) console.log(result.anomalies[0].explanation);
  *
- * Pure: the same history and options get the same result, as long as the budget counts search nodes.
+ * It is pure: the same history and options give the same result, provided that the budget counts search nodes.
  */
 import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
 import { closest } from '../../nodes/kernel/options.ts';
@@ -40,9 +40,9 @@ export interface CheckOptions extends Partial<Reading> {
    * `strongest` checks that default and also finds the strongest guarantees that hold.
    */
   readonly guarantee?: Guarantee | readonly Guarantee[] | 'strongest';
-  /** The state of every key before the first operation; the spec's own default when absent. */
+  /** The initial state of every key. Default: the spec's own initial state. */
   readonly initial?: Json;
-  /** The most search nodes that all checkers together may visit (default: 100 million), or a Budget. */
+  /** The maximum number of search nodes for all checkers together (default: 100 million), or a Budget. */
   readonly budget?: number | Budget;
   /** Additional checkers, each with a unique name. */
   readonly checkers?: readonly Checker[];
@@ -60,20 +60,22 @@ export interface CheckResult {
   readonly operations: Outcomes;
   /** Results for the requested guarantees and those that they imply. */
   readonly levels: Pick<LevelsFound, 'held' | 'violated' | 'undecided' | 'strongestHeld'>;
-  /** The verdict of every checker that was run, by its name. */
+  /** The verdict of every checker that ran, by checker name. */
   readonly checkers: Readonly<Record<string, Verdict>>;
   /** The anomalies of all checkers. */
   readonly anomalies: readonly FoundAnomaly[];
 }
 
-/** Invalid options. */
+/** Thrown for invalid options. */
 export class CheckError extends Error {
   override name = 'CheckError';
 }
 
 const searchNodesDefault = 100_000_000;
 
-/** Checks events as they are given. Throws CheckError or MalformedHistory. */
+/**
+ * Checks a history against a spec. Throws CheckError for invalid options, and MalformedHistory for invalid events.
+ */
 export function check(input: HistoryInput, options: CheckOptions): CheckResult {
   const { subject, history, plan, effort } = requestOf(input, options);
   return resultOf(judgeHistory(history, plan, effort), subject.spec);
@@ -127,7 +129,7 @@ export function resultOf(judgement: Judgement, spec: SequentialSpec): CheckResul
   return result;
 }
 
-/** What `renderReport` needs, kept beside each result so that results stay plain data. */
+/** The data that `renderReport` needs. It is stored separately so that results stay plain data. */
 export const evidence = new WeakMap<
   CheckResult,
   { readonly judgement: Judgement; readonly spec: SequentialSpec }

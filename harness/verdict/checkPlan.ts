@@ -18,7 +18,7 @@ export interface CheckPlan {
   readonly always: readonly Checker[];
   /** Measurements, which do not affect the verdict. */
   readonly measures: readonly Checker[];
-  /** The operations that change nothing. */
+  /** The operations that never change the state. */
   readonly observers: readonly string[];
   /**
    * Whether a history in which every operation definitely failed is valid, as in Knossos. Otherwise its verdict is
@@ -69,7 +69,7 @@ export function recordedCheckPlan(
   };
 }
 
-/** The same plan under an assumption: a valid result for a selected level becomes unknown, with this reason. */
+/** Weakens a plan that rests on an assumption: a valid result for a selected level becomes unknown, with `reason`. */
 export function inconclusive(
   plan: CheckPlan,
   reason: string,

@@ -1,6 +1,6 @@
 /**
- * Decides from a history what was asked of it: the levels, and the checks that apply whatever level is asked. Says which
- * is the strongest level that held where an asked one did not, and makes counterexamples small.
+ * Runs a check plan on a history: the requested levels, and the checks that always apply. Optionally finds the
+ * strongest levels that hold, and minimises counterexamples.
  */
 import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
 import type { History } from '../history/columns/history.ts';
@@ -12,20 +12,21 @@ import type { CheckPlan } from './checkPlan.ts';
 import { findStrongest, levelsIn, type LevelsFound } from './strongest.ts';
 import { undecided, type Validity, type Verdict, worst } from '../contract/verdict.ts';
 
-/** How much is done for the answer. */
+/** Controls how much work goes into the result. */
 export interface Effort {
   /** Shared by all checkers. */
   readonly budget: Budget;
   /**
-   * Whether the strongest level that held is asked for, or told as an extra: always, where an asked one did not hold, or
-   * never.
+   * When to find the strongest levels that hold. `asked`: the user requested it, so it gets a large share of the
+   * budget. `extra`: always, on a small budget. `when-open`: on a small budget, if a requested level is violated or
+   * unknown.
    */
   readonly strongest: 'asked' | 'extra' | 'when-open' | 'never';
-  /** When measurements are made (default: when an asked level is violated). */
+  /** When to run the measurements. Default: when a requested level is violated. */
   readonly measured?: 'always' | 'when-violated' | 'never';
-  /** How many counterexamples of a verdict are made small (default: as many as are shown); with 0 nothing is explained. */
+  /** Number of counterexamples to minimise per verdict. Default: as many as are shown. 0 turns minimisation off. */
   readonly minimisedMax?: number;
-  /** Whether levels that nobody asked for are told without counterexamples. */
+  /** Whether to skip minimisation for levels that were not requested. */
   readonly isFurtherBrief?: boolean;
 }
 
@@ -33,44 +34,45 @@ export interface Judgement {
   /** What was checked, and how. A report needs both. */
   readonly history: History;
   readonly plan: CheckPlan;
-  /** The worst of what was asked. */
+  /** The worst result among the deciding checkers. */
   readonly valid: Validity;
   readonly levels: LevelsFound;
   /**
-   * The verdicts by the names of their checkers: of the levels asked, of the checks that always apply, of further levels, and
-   * measurements.
+   * The verdicts by checker name: requested levels, checks that always apply, additional levels, and measurements.
    */
   readonly checkers: ReadonlyMap<string, Verdict>;
-  /** The names of the checkers that decide whether it is valid. */
+  /** The names of the checkers that determine `valid`. */
   readonly deciding: readonly string[];
 }
 
-/** The part of the budget that goes to the levels asked where the others are asked for as well: no search may eat it all. */
+/**
+ * The share of the budget for the requested levels if the strongest is requested too, so that they cannot starve it.
+ */
 const askedPart = 0.5;
 
-/** The part of the budget left that goes to finding the strongest level if it was asked. */
+/** The share of the remaining budget for finding the strongest levels, if that was requested. */
 const strongestPart = 0.5;
 
 /**
- * As an extra it gets little, counted in search nodes: what is cheap to tell is told, and the same on every machine. Linear
- * procedures take some nodes for each operation.
+ * Otherwise it gets a small budget in search nodes, so that only cheap results are reported, and they are the same on
+ * every machine. Linear-time checkers need a few nodes per operation.
  */
 const extraPart = 0.05;
 const extraNodes = 300_000;
 const extraNodesPerOperation = 100;
 
-/** The part of the budget left for the counterexamples of levels that nobody asked for. */
+/** The share of the remaining budget for minimising the counterexamples of levels that were not requested. */
 const furtherPart = 0.02;
 
-/** The part of the budget left that each measurement may use. */
+/** The share of the remaining budget for each measurement. */
 const measuresPart = 0.02;
 
-/** A violation costs its explanation; without one nothing more is done than was asked. */
+/** Checks a history according to a plan. Explanations cost time only if there is a violation. */
 export function judgeHistory(history: History, plan: CheckPlan, effort: Effort): Judgement {
   const { checkerOf } = plan;
   const { budget } = effort;
   const run = runOnce(history, plan.holdsIfAllFailed);
-  // Cheap ones first: a search that uses the whole budget up must not hide what they find.
+  // Run the cheap checkers first, so that a search that exhausts the budget cannot hide their findings.
   const always = plan.always.map((checker) => ({
     name: checker.name,
     checker,
@@ -83,7 +85,7 @@ export function judgeHistory(history: History, plan: CheckPlan, effort: Effort):
     const verdict = checker ? run(checker, share) : undecided(plan.whyNot(level));
     return { name: level, checker, verdict };
   });
-  // Some levels are also checks that belong to an object.
+  // Some of the checks that always apply are also levels.
   const levelsAmong = always.flatMap(({ name, verdict }) =>
     isLevel(name) ? [[name, verdict] as const] : [],
   );
@@ -130,7 +132,7 @@ export function judgeHistory(history: History, plan: CheckPlan, effort: Effort):
       ),
       ...measured.map(({ name, verdict }) => [name, verdict] as const),
     ]),
-    // A level that was asked for may be among the checks that always apply.
+    // A requested level may also be among the checks that always apply.
     deciding: [...new Set(deciding.map(({ name }) => name))],
   };
 }
@@ -141,9 +143,9 @@ function forStrongest({ operations }: History, { budget, strongest }: Effort): B
 }
 
 /**
- * What finding the strongest level found out of a level that was undecided: by asking it again, or by refuting a weaker
- * one that was not asked, which refutes it too. (One that a stronger level implies stays undecided: nothing was seen of
- * what it is about.)
+ * Resolves an unknown level from the search for the strongest levels, which may have retried it or refuted a weaker
+ * level that was not requested. A level that is merely implied by a stronger one stays unknown, because its own
+ * checker found no evidence for it.
  */
 function decidedBy(
   name: Guarantee,
@@ -160,7 +162,9 @@ function isLevel(name: string): name is Guarantee {
   return (guarantees as readonly string[]).includes(name);
 }
 
-/** Makes counterexamples small, each verdict's once: levels that are decided by the same search share theirs. */
+/**
+ * Returns a function that minimises counterexamples once per verdict. Levels that share a search share the result.
+ */
 function explainer(
   history: History,
   minimal: MinimalOptions,

@@ -1,7 +1,6 @@
 /**
- * The consistency levels: what each implies, and which checker decides it for histories of a given sequential spec. A
- * history that holds a level holds everything that follows from it, so a person only wants to see the strongest ones that
- * held.
+ * The consistency levels: what each implies, and which checker decides it for a given sequential spec. A history that
+ * satisfies a level also satisfies every level that it implies, so users only need to see the strongest ones.
  *
  *     strict-serializable ─┬─ strong-session-serializable ─┬─ serializable ── snapshot-isolation
  *                          │                               └─ strong-session-snapshot-isolation
@@ -18,15 +17,16 @@
  *
  *     snapshot-isolation and transactional-causal ── read-atomic ── read-committed ── read-uncommitted
  *
- * Causal consistency includes the order of sessions, so levels of transactions that promise nothing of that do not imply it.
- * The drawing is true of the procedures that decide the levels, and a test fuzzes it: what a level accepts, no level below it
- * refuses. Causal consistency (cc) does not imply monotonic reads: it lets a session order concurrent writes anew for
- * each of its reads, so it may read 1, 2, and 1 again; convergence (ccv) and PRAM forbid that. A regular register shows
- * a session its own writes, but nobody asks it what a cas without an answer has seen.
+ * The diagram holds for the checkers as implemented, and a fuzz test verifies that no checker rejects a history that
+ * a stronger one accepts. Some edges are absent on purpose:
+ * - Causal consistency includes session order, so isolation levels that ignore sessions do not imply it.
+ * - cc does not imply monotonic reads. It lets a session reorder concurrent writes for each read, so the session may
+ *   read 1, 2 and then 1 again. ccv and PRAM forbid that.
+ * - A regular register shows a session its own writes, but its checker ignores the value that an open cas matched.
  *
- * Sources: Jepsen's hierarchy of consistency models; Bouajjani et al. (POPL 2017) for cc, ccv and cm; Brzezinski et al.
- * (2004) for the session guarantees, which together are less than causality as these procedures decide them: they look
- * at what can be seen from outside.
+ * Sources: Jepsen's hierarchy of consistency models; Bouajjani et al. (POPL 2017) for cc, ccv and cm; Brzezinski et
+ * al. (2004) for the session guarantees. These checkers test only what clients can observe, so here the four session
+ * guarantees together are weaker than causal consistency.
  */
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import { shareOf } from '../checkers/budget.ts';
@@ -57,16 +57,16 @@ import { fromItsStart, fromNothing, type Subject } from './startingState.ts';
 export type { Subject } from './startingState.ts';
 
 interface Level {
-  /** What follows from it directly. */
+  /** The levels that this level directly implies. */
   readonly implies: readonly Guarantee[];
-  /** The checker that decides it, or null where it says nothing about these objects (mutual exclusion of a register). */
+  /** The level's checker, or null if the level does not apply to this spec (e.g. mutual exclusion for a register). */
   checker(subject: Subject): Checker | null;
 }
 
 /**
- * All levels, in the order in which they are asked: linear scans and polynomial procedures before searches, a level before
- * those that are refuted with it. Linearizability comes first: of most histories it is decided in near-linear time, and
- * when it holds nothing else need be asked.
+ * All levels, in the order in which they are checked: linear and polynomial checks before searches, and a level
+ * before those that its violation would refute. Linearizability comes first, because it usually takes near-linear
+ * time, and if it holds, no other level needs checking.
  */
 const levels: Readonly<Record<Guarantee, Level>> = {
   linearizable: {
@@ -89,7 +89,7 @@ const levels: Readonly<Record<Guarantee, Level>> = {
   },
   convergence: {
     implies: [],
-    // Polls begin anywhere and end anywhere: that two of them differ says nothing.
+    // Polls can start and end at any offset, so a difference between two of them proves nothing.
     checker: (subject) =>
       subject.spec.name === log.name ? null : ofOneObject(({ spec }) => objects.convergence(spec))(subject),
   },
@@ -135,24 +135,24 @@ const levels: Readonly<Record<Guarantee, Level>> = {
 
 export const levelsByCost = Object.keys(levels) as readonly Guarantee[];
 
-/** Whether whatever holds `stronger` holds `weaker`; a level implies itself. */
+/** Whether every history that satisfies `stronger` also satisfies `weaker`. A level implies itself. */
 export function implies(stronger: Guarantee, weaker: Guarantee): boolean {
   return implied.get(stronger)?.has(weaker) === true;
 }
 
-/** Each level with all that it implies. */
+/** The transitive closure of the implications. */
 const implied = new Map(levelsByCost.map((level) => [level, impliedBy(level)]));
 
 function impliedBy(level: Guarantee): ReadonlySet<Guarantee> {
   return new Set([level, ...levels[level].implies.flatMap((weaker) => [...impliedBy(weaker)])]);
 }
 
-/** The maximal ones of the levels that held, in the order given. */
+/** The levels of `held` that no other level in it implies, in their original order. */
 export function strongest(held: readonly Guarantee[]): Guarantee[] {
   return held.filter((level) => !held.some((other) => other !== level && implies(other, level)));
 }
 
-/** The checker of a level for histories of this spec, or null when the level says nothing about them. */
+/** The checker of a level for this spec, or null if the level does not apply to it. */
 export function checkerOf(level: Guarantee, subject: Subject): Checker | null {
   const { spec, initial } = subject;
   if (spec.name !== append.name || !isListLevel(level)) {
@@ -176,11 +176,11 @@ function byPartition(checker: Checker | null, spec: SequentialSpec): Checker | n
 /** The levels that linearizability implies and that can take much longer to decide. */
 const costly: ReadonlySet<Guarantee> = new Set(['sequential', 'cm', 'pram', 'ccv', 'cc']);
 
-/** Names of specs whose units can be sold, and of those that are held by one at a time. */
+/** The names of the specs that count sellable units, and of the lock specs. */
 const counted: ReadonlySet<string> = new Set(['inventory', 'bounded-counter']);
 const locks: ReadonlySet<string> = new Set(['lock', 'owner-lock', 'reentrant-lock', 'fenced-lock']);
 
-/** Checkers take what was there at first as an option. */
+/** The initial state as a checker option. */
 function startOf({ initial }: Subject): Pick<Subject, 'initial'> {
   return initial === undefined ? {} : { initial };
 }
@@ -197,7 +197,7 @@ function linearizableOf(subject: Subject): Checker {
   );
 }
 
-/** A level that says nothing about transactions over several objects. */
+/** For a level that does not apply to multi-key transactions. */
 function ofOneObject(make: (subject: Subject) => Checker): Level['checker'] {
   return (subject) => (holdsTransactions(subject.spec) ? null : make(subject));
 }
@@ -224,12 +224,12 @@ function ofSessions(level: SessionLevel): Level['checker'] {
       : null;
 }
 
-/** The part of the budget for sequential consistency, where a level that follows from it could not be decided. */
+/** The share of the budget for trying sequential consistency when a level that it implies is unknown. */
 const sequentialPart = 0.2;
 
 /**
- * Levels that follow reads to their writes are undecided where values were written again. But who explains every answer
- * by one order, which keeps those of all sessions, holds them all.
+ * Levels that match reads to writes are unknown if values repeat. Sequential consistency implies all of them, so the
+ * returned checker falls back on it.
  */
 function orSequential(checker: Checker, subject: Subject): Checker {
   const stronger = sequential(subject.spec, startOf(subject));
@@ -246,7 +246,7 @@ function orSequential(checker: Checker, subject: Subject): Checker {
   };
 }
 
-/** Lists that begin with elements, or in which one was appended twice, are left to a search. */
+/** Falls back on a search for lists that do not start empty or that have duplicate elements. */
 function elseSearched(quick: Checker, search: Checker): Checker {
   return {
     ...quick,
@@ -258,8 +258,8 @@ function elseSearched(quick: Checker, search: Checker): Checker {
 }
 
 /**
- * Operations on one key each are transactions of one operation, and then strict serializability of the whole store is
- * linearizability of every key (Herlihy & Wing 1990, §3.3: locality).
+ * A single-key operation is a one-operation transaction. For such histories, strict serializability of the whole
+ * store is linearizability of every key (Herlihy & Wing 1990, §3.3: locality).
  */
 function strictSerializable(subject: Subject): Checker | null {
   const { spec, initial } = subject;
@@ -269,14 +269,14 @@ function strictSerializable(subject: Subject): Checker | null {
   return checker && { ...checker, name: 'strict-serializable', sameAs: 'linearizable' };
 }
 
-/** What is worth measuring in a history that does not hold what it should: how stale its reads were. */
+/** The measurements that are useful when a guarantee is violated: currently the staleness of reads. */
 export function measuresOf(subject: Subject): readonly Checker[] {
   return subject.spec.accesses ? [staleness(subject.spec, startOf(subject))] : [];
 }
 
 /**
- * The levels that a history should have held if nobody says more: one, the strongest that has a checker. Logs need not
- * show what was just sent.
+ * The level to check by default: the strongest one that has a checker. Logs are an exception, because a poll need not
+ * return a message that was just sent.
  */
 export function defaultLevels(spec: SequentialSpec): readonly Guarantee[] {
   if (spec.name === log.name) return ['no-lost-writes'];
@@ -284,8 +284,8 @@ export function defaultLevels(spec: SequentialSpec): readonly Guarantee[] {
 }
 
 /**
- * The checkers that judge objects of this spec whatever level is asked; of transactions none that finds what the asked
- * levels allow: a store that promises read committed alone may show long forks.
+ * The checkers that always apply to this spec. For transactions, omits checkers of anomalies that the requested
+ * levels allow: a store that promises only read committed may show long forks.
  */
 export function objectCheckers(
   subject: Subject,

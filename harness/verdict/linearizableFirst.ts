@@ -1,6 +1,6 @@
 /**
- * Linearizability is usually decided in near-linear time, key by key, whereas the weaker levels of registers are
- * polynomial or NP-complete over the whole store. So on a long history they first try whether it holds.
+ * Linearizability is usually decided in near-linear time, key by key, whereas the weaker register levels are
+ * polynomial or NP-complete over the whole store. So on a long history, their checkers try linearizability first.
  */
 import { atMost, shareOf } from '../checkers/budget.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -8,17 +8,17 @@ import type { Verdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import type { Subject } from './startingState.ts';
 
-/** Shorter histories are quick at every level. */
+/** Shorter histories are quick to check at every level. */
 const operationsMin = 500;
 
-/** The limits of the attempt: a part of the budget, and search nodes for each operation. */
+/** The limits of the attempt: a share of the budget, and search nodes per operation. */
 const attemptPart = 0.2;
 const nodesPerOperation = 200;
 
-/** The latest linearizability verdict of each history, so that the levels together make one attempt. */
+/** The latest linearizability verdict of each history, so that all levels share one attempt. */
 const latest = new WeakMap<History, Subject & Pick<Verdict, 'valid' | 'stats'>>();
 
-/** The same linearizability checker, whose verdicts `linearizableFirst` reuses. */
+/** Wraps a linearizability checker so that `linearizableFirst` can reuse its verdicts. */
 export function remembered(linearizable: Checker, subject: Subject): Checker {
   return {
     ...linearizable,
@@ -30,7 +30,7 @@ export function remembered(linearizable: Checker, subject: Subject): Checker {
   };
 }
 
-/** The same checker of a level that linearizability implies. `linearizable` must be `remembered`. */
+/** Wraps the checker of a level that linearizability implies. `linearizable` must come from `remembered`. */
 export function linearizableFirst(checker: Checker, linearizable: Checker, subject: Subject): Checker {
   return {
     ...checker,

@@ -8,7 +8,7 @@ import { implies } from './levels.ts';
 /** Searches are limited by nodes and memory. This is a backstop for specs whose steps are very slow. */
 export const linearizeBudgetMs = 10_000;
 
-/** None unless linearizability held or was required: a weaker system's failure to be linearizable is no violation. */
+/** Empty unless linearizability held or was required, since a weaker system is not expected to be linearizable. */
 export function linearizationsOf(
   history: History,
   linearizable: Checker | null,

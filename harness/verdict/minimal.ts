@@ -1,14 +1,17 @@
 /**
- * Minimised counterexamples: of a history that a checker refuses, a sub-history as small as could be found that the same
- * checker refuses for the same reason (delta debugging, Zeller & Hildebrandt 2002). Whole keys are left out first, then
- * whole processes, then single operations.
+ * Minimises counterexamples by delta debugging (Zeller & Hildebrandt 2002). Given a history that a checker rejects,
+ * it finds a small sub-history that the checker rejects for the same reason. It removes whole keys first, then whole
+ * processes, then single operations.
  *
- * What is left out never happened, as far as the sub-history tells. A read whose write was left out would be wrong for a
- * reason of its own, which explains nothing; so whoever keeps an operation keeps one that left what it saw
- * (minimalSources.ts). Nor does it explain anything that a lock was refused to one client, once the other who held it is
- * left out; so there is a culprit, which stays, and without which the rest is right. Up to that the result is 1-minimal:
- * without any one of its other operations, the check does not fail in this way, or fails without the culprit too, or some
- * operation saw what nobody left.
+ * In the sub-history, a removed operation never happened, which could cause unrelated violations. Two rules prevent
+ * that:
+ * - A read without its write would be invalid, so every kept operation keeps a source of what it saw
+ *   (minimalSources.ts).
+ * - A denied lock request would be invalid without the lock's holder. So one operation, the culprit, always stays,
+ *   and the rest must be valid without it.
+ *
+ * Subject to these rules, the result is 1-minimal: removing any other operation makes the anomaly disappear, makes
+ * the check fail even without the culprit, or leaves an operation without its source.
  */
 import type { History } from '../history/columns/history.ts';
 import { noName } from '../history/columns/interner.ts';
@@ -20,30 +23,30 @@ import { sourcesIn, type Sources } from './minimalSources.ts';
 import { runSafely } from './run.ts';
 import type { Anomaly, Verdict } from '../contract/verdict.ts';
 
-/** So many anomalies of a verdict are minimised unless somebody says otherwise: no more are shown anywhere. */
+/** Default number of anomalies to minimise per verdict. No output shows more than this. */
 const minimisedDefault = 5;
-/** So many sub-histories are checked for one anomaly … */
+/** Maximum number of sub-histories to check for one anomaly. */
 const checksMax = 500;
-/** … and so many operations in all of them together. */
+/** Maximum total number of operations in those sub-histories. */
 const rowsCheckedMax = 2_000_000;
-/** A sum of more terms proves something, but shows nobody anything. */
+/** A larger sub-history, such as a sum with that many terms, is too long to be useful and is not reported. */
 const keptMax = 10_000;
-/** Of more operations than this, all of which a single one saw, none is left out. */
+/** If the culprit depends on all operations of a part, and there are more than this many, the part is not reduced. */
 const seenMax = 40;
-/** The part of the budget left that may go into explanations. */
+/** The share of the remaining budget for minimisation. */
 const budgetPart = 0.2;
 
 export interface MinimalOptions {
-  /** The operations that leave nothing behind. */
+  /** The operations that never change the state. */
   readonly observers?: readonly string[];
-  /** So many of the anomalies are minimised: the first of each kind, then others. */
+  /** Number of anomalies to minimise. The first of each kind takes priority. */
   readonly minimisedMax?: number;
 }
 
 /**
- * The verdict with minimal sub-histories for its first anomalies and, where no legal order describes how far the history
- * was right, the prefix for which the check held. Costs checks of parts of the history, within a part of the budget; a
- * verdict without a violation costs nothing.
+ * Adds minimal sub-histories to the first anomalies of a verdict. If no anomaly has a legal prefix, also adds the
+ * point up to which the check held. This rechecks parts of the history within a share of the budget, and costs
+ * nothing unless the verdict is a violation.
  */
 export function withMinimal(
   history: History,
@@ -56,7 +59,7 @@ export function withMinimal(
   try {
     return explained(history, checker, verdict, budget, { observers, minimisedMax });
   } catch {
-    // A value too deep to be written down, say: a verdict stands without its explanation.
+    // For example, a value may be nested too deeply to serialise. The verdict is still correct without minimisation.
     return verdict;
   }
 }
@@ -83,7 +86,7 @@ function explained(
   return { ...verdict, anomalies, ...(heldUntil === undefined ? {} : { heldUntil }) };
 }
 
-/** So many of the anomalies that are not small yet: the first of each kind, then others. */
+/** Chooses up to `numberMax` anomalies that are not minimised yet, starting with the first of each kind. */
 function chosenOf(anomalies: readonly Anomaly[], numberMax: number): ReadonlySet<Anomaly> {
   const open = anomalies.filter(({ minimal }) => minimal === undefined);
   const kinds = new Set<string>();
@@ -99,13 +102,13 @@ interface MinimiserInput {
   readonly sources: Sources;
 }
 
-/** A part of the history that the checker refuses, as rows of an excerpt. */
+/** A part of the history that the checker rejects, as rows of an excerpt. */
 interface Part {
   readonly excerpt: Excerpt;
   readonly rows: readonly number[];
-  /** The operation that stays, and without which the rest is right; or `noRow`. */
+  /** The operation that always stays, and without which the rest is valid; or `noRow`. */
   readonly culprit: number;
-  /** The operations that the anomaly names: left out last, so that the proof shows what its sentence says. */
+  /** The operations that the anomaly mentions. They are removed last, so that the result matches the explanation. */
   readonly named: ReadonlySet<number>;
 }
 
@@ -120,7 +123,7 @@ class Minimiser {
     this.input = input;
   }
 
-  /** The events of the minimal sub-history, ascending; undefined when the reason was not found again in any part. */
+  /** The sorted events of the minimal sub-history, or undefined if no part reproduces the anomaly. */
   result(): number[] | undefined {
     const blamed = this.blamed();
     const { history, anomaly } = this.input;
@@ -135,11 +138,11 @@ class Minimiser {
         return eventsOf(part, this.reduced(part));
       other ??= { ...part, culprit: noRow };
     }
-    // Where many operations are wrong in this way, none of them is the culprit.
+    // If many operations show the same anomaly, there is no single culprit.
     return other && eventsOf(other, this.reduced(other));
   }
 
-  /** The last operation that the anomaly names, but for those that left what the others saw. */
+  /** The last operation that the anomaly mentions and that is not a source for the others. */
   private blamed(): number {
     const { history, anomaly, sources } = this.input;
     const named = rowsOf(history, new Set(anomaly.ops));
@@ -147,8 +150,9 @@ class Minimiser {
   }
 
   /**
-   * Where to begin, the smallest part first: the anomaly's operations, its key until then, everything until then; and at
-   * last everything, for what shows only by what came later (an element that was missed, and not lost).
+   * The starting points, smallest first: the anomaly's operations, its key up to the anomaly, and all operations up
+   * to the anomaly. The whole history comes last, for anomalies that depend on later events (e.g. an element that a
+   * read missed but that was not lost).
    */
   private *beginnings(): Generator<readonly number[]> {
     const { history, anomaly, sources } = this.input;
@@ -173,7 +177,7 @@ class Minimiser {
       const isWrongAnyway = this.fails(excerpt, without(rows, culprit));
       return isWrongAnyway === undefined ? undefined : !isWrongAnyway;
     };
-    // Nearly always it needs all that it saw: thousands of additions to a sum, say.
+    // The culprit nearly always needs all its sources, such as the thousands of additions to a sum.
     const isSeen = culprit !== noRow && sources.closure([culprit]).length === all.length;
     if (isSeen && all.length > seenMax) return all;
     const isWorthIt = all.length > 8;
@@ -194,8 +198,8 @@ class Minimiser {
   }
 
   /**
-   * Whether the same checker refuses these operations alone for the same reason, and they are fewer than `before`;
-   * undefined once it was asked too often.
+   * Whether these rows number fewer than `before`, and the checker rejects them with the same kind of anomaly.
+   * Returns undefined once a limit is reached.
    */
   private fails(
     { history }: Excerpt,
@@ -227,7 +231,10 @@ function rowsOf(history: History, events: ReadonlySet<number>): number[] {
   return rows;
 }
 
-/** Leaves some of the units of rows out while the rest fails: halves of them first, single ones last, until nobody answers. */
+/**
+ * Removes units of rows while the rest still fails, in chunks that shrink from half of the units to single ones.
+ * Stops early if `fails` returns undefined.
+ */
 function leaveOut(
   all: readonly number[],
   { unitOf, among }: { readonly unitOf: (row: number) => number; readonly among: readonly number[] },

@@ -1,6 +1,6 @@
 /**
- * A part of a history as a history of its own, so that checking it again and again costs what the part costs, not the
- * whole. The acts of the nemesis stay in it: some checks ask whether everything was healed.
+ * Copies part of a history into a standalone history, so that the cost of rechecking it depends only on the size of
+ * the part. Nemesis events are kept, because some checks need to know whether all faults were healed.
  */
 import { nemesisProcess } from '../history/columns/events.ts';
 import { History } from '../history/columns/history.ts';
@@ -9,11 +9,11 @@ import type { Op } from '../contract/event.ts';
 
 export interface Excerpt {
   readonly history: History;
-  /** The events of rows of its operations, as indices of the whole history, ascending. */
+  /** The sorted events of these excerpt rows, as indices into the whole history. */
   eventsOf(rows: readonly number[]): number[];
 }
 
-/** These operations of a history alone. O(events of the whole history + size of the part). */
+/** Creates the excerpt with these operations. O(events of the whole history + size of the part). */
 export function excerptOf(whole: History, rows: readonly number[]): Excerpt {
   const { start, completion } = whole.operations;
   const wanted = new Set<number>();

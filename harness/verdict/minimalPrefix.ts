@@ -1,18 +1,18 @@
 /**
- * How far a history was right: the prefix for which a check still held, found by bisection. It works for every checker
- * alike, and says less than a legal order with its states; for checks that know no such order it is what there is.
+ * Finds, by binary search, the prefix of a history for which a check still holds. This is less informative than a
+ * legal order with its states, but it works for every checker, including those that produce no order.
  */
 import { History } from '../history/columns/history.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
 import type { Anomaly } from '../contract/verdict.ts';
 
-/** So many events are checked, in all prefixes together. */
+/** Maximum total number of events in all the prefixes checked. */
 const eventsCheckedMax = 2_000_000;
 
 /**
- * The index of an event such that the check does not refute the history up to it, and does once the next is added; -1
- * when it fails from the first event. Undefined when that could not be found out. O(log events) checks, or two where the
- * violation shows at once when the last operation of its first anomaly completes.
+ * The index of an event such that the history up to it passes the check, but fails once the next event is added.
+ * Returns -1 if the first event already fails, and undefined if the search is inconclusive. Takes O(log events)
+ * checks, or only two if the violation appears as soon as the last operation of the earliest anomaly completes.
  */
 export function lastHeld(
   history: History,
@@ -26,13 +26,13 @@ export function lastHeld(
     if (eventsLeft < 0 || !budget.spend(length)) return undefined;
     try {
       const { valid } = checker.check(prefixOf(history, length), budget);
-      // A prefix in which there is nothing to judge yet is not refuted; one that the budget cut short may be.
+      // An unknown result counts as passing (there may be nothing to check yet), unless the budget ran out.
       return budget.spend(0) ? valid !== false : undefined;
     } catch {
       return undefined;
     }
   };
-  /** Lengths of prefixes: the longest known to hold, the shortest known to fail. */
+  /** The lengths of the longest prefix known to pass and the shortest known to fail. */
   let [held, failed] = [0, history.length];
   const first = firstProven(anomalies, history.length);
   const guesses = [first, first - 1];
@@ -47,12 +47,12 @@ export function lastHeld(
   return held - 1;
 }
 
-/** The length of the shortest prefix that holds all operations of an anomaly. */
+/** The length of the shortest prefix that contains all operations of some anomaly. */
 function firstProven(anomalies: readonly Anomaly[], length: number): number {
   return anomalies.reduce((least, { ops }) => Math.min(least, (ops.at(-1) ?? length - 1) + 1), length);
 }
 
-/** The first events of a history; what completes later is open. */
+/** The first `length` events of a history. Operations that complete later become open. */
 function prefixOf({ events, reading }: History, length: number): History {
   const cut = <C extends Uint8Array | Int32Array | Float64Array>(column: C): C =>
     column.subarray(0, length) as C;

@@ -1,7 +1,7 @@
 /**
- * Where what an operation saw came from: the operations that were asked to leave that value, element or version. Values
- * are compared, nothing is known of the object but which of its operations only look; what several may have left came
- * from any of them. A sum came from all that was added until it was read.
+ * Finds the sources of an operation: the operations that tried to write the value, element or version that it saw.
+ * This only compares values, and knows nothing about the spec except its observers. If a value has several writers,
+ * any of them can be the source. The sources of a sum are all additions that started before its read completed.
  */
 import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
 import { idsOf } from '../checkers/objects/rows.ts';
@@ -9,19 +9,19 @@ import type { History } from '../history/columns/history.ts';
 import { falseId, trueId } from '../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';
 
-/** Operations that move a sum, which reads return. etcd's revision is one. */
+/** Operations that change a sum that reads return. etcd's revision counts as such a sum. */
 const amounts: readonly string[] = ['add', 'restock', 'sell', 'transact', 'grant', 'revoke'];
 
 export interface Sources {
   readonly observers: readonly string[];
   /**
-   * These rows, ascending, and for all that they and the added ones saw a row that left it, if any did in the whole
-   * history.
+   * Returns the rows, sorted, extended transitively with a source for every value that they saw, if the history has
+   * one.
    */
   closure(rows: readonly number[]): number[];
 }
 
-/** The sources of a history; indexed when they are first asked for. O(size of what was asked to be left). */
+/** The sources of a history, indexed on first use. O(total size of the written values). */
 export function sourcesIn(history: History, observers: readonly string[]): Sources {
   let index: Index | undefined;
   return {
@@ -31,19 +31,22 @@ export function sourcesIn(history: History, observers: readonly string[]): Sourc
 }
 
 /**
- * Who left what. Closures are asked for again and again, so a trace has a number, and what a row has seen is found out once.
+ * An index of which rows wrote which traces. Closures are computed many times, so traces are numbered, and the traces
+ * that a row saw are cached.
  */
 class Index {
   private readonly history: History;
   private readonly numbers = new Map<string, number>();
-  /** By trace, the rows that left it; by row, the traces that it left, unless it only looked. */
+  /**
+   * Per trace, the rows that wrote it (`writers`). Per row other than an observer, the traces that it wrote (`left`).
+   */
   private readonly writers: number[][] = [];
   private readonly left = new Map<number, readonly number[]>();
   private readonly seen = new Map<number, readonly number[]>();
-  /** Of every key the traces of texts, for those that were made of several. */
+  /** Per key, the strings written, for splitting up a string that was built by appends. */
   private readonly texts = new Map<string, string[]>();
   private readonly pieces = new Map<string, readonly number[]>();
-  /** By key, the rows that were asked to move its sum. */
+  /** Per key, the rows that may have changed its sum. */
   private readonly terms = new Map<number, number[]>();
 
   constructor(history: History, observers: readonly string[]) {
@@ -84,8 +87,9 @@ class Index {
   }
 
   /**
-   * What a sum that this row has read may consist of, however much: without its terms any sum is wrong. Undefined if it
-   * read none. Whoever sells has seen that there is enough. O(terms).
+   * All possible terms of the sum that this row read, however many, because the sum would be invalid without them.
+   * Returns undefined if the row read no sum. A successful sale counts as a read, since it saw enough stock.
+   * O(terms).
    */
   termsOf(row: number): readonly number[] | undefined {
     const { operations, events } = this.history;
@@ -100,7 +104,7 @@ class Index {
     return all.filter((term) => (start[term] ?? 0) < (end[row] ?? 0));
   }
 
-  /** The rows that left it. */
+  /** The rows that wrote the trace. */
   writersOf(trace: number): readonly number[] {
     return this.writers[trace] ?? [];
   }
@@ -109,7 +113,7 @@ class Index {
     return this.left.get(row) ?? [];
   }
 
-  /** Of what the row has seen, all that anybody left. */
+  /** The traces that the row saw and that some operation wrote. */
   seenBy(row: number): readonly number[] {
     const known = this.seen.get(row);
     if (known) return known;
@@ -118,7 +122,10 @@ class Index {
     return seen;
   }
 
-  /** What it was made of: itself if somebody left it whole, or the texts within a text (appends to a string). */
+  /**
+   * The trace itself if it was written whole, and otherwise the written strings that it contains (appends to a
+   * string).
+   */
   private piecesOf(trace: string): readonly number[] {
     const own = this.numbers.get(trace);
     if (own !== undefined) return [own];
@@ -138,7 +145,7 @@ function pushTo<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
   else lists.set(key, [value]);
 }
 
-/** The key of a trace, and its text without the quotes; empty if it is of something else. */
+/** Splits a trace into its key and its unquoted string. Both are empty if the value is not a string. */
 function textIn(trace: string): { readonly key: string; readonly text: string } {
   const [, key = '', text = ''] = /^(.*?) "(.*)"$/s.exec(trace) ?? [];
   return { key, text };
@@ -146,7 +153,9 @@ function textIn(trace: string): { readonly key: string; readonly text: string } 
 
 function closureOf(index: Index, rows: readonly number[]): number[] {
   const kept = new Set(rows);
-  /** Of the traces that were looked at: the rows among those kept that left them. Few values may have very many writers. */
+  /**
+   * Per trace examined so far, its writers among the kept rows. Cached because a value may have very many writers.
+   */
   const keptWriters = new Map<number, number[]>();
   const open = [...kept];
   for (let row = open.pop(); row !== undefined; row = open.pop()) {
@@ -157,7 +166,7 @@ function closureOf(index: Index, rows: readonly number[]): number[] {
     }
     for (const trace of index.seenBy(row)) {
       const writers = index.writersOf(trace);
-      // Mostly there is one, and it is there.
+      // Common case: the only writer is already kept.
       if (writers.length === 1 && (writers[0] === row || kept.has(writers[0] ?? 0))) continue;
       const known = keptWriters.get(trace) ?? writers.filter((writer) => kept.has(writer));
       keptWriters.set(trace, known);
@@ -172,7 +181,7 @@ function closureOf(index: Index, rows: readonly number[]): number[] {
   return [...kept].sort((a, b) => a - b);
 }
 
-/** A trace names a value (or element) at a key. */
+/** The traces that a row wrote. A trace identifies a value or element at a key. */
 function leftBy(history: History, row: number): string[] {
   const { f, input, key } = history.operations;
   const { fNames, values } = history.events;
@@ -212,7 +221,7 @@ function* microOperations(txn: Json): Generator<{ readonly isRead: boolean; read
   }
 }
 
-/** A value, or the elements of a list; null is nothing. */
+/** The traces of a value, or of the elements of a list. Null has no trace. */
 function tracesOf(key: number | string, value: Json): string[] {
   const parts = Array.isArray(value) ? (value as readonly Json[]) : [value];
   return parts.flatMap((part) => (part === null ? [] : `${key} ${JSON.stringify(part)}`));

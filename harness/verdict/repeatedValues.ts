@@ -1,6 +1,6 @@
 /**
- * Transactions that write the same value to a key twice, as in Knossos's multi-register tests. Reads cannot be matched to
- * writes there, so dependencies prove too little, and an order is searched for by replaying the spec.
+ * Handles transactions that write the same value to a key twice, as in Knossos's multi-register tests. Reads cannot
+ * be matched to writes, so dependency analysis is inconclusive. Instead, a search replays the spec to find an order.
  */
 import { shareOf } from '../checkers/budget.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -8,18 +8,18 @@ import { linearizable } from '../checkers/linearizable/linearizable.ts';
 import { bySpec } from '../checkers/sequential/bySpec.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 
-/** The levels that only an order in real time proves. */
+/** The levels for which the order must respect real time. */
 const realTime: ReadonlySet<string> = new Set(['strict-serializable', 'strong-snapshot-isolation']);
 
 /** The levels that are defined by the existence of such an order, so that its absence is a violation. */
 const exact: ReadonlySet<string> = new Set(['strict-serializable', 'strong-session-serializable']);
 
-/** The rest of the budget is for the levels that are checked afterwards. */
+/** The share of the budget for the search. The rest is left for the levels that are checked afterwards. */
 const replayPart = 0.5;
 
-/** The same checker of an isolation level, which falls back on the search if it cannot decide. */
+/** Wraps the checker of an isolation level so that it falls back on the search if values repeat. */
 export function orReplayed(checker: Checker, spec: SequentialSpec): Checker {
-  // Lists of single appends have searches of their own.
+  // Lists with single-key appends have their own searches.
   if (spec.byKey) return checker;
   return {
     ...checker,

@@ -1,4 +1,4 @@
-/** Runs checkers so that whatever happens inside of one is a verdict. */
+/** Runs checkers so that every outcome, including an exception, becomes a verdict. */
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { History } from '../history/columns/history.ts';
 import { okType } from '../history/columns/events.ts';
@@ -9,7 +9,7 @@ import { undecided, type Verdict } from '../contract/verdict.ts';
 
 export type RunChecker = (checker: Checker, budget: Budget) => Verdict;
 
-/** Levels of which the order inside of each session is a part. */
+/** The levels that depend on session order. */
 const ofSessions: ReadonlySet<string> = new Set<Guarantee>([
   'strong-session-serializable',
   'strong-session-snapshot-isolation',
@@ -26,9 +26,11 @@ const ofSessions: ReadonlySet<string> = new Set<Guarantee>([
 ]);
 
 /**
- * Runs checkers on a history, each search once: checkers that decide the same question share their verdict. Where no
- * operation succeeded, every guarantee holds, and none is proved; `holdsIfAllFailed` is for who asks whether it holds.
- * Where nobody knows who did what, a level of sessions can be refuted, and not be held.
+ * Returns a function that runs checkers on a history. Equivalent checkers (`sameAs`) run once and share the verdict.
+ * A valid result becomes unknown in two cases:
+ * - No operation succeeded, so every guarantee holds vacuously. `holdsIfAllFailed` accepts that if all of them
+ *   failed.
+ * - The level depends on session order, and the history has no process ids. Such a level can only be refuted.
  */
 export function runOnce(history: History, holdsIfAllFailed = false): RunChecker {
   const isEmpty = holdsIfAllFailed && history.operations.outcome.every((outcome) => outcome === failOutcome);
@@ -56,11 +58,11 @@ function provenIf(isProof: boolean, { operations, events }: History, verdict: Ve
 
 function whyNothing({ length }: History['operations'], { type }: History['events']): string {
   if (length === 0) return 'there are no operations';
-  // Reads of nil that do not say what they saw count as none.
+  // A nil read whose value is treated as unknown does not count as a success.
   return type.includes(okType) ? 'no read returned a value' : 'no operation succeeded';
 }
 
-/** The verdict of a checker; one that throws has decided nothing. */
+/** Runs a checker. If it throws, the result is unknown. */
 export function runSafely(checker: Checker, history: History, budget: Budget): Verdict {
   try {
     const verdict = checker.check(history, budget) as Verdict | undefined;

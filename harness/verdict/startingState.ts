@@ -1,4 +1,4 @@
-/** What a checker takes for granted before the first operation, and histories for which that is not so. */
+/** Adapts checkers to histories whose initial state differs from the one that they assume. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { undecided } from '../contract/verdict.ts';
@@ -6,14 +6,14 @@ import type { History } from '../history/columns/history.ts';
 import { olderBankOf } from '../specs/index.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 
-/** What the operations of a history act on. */
+/** The object that the operations of a history act on. */
 export interface Subject {
   readonly spec: SequentialSpec;
-  /** The state of every key before the first operation, in the form that the spec's `init` takes. */
+  /** The initial state of every key, in the form that the spec's `init` accepts. */
   readonly initial?: Json;
 }
 
-/** A bank whose accounts nobody opens held something before the history, unless somebody says what. */
+/** If a bank history opens no accounts and no initial state is given, its initial balances are treated as unknown. */
 export function fromItsStart(make: (spec: SequentialSpec) => Checker, { spec, initial }: Subject): Checker {
   const checker = make(spec);
   const olderBank = initial === undefined ? olderBankOf(spec) : undefined;
@@ -27,14 +27,17 @@ export function fromItsStart(make: (spec: SequentialSpec) => Checker, { spec, in
   };
 }
 
-/** Attempts that failed count: then there was nothing, and what is read nevertheless they have done after all. */
+/**
+ * Failed attempts count too. They show that the bank started empty, so any money that is read must have come from
+ * them.
+ */
 function opensAccounts({ operations, events }: History): boolean {
   return operations.f.includes(events.fNames.find('open'));
 }
 
 /**
- * Transactions and lists are followed from writers to readers; what was there before the first operation, nobody wrote.
- * So nothing is decided where something was.
+ * The transaction and list checkers match reads to writes, and initial contents have no writer. So the result is
+ * unknown unless the history starts empty.
  */
 export function fromNothing(checker: Checker, initial: Json = null): Checker {
   const isNothing = initial === null || (typeof initial === 'object' && Object.keys(initial).length === 0);

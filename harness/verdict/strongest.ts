@@ -1,10 +1,10 @@
 /**
- * Which is the strongest level that held? Levels imply each other (levels.ts), so most of them need no
- * checker of their own: what follows from a level that held is held, and what would imply a violated level is violated.
+ * Finds the strongest levels that hold. Levels imply each other (levels.ts), so most need no check of their own: a
+ * level holds if a stronger one holds, and is violated if a weaker one is.
  *
- * Levels are asked in the order of their cost. The strongest ones come first where they are cheap: one that holds ends
- * the question. Each gets an equal share of the budget that is left, so that a search which does not end leaves enough
- * for the others; what is then still undecided is asked once more, with the rest.
+ * Levels are checked in order of cost. Strong levels come first if they are cheap, because one that holds settles the
+ * rest. Each level gets an equal share of the remaining budget, so that one endless search cannot starve the others.
+ * Levels that are still unknown are retried once with what is left.
  */
 import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
 import type { History } from '../history/columns/history.ts';
@@ -14,25 +14,25 @@ import { implies, levelsByCost, strongest } from './levels.ts';
 import { runOnce } from './run.ts';
 import type { Verdict } from '../contract/verdict.ts';
 
-/** What became of the levels that can be judged at all; each list in the order of `guarantees`. */
+/** The results of all applicable levels. Each list is in the order of `guarantees`. */
 export interface LevelsFound {
   readonly held: readonly Guarantee[];
   readonly violated: readonly Guarantee[];
   readonly undecided: readonly Guarantee[];
-  /** The maximal ones of `held`. */
+  /** The levels of `held` that no other level in it implies. */
   readonly strongestHeld: readonly Guarantee[];
-  /** Of the levels whose own checker was run: what it answered. */
+  /** The verdict of each level whose own checker ran. */
   readonly verdicts: ReadonlyMap<Guarantee, Verdict>;
-  /** Of the levels that were decided without a checker of their own: the level that they follow from. */
+  /** For each level that was decided by implication, the level whose verdict decided it. */
   readonly impliedBy: ReadonlyMap<Guarantee, Guarantee>;
 }
 
 export interface LevelsAsked {
   readonly history: History;
-  /** The checker of a level, or null when it cannot be judged. */
+  /** The checker of a level, or null if the level does not apply. */
   readonly checkerOf: (level: Guarantee) => Checker | null;
   readonly budget: Budget;
-  /** What is known already. */
+  /** Verdicts that are already known. */
   readonly known?: ReadonlyMap<Guarantee, Verdict>;
 }
 
@@ -59,7 +59,7 @@ export function findStrongest({ history, checkerOf, budget, known }: LevelsAsked
 
 type Verdicts = ReadonlyMap<Guarantee, Verdict>;
 
-/** The levels after the first one that its verdict has not decided. */
+/** Drops the first level, and every other level that is now decided. */
 function stillOpen<T extends { readonly level: Guarantee }>(
   [, ...rest]: readonly T[],
   verdicts: Verdicts,
@@ -67,7 +67,7 @@ function stillOpen<T extends { readonly level: Guarantee }>(
   return rest.filter(({ level }) => decided(level, verdicts) === undefined);
 }
 
-/** Whether a level held, and from which level's verdict that follows. A refutation is a proof: it comes first. */
+/** Whether a level holds, and which level's verdict shows that. A refutation is a proof, so it takes precedence. */
 function decided(level: Guarantee, verdicts: Verdicts): { valid: boolean; by: Guarantee } | undefined {
   const own = verdicts.get(level)?.valid;
   if (typeof own === 'boolean') return { valid: own, by: level };
@@ -76,7 +76,7 @@ function decided(level: Guarantee, verdicts: Verdicts): { valid: boolean; by: Gu
   return undefined;
 }
 
-/** What these verdicts say of their own levels. */
+/** Summarises these verdicts without considering any other level. */
 export function levelsIn(verdicts: Verdicts): LevelsFound {
   return foundIn(verdicts, new Set(verdicts.keys()));
 }
