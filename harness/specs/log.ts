@@ -20,7 +20,7 @@ export type LogState = readonly [messages: readonly Entry[], committed: Json];
 type Messages = readonly Entry[];
 
 /** Parses an offset or null. Throws TypeError for anything else. */
-function told(value: Json, what: string): Offset | null {
+function parseOffset(value: Json, what: string): Offset | null {
   const offset = value === null ? null : offsetOf(value);
   if (offset === undefined)
     throw new TypeError(`${what} must be an integer offset, not ${JSON.stringify(value)}`);
@@ -89,23 +89,23 @@ function step([messages, committed]: LogState, { f, value }: Input, output: Outp
   const holding = (ways: readonly Messages[]): LogState[] => ways.map((way) => [way, committed]);
   switch (f) {
     case 'send': {
-      const offset = output === 'unknown' ? null : told(output.value, 'the result of send');
+      const offset = output === 'unknown' ? null : parseOffset(output.value, 'the result of send');
       const place = offset === null ? null : jsonOf(offset);
       return holding(inOrder([...messages, [place, place, value]]));
     }
     case 'poll': {
-      const from = told(value, 'the argument of poll');
+      const from = parseOffset(value, 'the argument of poll');
       const page = output === 'unknown' ? undefined : pageOf(output.value);
       if (output === 'unknown') return [[messages, committed]];
       if (page !== undefined) return holding(polled(messages, from, page));
       throw new TypeError(`poll must return [[offset, message]…], not ${JSON.stringify(output.value)}`);
     }
     case 'commit':
-      told(value, 'the argument of commit');
+      parseOffset(value, 'the argument of commit');
       return [[messages, value]];
     case 'committed': {
       // Without a committed offset, consumers start at 0.
-      const offset = output === 'unknown' ? Infinity : (told(output.value, 'the result of committed') ?? 0);
+      const offset = output === 'unknown' ? Infinity : (parseOffset(output.value, 'the result of committed') ?? 0);
       return offset >= (offsetOf(committed) ?? -Infinity) ? [[messages, committed]] : [];
     }
     default:

@@ -54,7 +54,7 @@ function fitting(state: OlderBankState, mayOverdraw: boolean): OlderBankState | 
   return fits ? state : 'inconsistent';
 }
 
-function told(
+function afterFirstRead(
   { moved, less, least }: OlderBankState,
   known: BankState,
   mayOverdraw: boolean,
@@ -94,7 +94,7 @@ function older(spec: SequentialSpec<BankState>): SequentialSpec<OlderBankState> 
         if (output === 'unknown') return state;
         const known = balancesOf(output.value);
         const isPossible = mayOverdraw || [...known.values()].every((balance) => balance >= 0);
-        return isPossible ? told(state, known, mayOverdraw) : 'inconsistent';
+        return isPossible ? afterFirstRead(state, known, mayOverdraw) : 'inconsistent';
       }
       default:
         throw new TypeError(`a bank with unknown initial balances has no operation '${input.f}'`);

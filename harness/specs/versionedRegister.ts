@@ -44,14 +44,14 @@ export function versionIn(answer: Json): number | null {
 }
 
 /** The value to write, given as `[null, value]`, `{value}`, `{value, version: null}` or the bare value. */
-function askedOf(value: Json): Json {
+function valueToWrite(value: Json): Json {
   const versioned = versionedOf(isObject(value) ? { version: null, ...value } : value);
   return versioned?.version === null ? versioned.value : value;
 }
 
 /** The two values of a cas, `[null, [from, to]]` or `[from, to]`. */
-function casAsked(value: Json): readonly [from: Json, to: Json] {
-  const asked = askedOf(value);
+function casArguments(value: Json): readonly [from: Json, to: Json] {
+  const asked = valueToWrite(value);
   return casOf(Array.isArray(asked) && asked.length === 2 ? asked : value);
 }
 
@@ -98,11 +98,11 @@ function step(state: VersionedState, input: Input, output: Output): VersionedSta
     case 'read':
       return read(state, output);
     case 'write': {
-      const value = askedOf(input.value);
+      const value = valueToWrite(input.value);
       return written(state, value, versionGiven(input, [value], output));
     }
     case 'cas': {
-      const [from, to] = casAsked(input.value);
+      const [from, to] = casArguments(input.value);
       const matches = sameValue(state.value, from);
       if (isRefusal(output)) return matches ? 'inconsistent' : state;
       const version = versionGiven(input, [to, [from, to]], output);

@@ -95,14 +95,14 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
   if (unknown !== undefined) throw new CheckError(unknown);
   const subject = subjectOf(options);
   const levels = levelsOf(options, subject.spec);
-  refuseNoCheckers(options.checkers);
+  validateCheckers(options.checkers);
   const recorded = inUsualWords(partitioned(historyOf(input, readingOf(options)), subject.spec), [
     subject.spec,
   ]);
   const history = withElementsOfRows(inUsualAnswers(recorded, subject.spec), subject.spec);
-  refuseUnfit(history, subject.spec);
+  validateHistory(history, subject.spec);
   const plan = recordedCheckPlan(subject, levels, options.checkers);
-  refuseNamesakes(plan, options.checkers);
+  rejectDuplicateNames(plan, options.checkers);
   const strongest = options.guarantee === 'strongest' ? 'asked' : 'never';
   return {
     subject,
@@ -210,7 +210,7 @@ function readingOf(given: CheckOptions): Partial<Reading> {
   return Object.fromEntries(chosen) as Partial<Reading>;
 }
 
-function refuseNoCheckers(further: unknown = []): void {
+function validateCheckers(further: unknown = []): void {
   const isChecker = (one: unknown): boolean => {
     const { name, check: decide } = (one ?? {}) as Partial<Checker>;
     return typeof name === 'string' && typeof decide === 'function';
@@ -220,7 +220,7 @@ function refuseNoCheckers(further: unknown = []): void {
 }
 
 /** Verdicts are keyed by checker name, so a checker with a duplicate name would never run. */
-function refuseNamesakes(
+function rejectDuplicateNames(
   { levels, always, measures }: CheckPlan,
   further: CheckOptions['checkers'] = [],
 ): void {
@@ -243,7 +243,7 @@ function budgetOf({ budget = searchNodesDefault }: CheckOptions): Budget {
 }
 
 /** Throws unless the events pair up and the spec defines all their operations. */
-function refuseUnfit(history: History, spec: SequentialSpec): void {
+function validateHistory(history: History, spec: SequentialSpec): void {
   refuseOtherCompletions(history);
   const { f, start, length } = history.operations;
   // A spec without a list of operations rejects unknown ones in its step function.

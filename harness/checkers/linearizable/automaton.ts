@@ -153,13 +153,13 @@ export class Automaton {
     const known = this.steps.get(state, code);
     if (known !== undefined) return known;
     const { input, output } = this.operation(code);
-    const next = this.askStep(state, input, output);
+    const next = this.computeStep(state, input, output);
     this.steps.add(state, code, next);
     this.take(wordsPerStep);
     return next;
   }
 
-  private askStep(state: number, input: Input, output: Output): number {
+  private computeStep(state: number, input: Input, output: Output): number {
     try {
       const after = this.spec.step(this.states[state], input, output);
       return after === 'inconsistent' ? inconsistent : this.numberOf(after);

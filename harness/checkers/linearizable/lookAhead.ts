@@ -58,11 +58,11 @@ export class LookAhead {
     }
     const isHopeless = this.isHopeless(number, state);
     if (isHopeless) this.finds++;
-    if (++this.looks === looksPerTrial) this.judgeTrial();
+    if (++this.looks === looksPerTrial) this.finishTrial();
     return isHopeless;
   }
 
-  private judgeTrial(): void {
+  private finishTrial(): void {
     if (this.finds * looksPerFind < this.looks) {
       this.pause *= 2;
       this.wait = this.pause;

@@ -60,7 +60,7 @@ export class Violations {
     }
     const { automaton, problem, window, farthest } = refuted;
     const isInFull = this.located.length < explainedMax;
-    const anomaly = whenAsked(key, () => {
+    const anomaly = lazyAnomaly(key, () => {
       automaton.allowance.wordsLeft = explanationWordsMax;
       const effort = new Effort(this.budget, isInFull);
       try {
@@ -78,10 +78,10 @@ export class Violations {
   /** Adds a key that a special case refuted. */
   addDecided(key: string | undefined, special: SpecialCase, part: Part, refusal: Refused): void {
     const isInFull = this.located.length < explainedMax;
-    const anomaly = whenAsked(key, () => {
+    const anomaly = lazyAnomaly(key, () => {
       const effort = new Effort(this.budget, isInFull);
-      const told = isInFull ? earliestRefusal(special, part, refusal, effort) : refusal;
-      return this.decidedAnomaly(key, part, told, effort);
+      const chosen = isInFull ? earliestRefusal(special, part, refusal, effort) : refusal;
+      return this.decidedAnomaly(key, part, chosen, effort);
     });
     if (this.located.length >= locatedMax) this.unlocated.push(anomaly);
     else this.located.push({ at: eventsOfRows(this.history, refusal.rows).at(-1) ?? 0, anomaly });
@@ -133,7 +133,7 @@ function withSources(proof: readonly number[], { history, spec, rows }: Part): r
 }
 
 /** Creates an anomaly whose explanation is computed lazily, because many callers only need to know that it exists. */
-function whenAsked(key: string | undefined, explanation: () => Anomaly): Anomaly {
+function lazyAnomaly(key: string | undefined, explanation: () => Anomaly): Anomaly {
   let known: Anomaly | undefined;
   const explained = (): Anomaly => (known ??= explanation());
   return {

@@ -11,7 +11,7 @@ import { lengthened, zeros } from '../graph/arrays.ts';
 import type { Problem } from './problem.ts';
 
 /** Expected number of in-flight operations per completion. The list grows if there are more. */
-const inFlightUsual = 5;
+const inFlightTypical = 5;
 /** Marks an open operation, which has no number. */
 const optional = -1;
 
@@ -42,8 +42,8 @@ export class Window {
     this.end = zeros(count);
     this.slot = zeros(count);
     this.flightAt = zeros(count + 1);
-    this.inFlight = zeros(inFlightUsual * count);
-    allowance.wordsLeft -= (6 + inFlightUsual) * count;
+    this.inFlight = zeros(inFlightTypical * count);
+    allowance.wordsLeft -= (6 + inFlightTypical) * count;
     this.sweep(problem, this.numbered(problem), allowance);
   }
 

@@ -7,7 +7,7 @@ import type { Search } from './search.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
 /** Maximum number of blocked sessions to describe. */
-const toldMax = 12;
+const describedMax = 12;
 
 /** The anomaly of a refuted search. O(operations). */
 export function explainRefuted({ problem, longest }: Search): Anomaly {
@@ -19,7 +19,7 @@ export function explainRefuted({ problem, longest }: Search): Anomaly {
     longest.length === 0
       ? 'No operation can come first'
       : `At most ${longest.length} of ${problem.length} operations fit a total order that respects each process’s order, after which no process can continue`;
-  const obstacles = next.slice(0, toldMax).map((id) => end.obstacleOf(id));
+  const obstacles = next.slice(0, describedMax).map((id) => end.obstacleOf(id));
   const key =
     keyCount === 1 && first !== none ? history.operation(end.rowOf(first)).invocation.key : undefined;
   return {

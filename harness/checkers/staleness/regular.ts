@@ -105,14 +105,14 @@ class Sweep {
 
   private complete(at: number): void {
     const { key, left, start, seen, kind } = this.accesses;
-    if (seen[at] !== noValue && kind[at] !== mismatchAccess) this.judge(at);
+    if (seen[at] !== noValue && kind[at] !== mismatchAccess) this.checkRead(at);
     const own = key[at] ?? 0;
     if (left[at] === noValue || (start[at] ?? 0) < (this.lastBegunAt[own] ?? nothing)) return;
     this.lastBegun[own] = at;
     this.lastBegunAt[own] = start[at] ?? 0;
   }
 
-  private judge(read: number): void {
+  private checkRead(read: number): void {
     const { key, start, end, seen } = this.accesses;
     this.reads++;
     const value = seen[read] ?? noValue;
