@@ -80,5 +80,5 @@ function check(
 }
 
 function reasonOf(undecided: number): string {
-  return `this check needs unique writes and no cas, which rules out ${counted(undecided, 'key')}`;
+  return `${counted(undecided, 'key')} could not be checked: this check needs unique writes and no cas`;
 }

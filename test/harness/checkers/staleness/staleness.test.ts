@@ -204,7 +204,7 @@ describe('Δ-atomicity', () => {
 p0  |- write 1 -|  |- write 1 -|  |- read -> 1 -|`,
     );
     assert.equal(valid, 'unknown');
-    assert.match(reason ?? '', /needs unique writes and no cas, which rules out 1 key$/);
+    assert.match(reason ?? '', /^1 key could not be checked: .* needs unique writes and no cas$/);
   });
 });
 
