@@ -39,12 +39,14 @@ export async function measure(plan: BenchPlan, measuring: Measuring): Promise<Me
 
 /** An estimate for the steps that are not in the journal yet. */
 export function secondsToMeasure(
-  { subjects, loads, pairs, modes, effort: { seconds } }: BenchPlan,
+  { subjects, loads, pairs, modes, effort }: BenchPlan,
   { folder, jobs }: Measuring,
 ): number {
   const pending = subjects.filter(({ name }) => modes.sim && folder.stored(`sim ${name}`) === undefined);
   const shortlisted = modes.sim ? shortlistSize(subjects.length) : subjects.length;
-  const real = modes.real ? shortlisted * realSeconds(loads.length * pairs, modes.sim, seconds) : 0;
+  const { seconds } = effort;
+  const overheadRuns = modes.sim ? effort.real.overheadRounds.length : 0;
+  const real = modes.real ? shortlisted * realSeconds(loads.length * pairs, overheadRuns, seconds) : 0;
   const done = folder.steps.filter((step) => !step.startsWith('sim ')) as readonly Step[];
   const saved = done.reduce((sum, step) => sum + secondsOf(step, seconds), 0);
   return Math.ceil(pending.length / jobs) * seconds.sim + Math.max(0, real - saved);

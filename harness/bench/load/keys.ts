@@ -14,8 +14,10 @@ export class Keys {
   /** Of zipfian keys: the weights of each one and all before it. */
   private readonly sums: readonly number[];
 
-  constructor(count: number, choice: KeyChoice, prng: Prng) {
-    this.names = prng.fork('scrambled').shuffle(Array.from({ length: count }, (_, at) => `k${at + 1}`));
+  constructor(count: number, choice: KeyChoice, prng: Prng, prefix = '') {
+    this.names = prng
+      .fork('scrambled')
+      .shuffle(Array.from({ length: count }, (_, at) => `${prefix}k${at + 1}`));
     this.choice = choice;
     this.prng = prng;
     let sum = 0;

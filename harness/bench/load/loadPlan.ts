@@ -4,6 +4,8 @@ import type { KeyChoice } from './keys.ts';
 
 export interface LoadPlan {
   readonly keys: number;
+  /** Separates this load's keys from those of earlier loads on the same cluster. */
+  readonly keyPrefix?: string;
   readonly keyChoice: KeyChoice;
   /** Share of reads. */
   readonly readShare: number;
@@ -58,6 +60,8 @@ export interface TimedOperation {
 /** A read that began so long after the acknowledgement of a write, the only one of its key. */
 export interface Probe {
   readonly afterMs: number;
+  /** How much later than `afterMs` it really started. */
+  readonly lateMs: number;
   /** It returned what had been written. */
   readonly isFresh: boolean;
 }

@@ -74,6 +74,7 @@ export class LoadRun implements Run {
     const { nodes, fronts, ...roster } = rosterOf(model, options.options, options.nodes);
     const entrances = options.entrances ?? roster.entrances;
     const { world, timers } = this;
+    const { keyPrefix = '' } = plan;
     const nextValue = (): number => ++this.lastValue;
     this.options = options;
     this.prng = prng;
@@ -93,14 +94,22 @@ export class LoadRun implements Run {
       send: (node, request, timeoutMs) => world.send(node, request, timeoutMs),
     });
     this.clients = clients;
-    const keys = new Keys(plan.keys, plan.keyChoice, prng.fork('keys'));
+    const keys = new Keys(plan.keys, plan.keyChoice, prng.fork('keys'), keyPrefix);
     this.unwritten = custom ? [] : [...keys.names];
     const onOperation = this.onOperation.bind(this);
     this.load = new OfferedLoad({ plan, keys, clients, timers, nextValue, onOperation, custom, prng });
     if (plan.probes !== undefined) {
       const onProbe = observer.onProbe?.bind(observer) ?? ((): void => undefined);
       const probePrng = prng.fork('probes');
-      this.probes = new Probes({ plan: plan.probes, clients, timers, nextValue, onProbe, prng: probePrng });
+      this.probes = new Probes({
+        plan: plan.probes,
+        keyPrefix,
+        clients,
+        timers,
+        nextValue,
+        onProbe,
+        prng: probePrng,
+      });
     }
   }
 

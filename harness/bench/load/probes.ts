@@ -11,6 +11,7 @@ import type { Probe, ProbePlan } from './loadPlan.ts';
 
 export interface ProbesOptions {
   readonly plan: ProbePlan;
+  readonly keyPrefix: string;
   readonly clients: Clients;
   readonly timers: Timers<Alarm>;
   /** Of values that nobody else writes. */
@@ -51,9 +52,9 @@ export class Probes {
   };
 
   private write(nowNs: number): void {
-    const { plan, clients, nextValue } = this.options;
+    const { plan, keyPrefix, clients, nextValue } = this.options;
     const afterMs = plan.afterMs[this.count % plan.afterMs.length] ?? 0;
-    const key = `probe${this.count++}`;
+    const key = `${keyPrefix}probe${this.count++}`;
     const value = nextValue();
     clients.begin(writeOf(key, value), nowNs, ({ type }, ackNs) => {
       if (type === 'ok') this.readLater(key, value, afterMs, ackNs);
@@ -64,11 +65,12 @@ export class Probes {
     const { timers, clients, onProbe } = this.options;
     const read: Alarm = (nowNs) => {
       this.waiting--;
+      const lateMs = (nowNs - ackNs) / 1e6 - afterMs;
       clients.begin(
         readOf(key),
         nowNs,
         (result) => {
-          if (result.type === 'ok') onProbe({ afterMs, isFresh: result.result === value });
+          if (result.type === 'ok') onProbe({ afterMs, lateMs, isFresh: result.result === value });
         },
         true,
       );

@@ -11,7 +11,7 @@ export function secondsOf(step: Step, seconds: Seconds): number {
 }
 
 /** For one subject on real processes. */
-export function realSeconds(latencyRuns: number, hasOverhead: boolean, seconds: Seconds): number {
+export function realSeconds(latencyRuns: number, overheadRuns: number, seconds: Seconds): number {
   const { capacity, run, overhead, freshness, failures, verdict } = seconds;
-  return capacity + latencyRuns * run + (hasOverhead ? overhead : 0) + freshness + failures + verdict;
+  return capacity + latencyRuns * run + overheadRuns * overhead + freshness + failures + verdict;
 }

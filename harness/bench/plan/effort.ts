@@ -22,9 +22,13 @@ export interface Effort {
     /** The highest rate of the latency runs, in operations per second. */
     readonly rateMax: number;
     readonly rounds: number;
-    readonly run: Pick<LoadPlan, 'warmUp' | 'lastsMs'>;
-    /** The rate of the staleness probes, as a multiple of that of the latency runs. */
-    readonly probeFactor: number;
+    readonly run: Pick<LoadPlan, 'keys' | 'warmUp' | 'lastsMs'>;
+    /** Whether reference clusters stay up between latency runs, and the runs with faults overlap. */
+    readonly allowsSeveralClusters: boolean;
+    /** The rounds, from 0, that also measure the overhead. */
+    readonly overheadRounds: readonly number[];
+    /** Staleness probes. Their rate is `rateFactor` times that of the latency runs. */
+    readonly probes: { readonly rateFactor: number; readonly lastsMs: number; readonly errorMax?: number };
     readonly faultSeconds: number;
   };
   /** The estimated duration of each kind of step on two cores. */
@@ -50,8 +54,10 @@ export const longEffort: Effort = {
     rateMax: 1000,
     // The fewest with which six comparisons can all be significant.
     rounds: 8,
-    run: { warmUp: { atLeastMs: 1500, atMostMs: 3500 }, lastsMs: 3500 },
-    probeFactor: 1,
+    run: { keys: 200, warmUp: { atLeastMs: 1500, atMostMs: 3500 }, lastsMs: 3500 },
+    allowsSeveralClusters: false,
+    overheadRounds: [4],
+    probes: { rateFactor: 1, lastsMs: 5000 },
     faultSeconds: 8,
   },
   seconds: { sim: 5, capacity: 12, run: 7, overhead: 7, freshness: 6, failures: 10, verdict: 11 },
@@ -70,12 +76,15 @@ export const shortEffort: Effort = {
   real: {
     capacity: { warmUpMs: 600, settleMs: 100, stepMs: 250 },
     // Low enough that requests do not queue for two cores, so the network dominates.
-    rateMax: 200,
+    rateMax: 120,
     // The fewest with which three comparisons can all be significant.
     rounds: 7,
-    run: { warmUp: { atLeastMs: 500, atMostMs: 500 }, lastsMs: 1200 },
-    probeFactor: 2,
+    // Every run first writes all of its keys.
+    run: { keys: 64, warmUp: { atLeastMs: 500, atMostMs: 500 }, lastsMs: 1200 },
+    allowsSeveralClusters: true,
+    overheadRounds: [1, 3, 5],
+    probes: { rateFactor: 2, lastsMs: 2500, errorMax: 0.022 },
     faultSeconds: 4,
   },
-  seconds: { sim: 2, capacity: 5, run: 2.5, overhead: 2.5, freshness: 6, failures: 9, verdict: 7 },
+  seconds: { sim: 2, capacity: 7, run: 2, overhead: 3, freshness: 6, failures: 9, verdict: 4 },
 };

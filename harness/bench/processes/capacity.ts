@@ -11,10 +11,11 @@ import type { LoadPlan } from '../load/loadPlan.ts';
 import { longEffort, type Effort } from '../plan/effort.ts';
 import { runClosedLoop, type ClosedLoopResult } from './closedLoop.ts';
 import { runLoad } from './runLoad.ts';
-import { ownClientsMax, withFreshCluster, type FreshCluster, type Workspace } from './freshCluster.ts';
+import { ownClientsMax, type FreshCluster } from './freshCluster.ts';
+import { withCluster, type Clusters } from './warmClusters.ts';
 import { hasOwnClient, type System } from '../system.ts';
 
-export interface CapacitySettings extends Workspace {
+export interface CapacitySettings extends Clusters {
   readonly seed: number;
   /** Share of reads. */
   readonly readShare: number;
@@ -36,13 +37,15 @@ export async function capacityOf(system: System, settings: CapacitySettings): Pr
   const { warmUpMs, settleMs, stepMs } = (settings.effort ?? longEffort).real.capacity;
   const isHttp = !hasOwnClient(system) && transportOf(system.config.options) === 'http';
   const most = hasOwnClient(system) ? ownClientsMax : clientsMax;
-  return withFreshCluster(system, settings, settings.seed, async (fresh) => {
+  return withCluster(system, settings, settings.seed, async (fresh) => {
     const run = isHttp
       ? await withAutocannon(system, fresh, settings, stepMs)
       : withOwnClients(system, fresh, settings, stepMs);
     await run(warmUpClients, warmUpMs);
     const steps: ClosedLoopResult[] = [];
-    for (let clients = 1; clients <= most && !isPastKnee(steps); clients *= 2)
+    // With few clients, noise alone can look like the knee.
+    const isDone = (clients: number): boolean => clients > warmUpClients && isPastKnee(steps);
+    for (let clients = 1; clients <= most && !isDone(clients); clients *= 2)
       steps.push(await run(clients, settleMs));
     const { perSecond, clients } = bestOf(steps);
     return { perSecond, clients, steps };

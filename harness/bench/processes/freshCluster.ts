@@ -25,6 +25,8 @@ export interface FreshCluster {
   readonly leader: NodeId | null;
   /** On the same disk as the nodes' data. */
   readonly folder: string;
+  /** Returns a key prefix that no earlier load on this cluster has used. The first is empty. */
+  readonly nextKeyPrefix: () => string;
 }
 
 /** The error for a run that ended early, because it was aborted or it hung. */
@@ -53,7 +55,15 @@ export async function withFreshCluster<T>(
     try {
       const leader = model.leaderless ? null : await waitForLeader(system, running, roster.nodes, signal);
       const isDirect = leader === null || roster.fronts.length > 0;
-      return await use({ running, folder, leader, entrances: isDirect ? entrances : [leader] });
+      let loads = 0;
+      const nextKeyPrefix = (): string => (loads++ === 0 ? '' : `load${loads}-`);
+      return await use({
+        running,
+        folder,
+        leader,
+        nextKeyPrefix,
+        entrances: isDirect ? entrances : [leader],
+      });
     } finally {
       await running.close();
     }

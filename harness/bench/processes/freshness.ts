@@ -1,17 +1,21 @@
 /** How fresh reads are on real processes: probes of staleness, and nothing else, so that no queue keeps messages waiting. */
 import { probedAfterMs, type LoadPlan } from '../load/loadPlan.ts';
 import type { Surroundings } from '../staleness/predictSystem.ts';
-import type { Probed } from '../staleness/results.ts';
+import { standardError, type Probed } from '../staleness/results.ts';
 import { runLoad } from './runLoad.ts';
 import { surroundingsDuring } from './surroundings.ts';
-import { withFreshCluster, type Workspace } from './freshCluster.ts';
+import type { FreshCluster } from './freshCluster.ts';
+import { withCluster, type Clusters } from './warmClusters.ts';
 import type { System } from '../system.ts';
 
-export interface FreshnessSettings extends Workspace {
+export interface FreshnessSettings extends Clusters {
   readonly seed: number;
   /** Operations; a probe has two of them, a write and a read. */
   readonly perSecond: number;
+  /** The length of one pass. */
   readonly lastsMs?: number;
+  /** Passes are added until the standard error of each share is below this. Default: one pass. */
+  readonly errorMax?: number;
 }
 
 export interface Freshness {
@@ -21,27 +25,47 @@ export interface Freshness {
 }
 
 const lastsDefaultMs = 5000;
+const passesMax = 6;
 
 export async function freshnessOf(system: System, settings: FreshnessSettings): Promise<Freshness> {
-  const { seed, signal, perSecond, lastsMs = lastsDefaultMs } = settings;
-  const plan: LoadPlan = {
-    keys: 10,
-    keyChoice: 'uniform',
-    readShare: 0.5,
-    pace: null,
-    warmUp: { atLeastMs: 0, atMostMs: 0 },
-    lastsMs,
-    probes: { perSecond: perSecond / 2, afterMs: probedAfterMs },
-    timeoutMs: 2000,
-  };
-  return withFreshCluster(system, settings, seed, async (fresh) => {
-    const client = await fresh.running.connect();
+  return withCluster(system, settings, settings.seed, async (cluster) => {
+    const client = await cluster.running.connect();
     try {
-      const probing = runLoad({ system, running: fresh.running, plan, seed, signal });
-      const surroundings = await surroundingsDuring(probing, fresh, client);
-      return { probed: (await probing).probes, surroundings };
+      const probing = probe(system, cluster, settings);
+      const surroundings = await surroundingsDuring(probing, cluster, client);
+      return { probed: await probing, surroundings };
     } finally {
       client.close();
     }
   });
+}
+
+/** Probes every delay once, then again those whose share of fresh reads is still imprecise. */
+async function probe(
+  system: System,
+  { running, nextKeyPrefix }: FreshCluster,
+  { seed, signal, perSecond, lastsMs = lastsDefaultMs, errorMax = Infinity }: FreshnessSettings,
+): Promise<readonly Probed[]> {
+  const counts = probedAfterMs.map((afterMs) => ({ afterMs, reads: 0, fresh: 0, lateMs: 0 }));
+  for (let pass = 0, open = counts; pass < passesMax && open.length > 0; pass++) {
+    const plan: LoadPlan = {
+      keys: 10,
+      keyPrefix: nextKeyPrefix(),
+      keyChoice: 'uniform',
+      readShare: 0.5,
+      pace: null,
+      warmUp: { atLeastMs: 0, atMostMs: 0 },
+      lastsMs,
+      probes: { perSecond: perSecond / 2, afterMs: open.map(({ afterMs }) => afterMs) },
+      timeoutMs: 2000,
+    };
+    const { probes } = await runLoad({ system, running, plan, seed: seed + pass, signal });
+    for (const [at, count] of open.entries()) {
+      count.reads += probes[at]?.reads ?? 0;
+      count.lateMs += probes[at]?.lateMs ?? 0;
+      count.fresh += probes[at]?.fresh ?? 0;
+    }
+    open = counts.filter((count) => standardError(count) >= errorMax);
+  }
+  return counts;
 }

@@ -1,4 +1,4 @@
-/** One run of a load on a fresh cluster, repeated if the machine was busy with something else. */
+/** One latency run, repeated if the machine was busy with something else. */
 import { deadlineBudget } from '../../checkers/budget.ts';
 import type { BenchVerdict, LoadResults, LoadRunResults, Times } from '../../contract/bench.ts';
 import { History } from '../../history/columns/history.ts';
@@ -8,14 +8,15 @@ import { VersionsBehind } from '../staleness/versions.ts';
 import { checkLoad, unchecked, worstOf } from './checkHistory.ts';
 import { isDisturbed } from '../../runtime/process/machineWatch.ts';
 import { runLoad, type LoadOutcome } from './runLoad.ts';
-import { withFreshCluster, type Workspace } from './freshCluster.ts';
+import { withCluster, type Clusters } from './warmClusters.ts';
 import type { System } from '../system.ts';
 
-export interface LoadSettings extends Workspace {
+export interface LoadSettings extends Clusters {
   readonly load: Pick<LoadResults, 'readShare' | 'keys' | 'perSecond'>;
   readonly seed: number;
   /** Runs of one block are compared as pairs. */
   readonly block: number;
+  readonly keys?: number;
   readonly lastsMs?: number;
   readonly warmUp?: LoadPlan['warmUp'];
   /** How often a disturbed run is repeated. */
@@ -34,16 +35,18 @@ export interface LoadOnce {
 }
 
 const repeatsDefault = 2;
+/** A warm cluster only needs time for the clients to connect. */
+const connectOnly = { atLeastMs: 50, atMostMs: 50 };
 const checkBudgetMs = 5000;
 
 export async function loadOnce(system: System, settings: LoadSettings): Promise<LoadOnce> {
   const { load, seed, repeatsMax = repeatsDefault, signal } = settings;
-  const { lastsMs, warmUp } = { ...longEffort.real.run, ...settings };
-  const plan = { ...planOf(load), warmUp, lastsMs };
+  const { keys, lastsMs, warmUp } = { ...longEffort.real.run, ...settings };
+  const plan = { ...planOf(load), keys, warmUp: settings.warm ? connectOnly : warmUp, lastsMs };
   const attempts: LoadOnce[] = [];
   do {
-    const result = await withFreshCluster(system, settings, seed, ({ running }) =>
-      runLoad({ system, running, plan, seed, signal }),
+    const result = await withCluster(system, settings, seed, ({ running, nextKeyPrefix }) =>
+      runLoad({ system, running, plan: { ...plan, keyPrefix: nextKeyPrefix() }, seed, signal }),
     );
     const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
     // The histories of a user's own operations are checked only in the run with faults, which has final reads.
@@ -93,9 +96,12 @@ function summaryOf(
   };
 }
 
-function planOf({ readShare, keys, perSecond }: LoadSettings['load']): Omit<LoadPlan, 'warmUp' | 'lastsMs'> {
+function planOf({
+  readShare,
+  keys,
+  perSecond,
+}: LoadSettings['load']): Omit<LoadPlan, 'keys' | 'warmUp' | 'lastsMs'> {
   return {
-    keys: 200,
     keyChoice: keys,
     readShare,
     pace: { kind: 'open', perSecond, openMax: 1000 },

@@ -1,5 +1,5 @@
 /**
- * Measures subjects on real processes, one cluster at a time: first each one's capacity, then latency at a fixed fraction of the
+ * Measures subjects on real processes, one at a time: first each one's capacity, then latency at a fixed fraction of the
  * lowest capacity. Latency runs form a randomized block design, so machine noise affects all subjects alike: each block runs every
  * subject once, in a seeded order, and the runs of a block are compared as pairs.
  */
@@ -18,6 +18,7 @@ import { predictSystem } from '../staleness/predictSystem.ts';
 import type { BenchVerdict, Capacity, FailureResults, Subject } from '../../contract/bench.ts';
 import { Interrupted } from '../../contract/exit.ts';
 import { overheadOf, withoutDelay } from './overhead.ts';
+import { WarmClusters, type Clusters } from './warmClusters.ts';
 import { preflight } from './preflight.ts';
 import { systemOf, type BenchPlan } from '../plan/plan.ts';
 import type { PhaseResults } from '../results.ts';
@@ -31,8 +32,8 @@ interface Parts {
   unresponsive: Unresponsive | null;
   /** For each load of the plan. */
   readonly runs: readonly LoadOnce[][];
-  /** A latency run without network delay; only where there is a prediction to add it to. */
-  undelayed: LoadOnce | null;
+  /** Latency runs without network delay, made only if there is a prediction to add them to. */
+  readonly undelayed: { readonly system: System; readonly runs: LoadOnce[] };
   freshness: Freshness | null;
   failures: readonly FailureResults[] | null;
   /** Of a run with faults. */
@@ -50,12 +51,13 @@ export async function measureOnProcesses(
     const nothing = {
       capacity: null,
       unresponsive: null,
-      undelayed: null,
       freshness: null,
       failures: null,
       verdict: null,
     };
-    return { system: systemOf(plan, subject), runs: plan.loads.map(() => []), ...nothing };
+    const system = systemOf(plan, subject);
+    const undelayed = { system: withoutDelay(system), runs: [] };
+    return { system, runs: plan.loads.map(() => []), undelayed, ...nothing };
   });
   let pace = paceOf([]);
   let error: Error | null = null;
@@ -66,54 +68,58 @@ export async function measureOnProcesses(
       steps.start(`${untried.subject.name}: checking that it responds`);
       await preflight(untried, workspace);
     }
-    await measureCapacities(plan, all, steps, workspace);
-    const responsive = all.filter(({ unresponsive }) => unresponsive === null);
-    const [first] = all;
-    if (responsive.length === 0 && first?.unresponsive) throw first.unresponsive;
-    pace = paceOf(
-      responsive.map(({ capacity }) => capacity?.perSecond ?? 0),
-      plan.effort.real.rateMax,
-    );
-    await measureLoads(plan, responsive, pace.perSecond, steps, workspace);
-    for (const parts of responsive) await measureRest(plan, parts, pace.perSecond, steps, workspace);
+    const reuses = all.every(({ system }) => sharesMachine(plan, system));
+    const clusters = { ...workspace, warm: reuses ? new WarmClusters(workspace) : undefined };
+    const responsive = (): Parts[] => all.filter(({ unresponsive }) => unresponsive === null);
+    try {
+      await measureCapacities(plan, all, steps, clusters);
+      if (responsive().length === 0 && all[0]?.unresponsive) throw all[0].unresponsive;
+      const capacities = responsive().map(({ capacity }) => capacity?.perSecond ?? 0);
+      pace = paceOf(capacities, plan.effort.real.rateMax);
+      await measureLoads(plan, responsive(), pace.perSecond, steps, clusters);
+      for (const parts of responsive()) await measureFreshness(plan, parts, pace.perSecond, steps, clusters);
+    } finally {
+      await clusters.warm?.close();
+    }
+    for (const parts of responsive()) await measureFaults(plan, parts, pace.perSecond, steps, workspace);
   } catch (thrown) {
     // Ctrl-C reaches every process of the terminal, so errors after it mean nothing.
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
   }
+  return { measured: resultsOf(plan, all, pace), error };
+}
+
+function resultsOf(
+  plan: BenchPlan,
+  all: readonly Parts[],
+  pace: ReturnType<typeof paceOf>,
+): PhaseResults['measured'] {
   const loaded = all.filter(({ runs: [first] }) => first !== undefined && first.length > 0);
   const silent = all.flatMap(({ system, unresponsive }) =>
     unresponsive && loaded.length > 0 ? [[system.subject.name, emptyResults(unresponsive)] as const] : [],
   );
-  const measured = new Map([
-    ...silent,
-    ...loaded.map(({ system, runs, freshness, undelayed, ...parts }) => {
-      const loads = plan.loads.map((load, at) => ({
-        load: { ...load, ...pace },
-        runs: runs[at] ?? [],
-      }));
-      const probed = freshness?.probed ?? null;
-      const prediction = freshness && predictSystem(system, freshness.surroundings);
-      const results = realResultsOf({ ...parts, loads, probed, prediction });
-      return [
-        system.subject.name,
-        { ...results, ...(undelayed && { overhead: overheadOf(undelayed) }) },
-      ] as const;
-    }),
-  ]);
-  return { measured, error };
+  const measured = loaded.map(({ system, runs, freshness, undelayed, ...parts }) => {
+    const loads = plan.loads.map((load, at) => ({ load: { ...load, ...pace }, runs: runs[at] ?? [] }));
+    const probed = freshness?.probed ?? null;
+    const prediction = freshness && predictSystem(system, freshness.surroundings);
+    const results = realResultsOf({ ...parts, loads, probed, prediction });
+    const overhead = undelayed.runs.length > 0 && { overhead: overheadOf(undelayed.runs) };
+    return [system.subject.name, { ...results, ...overhead }] as const;
+  });
+  return new Map([...silent, ...measured]);
 }
 
 async function measureCapacities(
   { config: { seed }, loads: [load], effort }: BenchPlan,
   all: readonly Parts[],
   steps: BenchSteps,
-  workspace: Workspace,
+  clusters: Clusters,
 ): Promise<void> {
   for (const parts of all) {
     const { name } = parts.system.subject;
     try {
       parts.capacity = await steps.run(`capacity ${name}`, `${name}: measuring maximum throughput`, () =>
-        capacityOf(parts.system, { ...workspace, seed, effort, readShare: load?.readShare ?? 0.5 }),
+        capacityOf(parts.system, { ...clusters, seed, effort, readShare: load?.readShare ?? 0.5 }),
       );
     } catch (error) {
       if (!(error instanceof Unresponsive)) throw error;
@@ -123,38 +129,59 @@ async function measureCapacities(
 }
 
 async function measureLoads(
-  { config: { seed }, loads, pairs, effort }: BenchPlan,
+  { config: { seed }, loads, pairs, effort, modes }: BenchPlan,
   all: readonly Parts[],
   perSecond: number,
   steps: BenchSteps,
-  workspace: Workspace,
+  clusters: Clusters,
 ): Promise<void> {
   const prng = createPrng(seed).fork('blocks');
   for (let block = 0; block < pairs; block++) {
     for (const [at, load] of loads.entries()) {
-      for (const { system, runs } of prng.fork(`${block}/${at}`).shuffle(all)) {
+      const run = (system: System): Promise<LoadOnce> =>
+        loadOnce(system, {
+          ...clusters,
+          ...effort.real.run,
+          load: { ...load, perSecond },
+          // All subjects of a block get the same requests.
+          seed: seed + block,
+          block,
+          ...(steps.areLate && { repeatsMax: 0 }),
+        });
+      for (const { system, runs, undelayed } of prng.fork(`${block}/${at}`).shuffle(all)) {
         const { name } = system.subject;
         const doing = `${name}: measuring latency at ${perSecond} ops/s, round ${block + 1} of ${pairs}`;
-        const run = await steps.run(`run ${name}, load ${at}, block ${block}`, doing, () =>
-          loadOnce(system, {
-            ...workspace,
-            ...effort.real.run,
-            load: { ...load, perSecond },
-            // All subjects of a block get the same requests.
-            seed: seed + block,
-            block,
-            ...(steps.areLate && { repeatsMax: 0 }),
-          }),
+        runs[at]?.push(await steps.run(`run ${name}, load ${at}, block ${block}`, doing, () => run(system)));
+        // Directly after the run that it is compared with, because the machine's speed drifts.
+        if (!modes.sim || at > 0 || !effort.real.overheadRounds.includes(block)) continue;
+        const step = `overhead ${name}, block ${block}` as const;
+        undelayed.runs.push(
+          await steps.run(step, `${name}: measuring overhead`, () => run(undelayed.system)),
         );
-        runs[at]?.push(run);
       }
     }
   }
 }
 
+async function measureFreshness(
+  { config: { seed }, loads: [load], effort }: BenchPlan,
+  parts: Parts,
+  perSecond: number,
+  steps: BenchSteps,
+  clusters: Clusters,
+): Promise<void> {
+  const { name } = parts.system.subject;
+  const { rateFactor, ...probes } = effort.real.probes;
+  // Probes need reads and writes.
+  if (load === undefined || load.isCustom) return;
+  parts.freshness = await steps.run(`freshness ${name}`, `${name}: measuring staleness`, () =>
+    freshnessOf(parts.system, { ...clusters, ...probes, seed, perSecond: perSecond * rateFactor }),
+  );
+}
+
 /** These measurements are insensitive to machine noise, so they need no interleaving. */
-async function measureRest(
-  { config: { seed }, loads: [load], effort, modes }: BenchPlan,
+async function measureFaults(
+  plan: BenchPlan,
   parts: Parts,
   perSecond: number,
   steps: BenchSteps,
@@ -162,23 +189,26 @@ async function measureRest(
 ): Promise<void> {
   const { system } = parts;
   const { name } = system.subject;
+  const { seed } = plan.config;
+  const [load] = plan.loads;
   if (load === undefined) return;
-  if (modes.sim)
-    parts.undelayed = await steps.run(`overhead ${name}`, `${name}: measuring overhead`, () =>
-      loadOnce(withoutDelay(system), {
-        ...{ ...workspace, ...effort.real.run, seed, block: 0, load: { ...load, perSecond } },
-        ...(steps.areLate && { repeatsMax: 0 }),
-      }),
+  const availability = async (): Promise<void> => {
+    parts.failures = await steps.run(`failures ${name}`, `${name}: measuring availability`, () =>
+      failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
     );
-  // Probes need reads and writes.
-  if (!load.isCustom)
-    parts.freshness = await steps.run(`freshness ${name}`, `${name}: measuring staleness`, () =>
-      freshnessOf(system, { ...workspace, seed, perSecond: perSecond * effort.real.probeFactor }),
+  };
+  const guarantee = async (): Promise<void> => {
+    parts.verdict = await steps.run(`verdict ${name}`, `${name}: checking its guarantee under faults`, () =>
+      verdictOf(system, workspace),
     );
-  parts.failures = await steps.run(`failures ${name}`, `${name}: measuring availability`, () =>
-    failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
-  );
-  parts.verdict = await steps.run(`verdict ${name}`, `${name}: checking its guarantee under faults`, () =>
-    verdictOf(system, workspace),
-  );
+  };
+  if (!sharesMachine(plan, system)) return availability().then(guarantee);
+  // Both must have stopped their clusters before an error is passed on.
+  for (const result of await Promise.allSettled([guarantee(), availability()]))
+    if (result.status === 'rejected') throw result.reason;
+}
+
+/** Only reference nodes can have several clusters at once: other systems may use fixed ports. */
+function sharesMachine({ effort }: BenchPlan, { target }: System): boolean {
+  return effort.real.allowsSeveralClusters && target.isSimulatable === true;
 }

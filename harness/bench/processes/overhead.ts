@@ -1,9 +1,10 @@
 /**
- * The latency that virtual time leaves out: computation, syncs, system calls and the link proxies. It is measured by a latency
- * run on a network without delay.
+ * The latency that virtual time leaves out: computation, syncs, system calls and the link proxies. It is measured by latency
+ * runs on a network without delay.
  */
-import type { Measured, Times } from '../../contract/bench.ts';
+import type { Measured } from '../../contract/bench.ts';
 import { networkNamed } from '../../latency/networks.ts';
+import { mergedTimes } from '../load/operationTimes.ts';
 import { clientUs } from '../simulated/simulateLoad.ts';
 import type { System } from '../system.ts';
 import type { LoadOnce } from './loadOnce.ts';
@@ -12,12 +13,13 @@ export function withoutDelay(system: System): System {
   return { ...system, network: networkNamed('1us') };
 }
 
-export function overheadOf({
-  read,
-  write,
-}: Pick<LoadOnce, 'read' | 'write'>): NonNullable<Measured['overhead']> {
+export function overheadOf(
+  runs: readonly Pick<LoadOnce, 'read' | 'write'>[],
+): NonNullable<Measured['overhead']> {
   // The prediction already includes the round trip between client and node.
-  const medianOf = ({ response: { at } }: Times): number | null =>
-    at.p50 === null ? null : Math.max(0, at.p50 - (2 * clientUs) / 1000);
-  return { readMs: medianOf(read), writeMs: medianOf(write) };
+  const medianOf = (kind: 'read' | 'write'): number | null => {
+    const { p50 } = mergedTimes(runs.map((run) => run[kind])).response.at;
+    return p50 === null ? null : Math.max(0, p50 - (2 * clientUs) / 1000);
+  };
+  return { readMs: medianOf('read'), writeMs: medianOf('write') };
 }

@@ -40,7 +40,7 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
   const { system, running, plan, seed, signal, observer } = load;
   const { target, model, workload, profile, config } = system;
   const [times, lag] = [new RunTimes(), new LatencyHistogram()];
-  const probes = (plan.probes?.afterMs ?? []).map((afterMs) => ({ afterMs, reads: 0, fresh: 0 }));
+  const probes = (plan.probes?.afterMs ?? []).map((afterMs) => ({ afterMs, reads: 0, fresh: 0, lateMs: 0 }));
   const watch = new MachineWatch();
   let machine: MachineState | null = null;
   const run = new LoadRun({
@@ -59,10 +59,11 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
         times.add(operation);
         if (operation.phase === 'measured') lag.record((operation.startNs - operation.intendedNs) / nsPerMs);
       },
-      onProbe: ({ afterMs, isFresh }) => {
+      onProbe: ({ afterMs, lateMs, isFresh }) => {
         const count = probes.find((probe) => probe.afterMs === afterMs);
         if (count === undefined) return;
         count.reads++;
+        count.lateMs += lateMs;
         if (isFresh) count.fresh++;
       },
       onFailure: (what, nowNs) => observer?.onFailure?.(what, nowNs),

@@ -1,7 +1,7 @@
 /** How fresh reads are that begin some time after the acknowledgement of a write: by probes, beside what is predicted. */
 import type { Staleness } from '../../contract/bench.ts';
 import { predictSystem } from '../staleness/predictSystem.ts';
-import { freshnessFrom, nearlyAll, type Probed } from '../staleness/results.ts';
+import { freshnessFrom, nearlyAll, standardError, type Probed } from '../staleness/results.ts';
 import { clientUs, simulateLoad, syncUs, type SimulatedSystem } from './simulateLoad.ts';
 
 export interface Probing {
@@ -29,11 +29,11 @@ export function freshnessOf(
   const prediction = predictSystem({ ...system, target: { isSimulatable: true } }, { disk, client });
   for (let run = 0, vague = counts; vague.length > 0; run++) {
     probe(system, vague, readsOnce, `probes/${run}`);
-    vague = counts.filter(({ afterMs: time, fresh, reads }) => {
-      const seen = fresh / reads;
+    vague = counts.filter((count) => {
+      const { afterMs: time, fresh, reads } = count;
       const isDisputed =
-        reads < readsMax && seen >= nearlyAll && (prediction?.freshAt(time) ?? 1) < nearlyAll;
-      return reads > 0 && (isDisputed || Math.sqrt((seen * (1 - seen)) / reads) >= errorMax);
+        reads < readsMax && fresh / reads >= nearlyAll && (prediction?.freshAt(time) ?? 1) < nearlyAll;
+      return isDisputed || standardError(count) >= errorMax;
     });
   }
   return freshnessFrom(counts, prediction);

@@ -28,7 +28,8 @@ export function predictSystem(
   const { nodes, options } = config;
   const { timestamps, readRepair } = options as Pick<QuorumSystem, 'timestamps' | 'readRepair'>;
   const system = { nodes, network, timestamps, readRepair, ...surroundings, ...quorumsOf(options) };
-  return predict(system, trials, createPrng('prediction'));
+  // Overlapping quorums are fresh in every trial.
+  return predict(system, system.r + system.w > system.n ? 1 : trials, createPrng('prediction'));
 }
 
 function quorumsOf(options: OptionValues): Pick<QuorumSystem, 'n' | 'r' | 'w'> {

@@ -10,6 +10,8 @@ export interface Probed {
   readonly afterMs: number;
   readonly reads: number;
   readonly fresh: number;
+  /** The total time by which these reads started late, because real timers do. */
+  readonly lateMs?: number;
 }
 
 export const nearlyAll = 0.999;
@@ -31,12 +33,12 @@ export function freshnessFrom(
 ): Pick<Staleness, 'fresh' | 'freshAfterMs'> {
   const points = probed.filter(({ reads }) => reads > 0);
   return {
-    fresh: points.map(({ afterMs, reads, fresh }) => ({
+    fresh: points.map(({ afterMs, reads, fresh, lateMs = 0 }) => ({
       afterMs,
       reads,
       fresh: fresh / reads,
       ...wilson(fresh, reads),
-      predicted: prediction?.freshAt(afterMs) ?? null,
+      predicted: prediction?.freshAt(afterMs + lateMs / reads) ?? null,
     })),
     freshAfterMs: {
       measured: freshFrom(points),
@@ -52,4 +54,9 @@ function freshFrom(points: readonly Probed[]): number | null {
   const first = shares.findIndex((share) => share >= nearlyAll);
   const reads = points.slice(first).reduce((sum, point) => sum + point.reads, 0);
   return first < 0 || reads < readsMin ? null : (points[first]?.afterMs ?? null);
+}
+
+/** The standard error of the share of fresh reads; 0 without reads. */
+export function standardError({ reads, fresh }: Probed): number {
+  return reads === 0 ? 0 : Math.sqrt(((fresh / reads) * (1 - fresh / reads)) / reads);
 }

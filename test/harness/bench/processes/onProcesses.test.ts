@@ -6,6 +6,7 @@ import { failuresOf } from '../../../../harness/bench/processes/failures.ts';
 import { verdictOf } from '../../../../harness/bench/processes/faultyRun.ts';
 import { freshnessOf } from '../../../../harness/bench/processes/freshness.ts';
 import { loadOnce, type LoadSettings } from '../../../../harness/bench/processes/loadOnce.ts';
+import { WarmClusters } from '../../../../harness/bench/processes/warmClusters.ts';
 import { Interrupted } from '../../../../harness/contract/exit.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { systemFor } from './systemFor.ts';
@@ -40,6 +41,23 @@ describe('measured on real processes', function () {
     // Quorums that meet are never behind.
     assert.equal(once.versions.shares.length, 1);
     assert.equal(once.verdict.linearizable, true);
+    assert.deepEqual(readdirSync(folder), []);
+  });
+
+  it('reuses a warm cluster without mixing the histories of its runs, and then removes it', async () => {
+    const system = systemFor('quorum', 2, 'r=2', 'w=2');
+    const warm = new WarmClusters(settings);
+    try {
+      for (const seed of [1, 2]) {
+        const { verdict, write } = await loadOnce(system, { ...settings, warm, seed, lastsMs: 300 });
+        assert.ok(write.count > 0);
+        assert.equal(verdict.linearizable, true);
+        assert.equal(readdirSync(folder).length, 1);
+      }
+      assert.equal((await warm.of(system)).nextKeyPrefix(), 'load4-');
+    } finally {
+      await warm.close();
+    }
     assert.deepEqual(readdirSync(folder), []);
   });
 
