@@ -17,9 +17,7 @@ if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
 } else {
   import('../build/launch.js')
     .then((launch) => launch.launch())
-    .catch((error) =>
-      fail(`cannot load Ordeal: ${error instanceof Error ? error.stack : error}`),
-    );
+    .catch((error) => fail(`cannot load Ordeal: ${error instanceof Error ? error.stack : error}`));
 }
 
 /** The working directory can vanish, for example if it is a run folder that was deleted from another terminal. */

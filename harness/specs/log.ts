@@ -105,7 +105,8 @@ function step([messages, committed]: LogState, { f, value }: Input, output: Outp
       return [[messages, value]];
     case 'committed': {
       // Without a committed offset, consumers start at 0.
-      const offset = output === 'unknown' ? Infinity : (parseOffset(output.value, 'the result of committed') ?? 0);
+      const offset =
+        output === 'unknown' ? Infinity : (parseOffset(output.value, 'the result of committed') ?? 0);
       return offset >= (offsetOf(committed) ?? -Infinity) ? [[messages, committed]] : [];
     }
     default:

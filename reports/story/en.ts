@@ -277,7 +277,8 @@ export const en: Sentences = {
     'strong-snapshot-isolation': 'a transaction sees everything committed before it started',
     'strong-session-snapshot-isolation': 'a transaction sees everything that its client committed earlier',
     'snapshot-isolation': 'a transaction reads from one snapshot, and no update is lost',
-    'transactional-causal': "a transaction sees another's writes atomically, along with everything they depend on",
+    'transactional-causal':
+      "a transaction sees another's writes atomically, along with everything they depend on",
     'read-atomic': "a transaction sees all of another's writes or none of them",
     'read-committed': 'a transaction sees only committed writes',
     'read-uncommitted': 'the writes of two transactions are never interleaved',

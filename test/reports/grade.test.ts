@@ -64,7 +64,12 @@ describe('the page of a submission', () => {
       ],
     };
     const html = renderSubmission({ grade: own, book, language: 'en', evidence: new Map() });
-    for (const text of ['Ana García', '? of 10', 'its 5 points are excluded', '<code>one, two</code>: needs 5 nodes'])
+    for (const text of [
+      'Ana García',
+      '? of 10',
+      'its 5 points are excluded',
+      '<code>one, two</code>: needs 5 nodes',
+    ])
       assert(html.includes(text), text);
     assert.doesNotMatch(html, /What to fix|A secret/);
   });

@@ -23,7 +23,9 @@ export function parseCommand(text: string): ParsedCommand {
   const words = (text.match(word) ?? []).map((each) => each.replace(quoted, '$1$2'));
   const start = words.findIndex((each) => !/^[A-Za-z_]\w*=/.test(each));
   if (start < 0)
-    throw new UsageError(`'${text}' does not contain a program to run. Example: python3 node.py {port} {peerPorts}`);
+    throw new UsageError(
+      `'${text}' does not contain a program to run. Example: python3 node.py {port} {peerPorts}`,
+    );
   const assignments = words
     .slice(0, start)
     .map((each) => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)] as const);

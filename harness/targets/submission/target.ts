@@ -103,7 +103,9 @@ async function start(
 ): Promise<RunningSystem> {
   const { manifest } = submission;
   if (manifest.client !== undefined && adapter === undefined)
-    throw new UsageError(`${manifest.name} uses a client adapter, which only the jepsen and grade commands support`);
+    throw new UsageError(
+      `${manifest.name} uses a client adapter, which only the jepsen and grade commands support`,
+    );
   const { nodes, options, seed } = config;
   const cluster = await startSubmission({
     ...{ submission, nodes, options, seed, folder, signal },

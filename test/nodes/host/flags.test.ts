@@ -87,7 +87,10 @@ describe('the flags of a node', () => {
     const line = '--model law --id 1 --port 1 --data d';
     assert.equal(parse(`${line} --clock-offset 500`).clockOffsetMs, 500);
     assert.equal(parse(`${line} --clock-offset=-500`).clockOffsetMs, -500);
-    assert.match(problemsOf(`${line} --clock-offset 1.5`), /--clock-offset must be a whole number of milliseconds/);
+    assert.match(
+      problemsOf(`${line} --clock-offset 1.5`),
+      /--clock-offset must be a whole number of milliseconds/,
+    );
   });
 
   it('take options as one JSON object', () => {
