@@ -1,6 +1,8 @@
 /** Runs a script through its interpreter if it is not executable or has no shebang line. */
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { extname } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { orElse } from '../../contract/orElse.ts';
 import { isExecutable } from '../../runtime/netns/systemPath.ts';
 
@@ -14,8 +16,15 @@ const interpreters: Readonly<Record<string, string>> = {
 
 /** The command that runs the program at this path. */
 export function commandFor(path: string): readonly string[] {
+  if (startsItself(path)) return [path];
+  if (/\.[cm]?ts$/.test(path)) return ['node', '--import', typeScriptLoader(), path];
   const interpreter = interpreters[extname(path)];
-  return interpreter === undefined || startsItself(path) ? [path] : [interpreter, path];
+  return interpreter === undefined ? [path] : [interpreter, path];
+}
+
+/** Node 20 cannot run TypeScript, so it gets Ordeal's tsx. That dependency is optional; without it, Node looks for the user's. */
+function typeScriptLoader(): string {
+  return orElse(() => pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href, 'tsx');
 }
 
 function startsItself(path: string): boolean {

@@ -8,7 +8,7 @@ const runners = /^(node|nodejs|tsx|ts-node|ts-node-esm)$/;
 const scriptName = /\.[cm]?[jt]s$/;
 /** Options of the runners that take a value. Their usual use is to load TypeScript, which the bundler does anyway. */
 const loaderFlags = /^(-r|--require|--import|--loader|--experimental-loader)$/;
-const typeScriptLoaders = /^(tsx|ts-node|esbuild-register|source-map-support)\b/;
+const typeScriptLoaders = /(^|\/node_modules\/)(tsx|ts-node|esbuild-register|source-map-support)\b/;
 
 export function parseCommand([first = '', ...rest]: readonly string[], folder: string): Launch | null {
   const name = basename(first);

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
-import { chmodSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { chmodSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseCommand } from '../../../../harness/runtime/guest/javascript/command.ts';
 import { commandFor } from '../../../../harness/targets/maelstrom/scripts.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -17,5 +19,13 @@ describe('a script for Maelstrom', () => {
     writeFileSync(script, 'import sys\n');
     assert.deepEqual(commandFor(script), ['python3', script]);
     assert.deepEqual(commandFor(plain), [plain]);
+  });
+
+  it('runs TypeScript outside a project, with a command that the simulator also accepts', () => {
+    const script = join(realpathSync(folder()), 'echo.ts');
+    writeFileSync(script, 'const answer: number = 42;\nconsole.log(String(answer));\n');
+    const [program = '', ...args] = commandFor(script);
+    assert.equal(execFileSync(program, args, { cwd: folder(), encoding: 'utf8' }), '42\n');
+    assert.deepEqual(parseCommand([program, ...args], folder()), { script, args: [] });
   });
 });
