@@ -179,3 +179,8 @@ export interface Gradebook {
   /** Students in the roster who have no submission. */
   readonly missing?: readonly string[];
 }
+
+/** Rounds to hundredths, the precision of item points. */
+export function sumOf(items: readonly ItemGrade[], part: 'points' | 'max'): number {
+  return Math.round(items.reduce((sum, item) => sum + item[part], 0) * 100) / 100;
+}

@@ -3,10 +3,15 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
-import type { ItemGrade, Omission, RubricItem, SubmissionGrade } from '../contract/grading.ts';
+import {
+  sumOf,
+  type ItemGrade,
+  type Omission,
+  type RubricItem,
+  type SubmissionGrade,
+} from '../contract/grading.ts';
 import type { Problem } from '../contract/results.ts';
 import { rubricName } from './rubrics/identity.ts';
-import { sumOf } from './scoring/gradebook.ts';
 import { blockedItem, brokenItem, failedPrerequisite, withheldItem } from './scoring/itemGrade.ts';
 import type { GradableSubmission } from './submissions/assignRubrics.ts';
 import { studentMessage } from './submissions/prepare.ts';

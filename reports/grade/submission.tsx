@@ -6,6 +6,7 @@ import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import {
   decidingTrial,
+  sumOf,
   textIn,
   type Gradebook,
   type ItemGrade,
@@ -283,10 +284,6 @@ function Method({
       </table>
     </section>
   );
-}
-
-function sumOf(items: readonly ItemGrade[], part: 'points' | 'max'): number {
-  return items.reduce((sum, item) => sum + item[part], 0);
 }
 
 function visibleLines(text: string): string {

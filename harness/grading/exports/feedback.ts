@@ -1,5 +1,11 @@
 /** Plain-text feedback for a student: each item that lost points, what happened and how to fix it. */
-import { decidingTrial, textIn, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
+import {
+  decidingTrial,
+  sumOf,
+  textIn,
+  type ItemGrade,
+  type SubmissionGrade,
+} from '../../contract/grading.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 
 /** One line per item. Hidden items are summed in a single line. */
@@ -10,11 +16,12 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
   const lines = shown
     .filter(({ points, max }) => points < max)
     .map((item) => `${textIn(item.title, language)}: ${lossOf(item, language)}`);
-  const sum = (part: 'points' | 'max'): number => hidden.reduce((total, item) => total + item[part], 0);
   return [
     ...(problem === undefined ? [] : [words.said(problem.explanation)]),
     ...(problem === undefined ? lines : []),
-    ...(hidden.length === 0 ? [] : [`${words.hidden}: ${words.of(sum('points'), sum('max'))}`]),
+    ...(hidden.length === 0
+      ? []
+      : [`${words.hidden}: ${words.of(sumOf(hidden, 'points'), sumOf(hidden, 'max'))}`]),
   ].join('\n');
 }
 

@@ -1,12 +1,7 @@
 /** Assembles gradebooks from shards and from earlier grading runs. */
 import { UsageError } from '../../contract/exit.ts';
-import type { Gradebook, ItemGrade, Rubric, SubmissionGrade } from '../../contract/grading.ts';
+import type { Gradebook, Rubric, SubmissionGrade } from '../../contract/grading.ts';
 import { rubricHash } from '../rubrics/identity.ts';
-
-/** Rounds to hundredths, the precision of item points. */
-export function sumOf(items: readonly ItemGrade[], part: 'points' | 'max'): number {
-  return Math.round(items.reduce((sum, item) => sum + item[part], 0) * 100) / 100;
-}
 
 export function sortedByName<T extends { readonly name: string }>(submissions: readonly T[]): readonly T[] {
   return [...submissions].sort((one, other) => (one.name < other.name ? -1 : Number(one.name > other.name)));

@@ -30,6 +30,11 @@ describe('grades for a spreadsheet', () => {
     );
   });
 
+  it('round the sum of hidden points', () => {
+    const hidden = [0.1, 0.2].map((points, at) => itemGrade(`h${at}`, points, { visibility: 'hidden' }));
+    assert.match(gradesCsv([submissionGrade('eva', hidden)], 'en'), /: 0\.3 of 20\r\n$/);
+  });
+
   it('keep the columns and the order of a roster, whatever its separator, and add theirs', () => {
     const csv = graded(
       'Práctica 3;;\r\n\r\nApellidos;Nombre;Teléfono\r\nLee;Bo;+34 600\r\nGarcía;Ana;=1+1\r\nRuiz;Eva;\r\n',
