@@ -4,6 +4,7 @@
  * ended while other operations end then too: some order must be chosen, and `isOrderChosen` is set. The loose mode
  * continues such a process as a new one instead, and so implies no order that the times do not prove.
  */
+import { freeProcesses } from './retiredProcesses.ts';
 import { Errors } from '../columns/errors.ts';
 import { invokeType, nemesisProcess, okType, type Events } from '../columns/events.ts';
 import type { History } from '../columns/history.ts';
@@ -96,12 +97,6 @@ function claimsOrder(
     if (ended.size > (ended.has(own) ? 1 : 0)) return true;
   }
   return false;
-}
-
-function freeProcesses({ process, processes }: Events): () => number {
-  let next = 0;
-  for (const code of process) if (code >= 0) next = Math.max(next, Number(processes.processOf(code)) + 1);
-  return () => next++;
 }
 
 /** Permutes the events. `order` gives the original index for each new position. */

@@ -33,7 +33,9 @@ export function withInvocations(events: Events): Invoked | undefined {
     builder.append(op);
     while (origin.length < builder.length) origin.push(op.index);
   }
-  return { events: builder.build().events, origin };
+  // The operations above no longer show that a key had two types.
+  const { twoKeys } = events;
+  return { events: { ...builder.build().events, ...(twoKeys !== undefined && { twoKeys }) }, origin };
 }
 
 /** Reconstructs an operation's input from its completion. */

@@ -67,7 +67,8 @@ function warningOf({ processes }: Events, first: number): string {
 }
 
 /** Generates unused process numbers in ascending order. */
-function freeProcesses({ process, processes }: Events): () => number {
+/** Returns a source of process numbers that the history does not use. */
+export function freeProcesses({ process, processes }: Events): () => number {
   let next = 0;
   for (const code of new Set(process)) {
     const number = code >= 0 ? Number(processes.processOf(code)) : 0;

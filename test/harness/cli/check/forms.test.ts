@@ -156,6 +156,15 @@ describe('npm run check on files as people have them', () => {
       }
   });
 
+  it('rejects a key with two types in a file of completions', async () => {
+    const write = '{"process":0,"type":"ok","f":"write","key":1,"value":1}';
+    const read = '{"process":0,"type":"ok","f":"read","key":"1","value":null}';
+    await assert.rejects(
+      check(file('a.jsonl', `${write}\n${read}\n`)),
+      /key .*1.* is a string in some events and not in others/,
+    );
+  });
+
   it('judges completions alone for levels that need no times', async () => {
     const write = '{:type :ok, :f :txn, :process 0, :value [[:append 1 1]]}';
     const read = (seen: string): string => `{:type :ok, :f :txn, :process 1, :value [[:r 1 ${seen}]]}`;
