@@ -8,32 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { runCommand, type CommandResult } from '../command.ts';
-
-const page = readFileSync('harness/docs/tutorial.md', 'utf8');
-const [introduction = '', ...chapters] = page.split(/^## /m);
-
-/** A fenced block, or the sentence that promises that the chapter's test now passes. */
-const stepPattern = /^```(\w*)\n([\s\S]*?)^```$|Run the test again\. It passes/gm;
-
-/** Top-level statements: an unindented line, with the indented lines and closing bracket that follow it. */
-function statementsIn(code: string): readonly string[] {
-  return code.split(/^(?=[^\s}])/m);
-}
-
-function declaredName(statement: string): string | undefined {
-  return /^(?:async function|function|const) (\w+)/.exec(statement)?.[1];
-}
-
-/** The page's rule: add the block to the end, but replace functions and constants that already exist. */
-function applyBlock(program: string, block: string): string {
-  const statements = [...statementsIn(program)];
-  for (const statement of statementsIn(block)) {
-    const name = declaredName(statement);
-    const index = name === undefined ? -1 : statements.findIndex((old) => declaredName(old) === name);
-    statements[index === -1 ? statements.length : index] = statement;
-  }
-  return statements.join('');
-}
+import { applyBlock, chapters, introduction, stepPattern } from './tutorialPage.ts';
 
 /** The lines of a verdict that do not depend on timing: headline, cause, fix, guarantee and kinds of faults. */
 function verdictIn(output: string): readonly string[] {

@@ -1,11 +1,16 @@
 /** Shrinking over the planted bugs, and the project's own Node programs in the simulator. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { record, shrinkSeed, type Subject } from '../../harness/engine/sim/serve.ts';
 import { median } from '../../harness/bench/statistics/median.ts';
 import { simulatePlan } from '../../harness/runtime/sim/trial.ts';
+import { runCommand } from '../command.ts';
+import { applyBlock, chapters, stepPattern } from '../e2e/tutorialPage.ts';
 import { pins } from '../nodes/pinnedBugs.ts';
 import { simulate } from './runs.ts';
-import type { Unit } from './unit.ts';
+import type { Outcome, Unit } from './unit.ts';
 
 const shrinking: Unit = {
   name: 'planted bugs shrink to a few steps',
@@ -30,26 +35,45 @@ const shrinking: Unit = {
   },
 };
 
-function program(name: string, isCorrect: boolean, ...more: readonly string[]): Unit {
-  const seeds = isCorrect ? 1000 : 30;
+/** A correct program must pass 1,000 seeds; a buggy one must fail within 30. */
+function unitOf(name: string, isCorrect: boolean, run: Unit['run']): Unit {
   return {
-    name: `simulated: ${[name, ...more].join(' ')} ${isCorrect ? 'passes' : 'is found'}`,
+    name: `simulated: ${name} ${isCorrect ? 'passes' : 'is found'}`,
     seconds: isCorrect ? 150 : 15,
-    run: async () => {
-      const args = [
-        '--submission',
-        `test/submissions/${name}`,
-        '--seeds',
-        String(seeds),
-        '--seed',
-        '1',
-        ...more,
-      ];
-      const { failures, unknown } = await simulate(args, 1800);
-      const passed = isCorrect ? failures.length + unknown === 0 : failures.length > 0;
-      return { passed, figure: `${failures.length} of ${seeds} seeds failed, ${unknown} unknown` };
-    },
+    run,
   };
+}
+
+async function runSeeds(folder: string, isCorrect: boolean, more: readonly string[]): Promise<Outcome> {
+  const seeds = isCorrect ? 1000 : 30;
+  const args = ['--submission', folder, '--seeds', String(seeds), '--seed', '1', ...more];
+  const { failures, unknown } = await simulate(args, 1800);
+  const passed = isCorrect ? failures.length + unknown === 0 : failures.length > 0;
+  return { passed, figure: `${failures.length} of ${seeds} seeds failed, ${unknown} unknown` };
+}
+
+function program(name: string, isCorrect: boolean, ...more: readonly string[]): Unit {
+  return unitOf([name, ...more].join(' '), isCorrect, () =>
+    runSeeds(`test/submissions/${name}`, isCorrect, more),
+  );
+}
+
+/** The tutorial's program as it is when chapter `number` runs its test. */
+function tutorial(number: number, isCorrect: boolean, ...more: readonly string[]): Unit {
+  const text = chapters.slice(0, number).join('');
+  const steps = [...text.slice(0, text.lastIndexOf('```sh')).matchAll(stepPattern)];
+  const blocks = steps.flatMap(([, language, block = '']) => (language === 'js' ? [block] : []));
+  return unitOf(`tutorial chapter ${number}`, isCorrect, async () => {
+    const parent = mkdtempSync(join(tmpdir(), 'ordeal-long-'));
+    const [folder, file] = [join(parent, 'store'), join(parent, 'store', 'node.mjs')];
+    try {
+      await runCommand(['grade', 'init', '--model', 'quorum', '--template', 'node', '--out', folder]);
+      writeFileSync(file, blocks.reduce(applyBlock, readFileSync(file, 'utf8')));
+      return await runSeeds(folder, isCorrect, ['--guarantee', 'linearizable', ...more]);
+    } finally {
+      rmSync(parent, { recursive: true, force: true });
+    }
+  });
 }
 
 export const simulationUnits: readonly Unit[] = [
@@ -59,7 +83,11 @@ export const simulationUnits: readonly Unit[] = [
   program('maelstrom-counter', false, '--', '--mistake', 'overwrite'),
   program('maelstrom-kafka', false, '--', '--mistake', 'overwrite'),
   program('maelstrom-kafka', false, '--', '--mistake', 'after'),
+  // Before chapter 5 the store is in memory, so a kill would reveal that instead of the chapter's bug.
+  ...[1, 2, 3, 4].map((number) => tutorial(number, false, '--faults', 'partition')),
+  tutorial(5, false, '--faults', 'kill'),
   shrinking,
+  tutorial(6, true),
   ...['eventual-node', 'maelstrom-echo', 'maelstrom-counter', 'maelstrom-kafka'].map((name) =>
     program(name, true),
   ),
