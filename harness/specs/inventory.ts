@@ -96,7 +96,7 @@ export const inventory: SequentialSpec<InventoryState> = {
       .filter(([, units]) => units !== 0)
       .map(([shelf, units]) => (shelf === '' ? `${units} in stock` : `${units} of ${shelf}`))
       .sort()
-      .join(', '),
+      .join(', ') || 'nothing in stock',
   byKey: true,
   observers: ['read'],
   describe: describeOperation,

@@ -91,7 +91,7 @@ class Steps {
   }
 
   nameOf(state: number): string {
-    return this.spec.nameOf(this.states[state]);
+    return this.spec.describeState?.(this.states[state]) ?? this.spec.nameOf(this.states[state]);
   }
 
   private number(state: unknown): number {

@@ -18,7 +18,7 @@ export const distinctIds: SpecialCase = {
       if (id !== nullId) firstRow.set(id, row);
       if (first === undefined) continue;
       const [one, other] = [first, row].map((each) => describeOperation(history.operation(each)));
-      const sentence = `${one} and ${other} both returned the id ${describeValue(events.values.get(id))}`;
+      const sentence = `${one} and ${other} both returned the id ${describeValue(events.values.get(id))}.`;
       return { valid: false, rows: [first, row], sentence };
     }
     return { valid: true };

@@ -61,7 +61,7 @@ export class Explainer {
   }
 
   private reason(txn: number, next: number, conflicts: Conflicts | undefined, named: Named): string {
-    if (this.sight.seenBy(next).includes(txn)) return this.saw(next, txn, named);
+    if (this.sight.seenBy(next).includes(txn)) return this.saw(next, txn, named).replace(/,$/, '');
     const { earlier, later, reader, key } = conflicts ?? {};
     let at = 0;
     while (earlier?.at(at) !== txn || later?.at(at) !== next) at++;
