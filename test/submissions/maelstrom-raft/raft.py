@@ -70,10 +70,12 @@ class Disk:
         if path is None:
             return
         if os.path.exists(path):
-            with open(path) as file:
+            with open(path, "r+b") as file:
                 # A crash during a write can leave a partial line, which was never acknowledged.
-                for line in filter(lambda line: line.endswith("\n"), file):
-                    self.take(*json.loads(line))
+                lines = [line for line in file if line.endswith(b"\n")]
+                file.truncate(sum(map(len, lines)))
+            for line in lines:
+                self.take(*json.loads(line))
         self.file = open(path, "a", buffering=1)
 
     def take(self, term, vote, start, entries):
