@@ -194,6 +194,5 @@ summary{cursor:pointer;color:var(--link)}
 .narrow{display:none}
 @media (max-width:640px){.wide{display:none}.narrow{display:block}.narrow .lanes{width:100%}#checks thead{display:none}#checks tr,#checks tbody th,#checks td{display:block}#checks tbody th,#checks td{padding:3px 0;border:0}#checks tr{padding:6px 0;border-top:1px solid var(--line)}main{padding:0 8px 32px}section,header.verdict{padding:14px 12px;border-radius:0;margin-left:-8px;margin-right:-8px}h1{font-size:1.45rem}.verdict-head svg{width:38px;height:38px}.advice>div{display:block;padding:4px 0}}
 @media print{nav,button,.zoom-note,.tip{display:none}section,header.verdict{break-inside:avoid-page;border:0;padding:8px 0}.stack,.lanes{min-width:0;max-width:100%}.scroll{overflow:visible}.scripted .marks{display:inline}.scripted .scatter .static-only{display:block}.scatter canvas{display:none}}
-@media (forced-colors:active){.icon-ground,.mark,.bars,.heal-line{stroke:var(--muted);stroke-width:1;stroke-dasharray:2 3;fill:none;vector-effect:non-scaling-stroke}
-.violation-mark path,.bar.culprit .bar-body{forced-color-adjust:none}}
+@media (forced-colors:active){.icon-ground,.mark,.bars,.violation-mark path,.bar.culprit .bar-body{forced-color-adjust:none}}
 `;
