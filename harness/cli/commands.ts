@@ -26,7 +26,7 @@ export const commandNames = Object.keys(loaders).filter((name) => name !== 'benc
 
 /** Also accepts the names of npm scripts, such as bench:harness. Throws UsageError for an unknown name. */
 export async function commandNamed(name: string): Promise<Command> {
-  const load = loaders[name.replace(':', '-')];
+  const load = new Map(Object.entries(loaders)).get(name.replace(':', '-'));
   if (load) return load();
   throw unknownName('command', commandNames, name);
 }

@@ -310,7 +310,7 @@ export class NodeSlot {
     return new NotStarted(
       `node ${this.place.node} could not be started: ${error.message}\n` +
         `  command: ${shellCommand(program.command)}\n` +
-        `  hint: ${spawnHint(name, error.message)}`,
+        `  hint: ${spawnHint(name, error.message, program.workingDirectory ?? this.place.dataDirectory)}`,
     );
   }
 

@@ -9,6 +9,7 @@ import {
   benchSimCommand,
 } from '../../../harness/cli/bench/self.ts';
 import { checkCommand } from '../../../harness/cli/check/check.ts';
+import { commandNamed } from '../../../harness/cli/commands.ts';
 import { clusterCommand } from '../../../harness/cli/cluster/cluster.ts';
 import { jepsenCommand } from '../../../harness/cli/jepsen/jepsen.ts';
 import { nodeCommand } from '../../../harness/cli/cluster/node.ts';
@@ -29,6 +30,10 @@ const commands = [
 ].map((make) => make());
 
 describe('help', () => {
+  it('does not take a property of Object for a command', async () => {
+    await assert.rejects(commandNamed('constructor'), /unknown command/);
+  });
+
   for (const command of commands) {
     it(`of ${command.name()} says each default once`, () => {
       const help = command.createHelp();

@@ -1,6 +1,7 @@
 /** Initializes, configures and starts a PostgreSQL server, as a primary or a standby. */
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { shellQuote } from '../../../contract/shellQuote.ts';
 import { dropRoot } from '../dropRoot.ts';
 import type { DatabaseNode } from '../database.ts';
 
@@ -20,7 +21,7 @@ export async function prepare(node: DatabaseNode): Promise<void> {
     ...[...dropRoot(), initdb, '--pgdata=database', `--username=${user}`, '--auth=trust', '--encoding=UTF8'],
     ...['--locale=C', '--no-sync', '--no-instructions'],
   ]);
-  const single = `echo '${schema}' | '${postgres}' --single -F -D database ${user}`;
+  const single = `echo ${shellQuote(schema)} | ${shellQuote(postgres)} --single -F -D database ${user}`;
   await node.run([...dropRoot(), 'sh', '-c', single]);
   appendFileSync(join(folder, 'database', 'pg_hba.conf'), 'host all,replication all all trust\n');
 }

@@ -1,6 +1,7 @@
 /** Configures and starts a Redis server and its Sentinel. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { shellQuote } from '../../../contract/shellQuote.ts';
 import type { DatabaseNode } from '../database.ts';
 
 export const port = 6379;
@@ -17,7 +18,7 @@ export function prepare(node: DatabaseNode): void {
 
 export function command(node: DatabaseNode): readonly string[] {
   const [server, sentinel] = [node.program('redis-server'), node.program('redis-sentinel')];
-  return ['sh', '-c', `'${sentinel}' sentinel.conf & exec '${server}' redis.conf`];
+  return ['sh', '-c', `${shellQuote(sentinel)} sentinel.conf & exec ${shellQuote(server)} redis.conf`];
 }
 
 function writeOnce(file: string, lines: readonly string[]): void {

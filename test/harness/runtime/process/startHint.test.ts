@@ -38,6 +38,7 @@ describe('what to do about a program that does not start', () => {
     assert.match(spawnHint('test'), /is a folder/);
     assert.match(spawnHint('./no-such-program'), /there is no file/);
     assert.match(spawnHint('node', 'spawn node EMFILE'), /ulimit -n/);
+    assert.match(spawnHint('./run.ts', '', 'test'), /chmod \+x/);
     assert.match(spawnHint('package.json'), /chmod \+x package.json/);
   });
 
