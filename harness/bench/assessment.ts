@@ -17,7 +17,7 @@ export interface Assessment {
   readonly exitCode: number;
 }
 
-/** A violated guarantee takes precedence over a failed threshold, and that over an unmeasured one. */
+/** Precedence: a violated guarantee, then a failed threshold, then an unmeasured threshold. */
 export function assess(
   results: BenchResults,
   thresholds: readonly Threshold[],

@@ -9,10 +9,13 @@ export interface Candidate {
   readonly meanMs: number;
   /** In the same mode as the load. */
   readonly staleness: Staleness | null;
-  /** What fails while one node is down: `reads`, `writes`, `reads and writes`; null for nothing, or if nobody knows. */
+  /**
+   * What fails while one node is down: `reads`, `writes` or `reads and writes`. Null if nothing fails, or if not
+   * measured.
+   */
   readonly stops: string | null;
   readonly wasNodeDown: boolean;
-  /** Share of the operations that failed though no node did; 0 if they are too few to count. */
+  /** The share of operations that failed with all nodes up; 0 if negligible. */
   readonly failed: number;
   readonly results: SubjectResults;
 }
@@ -37,7 +40,7 @@ export function candidateOf(results: SubjectResults, measured: Measured | undefi
   ];
 }
 
-/** What makes a candidate worse than any latency does; 0 is best. */
+/** Ranks the weaknesses that outweigh any difference in latency; 0 is best. */
 export function flawsOf({ stops, failed }: Candidate): number {
   return (failed > 0 ? 2 : 0) + (stops === null ? 0 : 1);
 }
@@ -55,14 +58,14 @@ export function costOf({ load }: Candidate): string {
   return parts.map((words, at) => words.join(at === 0 ? ' take ' : ' ')).join(', ');
 }
 
-/** The median, and the highest percentile up to the 99th that the sample carries. */
+/** The median, and the highest percentile up to p99 for which there are enough samples. */
 function timesInWords({ response: { at, meanMs } }: Times): string {
   if (at.p50 === null) return `${milliseconds(meanMs ?? 0)} on average`;
   const high = (['p99', 'p90'] as const).find((name) => at[name] !== null);
   return `${milliseconds(at.p50)}${high === undefined ? '' : ` (${high} ${milliseconds(at[high] ?? 0)})`}`;
 }
 
-/** With their size where it is not the one that goes without saying. */
+/** Adds the cluster size to a name if it differs from `nodes`. */
 export function namesOf(candidates: readonly Candidate[], nodes?: number): string {
   return candidates
     .map((candidate) => {

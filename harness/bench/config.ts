@@ -27,11 +27,14 @@ export interface BenchConfig {
   readonly keys?: string;
   readonly full?: boolean;
   readonly seed: number;
-  /** Not a flag. Set for a journal or baseline from before the two default grids: ABD alone, in the long form. */
+  /**
+   * Not a flag. Set for a journal or baseline that predates the two default grids: it measured only ABD, in the long
+   * form.
+   */
   readonly isLegacy?: true;
 }
 
-/** In the order in which commands list them. */
+/** In command-line order. */
 const flags: readonly (keyof BenchConfig)[] = [
   'sim',
   'real',
@@ -60,7 +63,10 @@ export function resumeCommand(folder: string): string {
   return `npm run bench -- ${shellCommand(['--resume', '--out', path.startsWith('..') ? folder : path])}`;
 }
 
-/** Returns the stored configuration. Throws UsageError if a given option contradicts it, since the results would not fit together. */
+/**
+ * Returns the stored configuration. Throws UsageError if a given option contradicts it, since the results would not
+ * be comparable.
+ */
 export function resumedConfig(stored: BenchConfig, given: Partial<BenchConfig>, folder: string): BenchConfig {
   const differences = flags.flatMap((flag) => {
     const [now, before] = [given, stored].map((config) => shellCommand(flagWords(config, [flag])));

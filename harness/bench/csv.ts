@@ -1,6 +1,6 @@
 /**
- * The results of a benchmark as a table for spreadsheets: a row for each subject and load (RFC 4180). What was not measured is
- * an empty cell. Figures that belong to no single load stand in every row of their subject.
+ * Benchmark results as CSV (RFC 4180), with one row per subject and load. Unmeasured values are empty cells. Metrics
+ * that do not depend on the load are repeated in every row of their subject.
  */
 import type { BenchResults, LoadResults, Measured, SubjectResults, Times } from '../contract/bench.ts';
 import { csvLine, plainText } from '../contract/spreadsheet.ts';
@@ -8,7 +8,7 @@ import { csvLine, plainText } from '../contract/spreadsheet.ts';
 type Cell = string | number | null | undefined;
 type Row = ReadonlyMap<string, Cell>;
 
-/** Spreadsheets need the mark to read UTF-8. */
+/** Spreadsheets need a byte order mark to detect UTF-8. */
 const mark = '\ufeff';
 
 export function benchCsv({ subjects }: BenchResults): string {
@@ -98,7 +98,7 @@ function cellsOfOverhead({ readMs, writeMs }: NonNullable<Measured['overhead']>)
 
 const validityInWords = { true: 'no violation found', false: 'violated', unknown: 'undecided' } as const;
 
-/** Six digits are more than any measurement has. */
+/** No measurement has more than six significant digits. */
 function written(cell: Cell): string {
   if (cell === null || cell === undefined) return '';
   return typeof cell === 'number' ? String(Number(cell.toPrecision(6))) : plainText(cell);

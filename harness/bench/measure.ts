@@ -93,7 +93,8 @@ async function runShortlist(
 ): Promise<PhaseResults> {
   const results = subjectResults(plan, { sim, real: new Map() });
   const subjects = plan.modes.sim ? shortlistOf(results, recommend(results)) : plan.subjects;
-  // Node data goes into the output folder, because the temporary directory may be a RAM disk. It goes directly there, like a run
-  // folder, because copies of a program omit the parent of the cluster's folder, and the output may lie inside the program's.
+  // Node data goes into the output folder, because the temporary directory may be a RAM disk. Like a run folder, it
+  // is a direct child: the output folder may be inside a program's folder, and copies of a program omit the parent of
+  // the cluster's folder.
   return measureOnProcesses(plan, subjects, steps, { folder: dirname(folder.path), signal });
 }

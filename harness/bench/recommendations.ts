@@ -24,7 +24,7 @@ interface Requirement {
   readonly is: string;
   /** Completes `No configuration …`. Runs cannot prove a guarantee that is not claimed, so it may hold or not. */
   readonly none: (candidates: readonly Candidate[]) => string;
-  /** What it takes to get a definite result. */
+  /** Explains what is needed for a definite result. */
   readonly open?: string;
   decide(subject: SubjectResults): Validity;
 }
@@ -48,7 +48,7 @@ const requirements: readonly Requirement[] = [
   },
 ];
 
-/** `comparisons` are those on real processes, where two figures may differ by chance. */
+/** `comparisons` are the significance tests on real processes, where two measurements may differ by chance. */
 export function recommend(
   subjects: readonly SubjectResults[],
   comparisons: readonly Comparison[] = [],
@@ -85,7 +85,7 @@ export function recommend(
 interface Found {
   readonly candidates: readonly Candidate[];
   readonly comparisons: readonly Comparison[];
-  /** What has yet to be measured may be cheaper. */
+  /** Subjects that are not measured yet may be cheaper. */
   readonly isUnfinished: boolean;
   /** Describes the candidates, after `No`. */
   readonly all: string;
@@ -160,7 +160,7 @@ function wasDisturbed({ load }: Candidate): boolean {
   return load.runs.some(({ isDisturbed }) => isDisturbed);
 }
 
-/** Others that qualify, and are not slower by more than chance. */
+/** Lists the other suitable candidates that are not significantly slower. */
 function perhapsByChance(
   best: Candidate,
   suitable: readonly Candidate[],
@@ -180,7 +180,7 @@ function failuresOf({ failed }: Candidate): string[] {
     : [`${percent(failed, 1)} of its operations failed; the latencies do not include them.`];
 }
 
-/** Reads may be fresh until a node is lost, and what it had acknowledged with it. */
+/** Reads may be fresh only until a node fails and loses the writes that it acknowledged. */
 function claimOf({ results: { claim } }: Candidate): string[] {
   return claim.guarantees.length === 0 ? [`It guarantees nothing: ${claim.because}.`] : [];
 }

@@ -16,7 +16,7 @@ import { checkProbes } from './verdicts.ts';
 
 type BySubjectName = ReadonlyMap<string, Measured>;
 
-/** What was measured in virtual time, or on real processes. */
+/** The results of one phase: virtual time or real processes. */
 export interface PhaseResults {
   readonly measured: BySubjectName;
   /** Null if the phase finished or was interrupted. */

@@ -30,13 +30,13 @@ export interface BenchOptions extends Partial<Omit<BenchConfig, 'isLegacy'>> {
   /** Stops early. The outcome then has partial results. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: BenchProgress) => void;
-  /** The script with which the user started Ordeal, which decides how commands in the results are spelled. */
+  /** The script that started Ordeal, which determines how commands in the results are spelled. */
   readonly launcher?: string;
 }
 
 export type BenchProgress =
   | StepProgress
-  /** The folder has a report of virtual time. Real processes come next. */
+  /** The folder now has a report of the virtual-time phase. Real processes come next. */
   | { readonly type: 'simulated'; readonly folder: string }
   | {
       readonly type: 'planned';

@@ -1,4 +1,6 @@
-/** Whether a system keeps its claim, and whether it is linearizable, claimed or not; by whichever histories are judged. */
+/**
+ * Combines checks into a verdict: whether a system keeps its claim, and whether it is linearizable, claimed or not.
+ */
 import type { Guarantee, NodeModel, OptionValues } from '../../nodes/kernel/model.ts';
 import type { BenchVerdict, Measured } from '../contract/bench.ts';
 import type { Validity } from '../contract/verdict.ts';
@@ -9,10 +11,10 @@ export interface Claimant {
   readonly config: { readonly options: OptionValues };
 }
 
-/** Of some histories, held against one level. */
+/** The result of checking some histories against one level. */
 export type LevelVerdict = Omit<BenchVerdict, 'linearizable'>;
 
-/** `judge` gets a level, or null for what the system claims. */
+/** `judge` receives a level, or null for the system's claim. */
 export function verdictBy(system: Claimant, judge: (level: Guarantee | null) => LevelVerdict): BenchVerdict {
   const claim = judge(null);
   if (claimsLinearizable(system) && claim.valid === true) return { ...claim, linearizable: true };
@@ -29,14 +31,14 @@ export function claimsLinearizable({ model, config }: Claimant): boolean {
   return model.claim(config.options).guarantees.some((level) => implies(level, 'linearizable'));
 }
 
-/** Where nobody claims it, that no run shows a violation does not mean that there is none. */
+/** Unless linearizability is claimed, runs without a violation give `unknown`, since they prove nothing. */
 export function ifClaimed(system: Claimant, linearizable: Validity): Validity {
   return linearizable === true && !claimsLinearizable(system) ? 'unknown' : linearizable;
 }
 
 /**
- * Probes write a key once, and read it after the acknowledgement. Whatever else a read shows, no register may: where one is
- * claimed, a single stale probe is a violation.
+ * A probe writes a key once and reads it after the acknowledgement, so a regular register must return that value. If
+ * the claim is at least that strong, a single stale probe is a violation.
  */
 export function checkProbes(measured: Measured, claimed: readonly Guarantee[]): Measured {
   const stale = measured.staleness?.fresh.find(({ fresh }) => fresh < 1);

@@ -1,9 +1,11 @@
-/** When operations of an open loop begin: a Poisson process, whatever becomes of earlier ones. */
+/**
+ * Start times of the operations in an open loop: a Poisson process, independent of when earlier operations complete.
+ */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import { drawUs } from '../../latency/draw.ts';
 
 export class Arrivals {
-  /** When the next operation is to begin, in whole microseconds. */
+  /** The start time of the next operation, a whole number of microseconds. */
   nextNs: number;
   private readonly between: Parameters<typeof drawUs>[0];
   private readonly prng: Prng;

@@ -1,4 +1,4 @@
-/** How well a system got through a failure, from the operations of an open loop that went on all the while. */
+/** Measures availability during a failure, from the operations of an open loop that runs throughout. */
 import type { FailureResults } from '../../contract/bench.ts';
 import type { LoadObserver, TimedOperation } from './loadPlan.ts';
 
@@ -6,11 +6,11 @@ type Kind = TimedOperation['kind'];
 
 type Outcome = Pick<TimedOperation, 'kind' | 'intendedNs' | 'endNs' | 'outcome'>;
 
-/** Operations of so long a time are looked at together. */
+/** Recovery is evaluated in windows of this length. */
 const windowNs = 250e6;
-/** Of what succeeded before, this share succeeds again. */
+/** The system has recovered when its success rate reaches this fraction of the rate before the failure. */
 const asBefore = 0.95;
-/** An operation may take so many times as long as nearly all did before: with a node less, others are asked. */
+/** Allowed latency, as a multiple of the p99 before the failure: with a node down, requests go to other nodes. */
 const patience = 3;
 
 export class Availability implements Pick<LoadObserver, 'onOperation' | 'onFailure'> {
@@ -27,11 +27,14 @@ export class Availability implements Pick<LoadObserver, 'onOperation' | 'onFailu
     else this.healedNs = nowNs;
   }
 
-  /** An operation counts for the time at which it was to begin, and only if it ended before all was healed. */
+  /**
+   * An operation is attributed to its intended start time, and succeeds only if it completed before the failure was
+   * healed.
+   */
   results(failure: FailureResults['failure']): FailureResults {
     const { failedNs, healedNs } = this;
     const before = this.outcomes.filter(({ endNs }) => endNs < failedNs);
-    // Whoever began later need not have ended in time, even if all went well.
+    // Operations that start later may not complete in time even on a healthy system.
     const untilNs = healedNs - patience * usualNs(before);
     const during = this.outcomes
       .filter(({ intendedNs }) => intendedNs >= failedNs && intendedNs < untilNs)
@@ -41,7 +44,7 @@ export class Availability implements Pick<LoadObserver, 'onOperation' | 'onFailu
     const [usual, all] = [shareOk(before), shareOk(during)];
     return {
       failure,
-      // As many operations a second were to begin in either time.
+      // The offered rate is the same before and during the failure.
       goodput: usual === 0 ? 0 : all / usual,
       available: { read: ofKind('read'), write: ofKind('write'), all },
       recoveredMs: recoveredMs(during, failedNs, untilNs, asBefore * usual),
@@ -49,7 +52,10 @@ export class Availability implements Pick<LoadObserver, 'onOperation' | 'onFailu
   }
 }
 
-/** Until the last operation that did not succeed, before a time in which enough did up to the end; null without such a time. */
+/**
+ * Time until the last unsuccessful operation before the final stretch of good windows; null if the last window is not
+ * good.
+ */
 function recoveredMs(
   during: readonly Outcome[],
   fromNs: number,
@@ -66,13 +72,13 @@ function recoveredMs(
   return lastBad === undefined ? 0 : (lastBad.intendedNs - fromNs) / 1e6;
 }
 
-/** How long nearly all operations took. */
+/** The p99 latency. */
 function usualNs(outcomes: readonly Outcome[]): number {
   const times = outcomes.map(({ intendedNs, endNs }) => endNs - intendedNs).sort((a, b) => a - b);
   return times[Math.floor(times.length * 0.99)] ?? 0;
 }
 
-/** Where nothing was asked, nothing failed. */
+/** 1 if there are no operations. */
 function shareOk(outcomes: readonly Outcome[]): number {
   return outcomes.length === 0
     ? 1

@@ -1,7 +1,7 @@
 /**
- * As many clients as operations are open: each does one at a time, and is a process of the history. Whoever is free is taken
- * at random. A client leaves for good when nobody knows how its operation ended, or when it had to stay with a node that
- * answers no more. O(1) an operation.
+ * A pool with one client per operation in flight. Each client runs one operation at a time and is a process in the
+ * history. Idle clients are picked at random. A client is retired when the outcome of its operation is unknown, or
+ * when an operation fails and its session is tied to one node. O(1) per operation.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Sessions } from '../../../nodes/kernel/model.ts';
@@ -15,7 +15,7 @@ import type { WireOutcome } from '../../contract/world.ts';
 import type { Timers } from '../../run/timers.ts';
 import type { Routes } from './routes.ts';
 
-/** What to do when a timer goes off. */
+/** A timer callback. */
 export type Alarm = (nowNs: number) => void;
 
 export interface LoadOperation {
@@ -29,7 +29,7 @@ export const writeOf = (key: string, value: number): LoadOperation => ({
   isRead: false,
 });
 
-/** Called once an operation has its end. */
+/** Called when an operation completes. */
 export type OnEnd = (result: ClientResult, nowNs: number) => void;
 
 export interface ClientsOptions {
@@ -41,7 +41,7 @@ export interface ClientsOptions {
   readonly prng: Prng;
   readonly timers: Timers<Alarm>;
   readonly record: (op: Op) => void;
-  /** Sends a request; the outcome comes back under the answered id. */
+  /** Sends a request. Returns the id under which its outcome is reported. */
   readonly send: (node: NodeId, request: WireRequest, timeoutMs: number) => number;
 }
 
@@ -49,7 +49,7 @@ interface Session {
   readonly process: number;
   readonly client: Client;
   readonly onTimer: Alarm;
-  /** It does one operation, and leaves. */
+  /** Retired after one operation. */
   readonly isStranger: boolean;
   current: (LoadOperation & { readonly asked: NodeId; readonly onEnd: OnEnd }) | null;
 }
@@ -69,7 +69,7 @@ export class Clients {
     this.choice = options.prng.fork('choice');
   }
 
-  /** Begins an operation; a stranger does it who has seen nothing yet, if that matters. */
+  /** Invokes an operation. With `isStranger`, a new client without session state performs it. */
   begin({ action, isRead }: LoadOperation, nowNs: number, onEnd: OnEnd, isStranger = false): void {
     const { routes, timers } = this.options;
     const session = (isStranger ? undefined : this.takeFree()) ?? this.newSession(isRead, nowNs, isStranger);
@@ -92,7 +92,6 @@ export class Clients {
     this.settle(sender.session, sender.session.client.onOutcome(id, outcome, nowNs), nowNs);
   }
 
-  /** An event that is no client's. */
   recordNemesis(f: string, value: Json, nowNs: number): void {
     this.record({ process: 'nemesis', type: 'info', f, value }, nowNs);
   }
@@ -122,7 +121,7 @@ export class Clients {
     this.options.record({ index: this.eventCount++, timeNs: nowNs, ...event });
   }
 
-  /** Whether a client must take operations of this kind to the node of its session. */
+  /** Whether operations of this kind must go to the node of the client's session. */
   private stays(isRead: boolean): boolean {
     const { sessions } = this.options;
     return sessions === 'one-node' || (sessions === 'reads-at-one-node' && isRead);
@@ -150,7 +149,7 @@ export class Clients {
       nodes,
       home: sessions === 'one-node' ? routes.choose(isRead, nowNs).node : routes.anyNode(nowNs),
       profile,
-      // Each write is sent once: nothing is measured that was not asked for.
+      // Writes are never retried, so the system sees only the planned load.
       deduplicates: false,
       attemptTimeoutMs: timeoutMs,
       operationTimeoutMs: timeoutMs,

@@ -1,4 +1,4 @@
-/** One failure on top of a load, carried out by the nemesis as any fault is (harness/faults). */
+/** Injects one failure during a load, using the same nemesis as all other faults (harness/faults). */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
@@ -8,7 +8,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { Nemesis } from '../../faults/nemesis.ts';
 
-/** Those that can happen to a system: of two nodes none is a minority, and nobody kills a leader where nobody leads. */
+/** The failures that apply to a system. Two nodes have no minority, and a leaderless system has no leader to kill. */
 export function possibleFailures({
   model,
   config,
@@ -17,7 +17,7 @@ export function possibleFailures({
   readonly config: Pick<RunConfig, 'nodes' | 'options'>;
 }): readonly FailureResults['failure'][] {
   const { nodes, fronts } = rosterOf(model, config.options, config.nodes);
-  // Behind proxies nobody sees who leads.
+  // Proxies hide which node is the leader.
   const hasLeader = model.leaderless !== true && fronts.length === 0;
   return [
     ...(nodes.length > 1 ? (['node-down'] as const) : []),
@@ -26,7 +26,9 @@ export function possibleFailures({
   ];
 }
 
-/** Carries out a failure of the nodes `hit`. Begins with `advance(0, null)`, and ends with `heal()`. */
+/**
+ * A nemesis that injects a failure into the nodes `hit`. Start it with `advance(0, null)` and end it with `heal()`.
+ */
 export function nemesisOf(
   failure: FailureResults['failure'],
   nodes: readonly NodeId[],
@@ -36,16 +38,16 @@ export function nemesisOf(
     id: 0,
     fault: failure === 'minority-cut' ? 'partition' : 'kill',
     atMs: 0,
-    // It ends when it is healed.
+    // Lasts until `heal()`.
     durationMs: Number.MAX_SAFE_INTEGER,
-    // What is cut off hears nothing, as on a real network; messages under way arrive late.
+    // As on a real network, isolated nodes receive nothing, and messages in flight arrive late.
     params: failure === 'minority-cut' ? { nodes: hit, mode: 'hold' } : { nodes: hit },
     seed: failure,
   };
   return new Nemesis({ nodes, schedule: hit.length === 0 ? [] : [entry] });
 }
 
-/** The leader is spared by what is not aimed at it, so that each failure shows one thing. */
+/** Only `leader-killed` affects the leader, so that each failure measures one effect. */
 export function nodesHit(
   failure: FailureResults['failure'],
   nodes: readonly NodeId[],

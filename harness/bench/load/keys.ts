@@ -1,4 +1,4 @@
-/** Which keys a load asks for: all alike, or few of them most of the time, as YCSB has it (zipfian, 0.99, scrambled). */
+/** The key distribution of a load: uniform, or skewed as in YCSB (scrambled zipfian, exponent 0.99). */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import { exp, ln } from '../../latency/elementary.ts';
 
@@ -7,11 +7,11 @@ export type KeyChoice = 'uniform' | 'zipfian';
 const exponent = 0.99;
 
 export class Keys {
-  /** The most popular first. Their numbers are scrambled, so that popular keys lie anywhere. */
+  /** Most popular first. The numbers are scrambled to spread popular keys across the key space. */
   readonly names: readonly string[];
   private readonly choice: KeyChoice;
   private readonly prng: Prng;
-  /** Of zipfian keys: the weights of each one and all before it. */
+  /** Cumulative zipfian weights. */
   private readonly sums: readonly number[];
 
   constructor(count: number, choice: KeyChoice, prng: Prng, prefix = '') {

@@ -1,4 +1,4 @@
-/** What a load consists of, and what comes out of it. Plain data. */
+/** The plan of a load and its observations, as plain data. */
 import type { FailureResults } from '../../contract/bench.ts';
 import type { KeyChoice } from './keys.ts';
 
@@ -9,69 +9,69 @@ export interface LoadPlan {
   readonly keyChoice: KeyChoice;
   /** Share of reads. */
   readonly readShare: number;
-  /** Null: there is nothing but probes. */
+  /** Null to run only probes. */
   readonly pace: Pace | null;
-  /** Until throughput and latency are steady, but at least and at most so long. */
+  /** The warm-up lasts until throughput and latency are steady, within these bounds. */
   readonly warmUp: { readonly atLeastMs: number; readonly atMostMs: number };
-  /** How long it is measured after that. */
+  /** The length of the measurement after the warm-up. */
   readonly lastsMs: number;
   readonly probes?: ProbePlan;
   readonly failure?: FailurePlan;
-  /** How long one operation may take. */
+  /** Per operation. */
   readonly timeoutMs: number;
 }
 
 export type Pace =
-  /** Operations begin when a Poisson process says so; those that would be more than `openMax` at a time are dropped. */
+  /** Poisson arrivals. An operation is dropped if `openMax` are already in flight. */
   | { readonly kind: 'open'; readonly perSecond: number; readonly openMax: number }
-  /** So many clients, each asking again as soon as it is answered. */
+  /** A fixed number of clients, each sending its next request as soon as it has a response. */
   | { readonly kind: 'closed'; readonly clients: number };
 
-/** How long after the acknowledgement of their writes reads are probed, in every benchmark. */
+/** Delays between the acknowledgement of a write and its probing read. The same in every benchmark. */
 export const probedAfterMs: readonly number[] = [0, 1, 10, 100];
 
-/** Probes of staleness, on top of the load and at the same time. */
+/** Staleness probes, which run concurrently with the load. */
 export interface ProbePlan {
   readonly perSecond: number;
-  /** How long after the acknowledgement of its write a read begins; taken in turn. */
+  /** Delays between the acknowledgement of a write and the start of its read, used round-robin. */
   readonly afterMs: readonly number[];
 }
 
-/** One failure, while it is measured. */
+/** One failure during the measurement. */
 export interface FailurePlan {
   readonly failure: FailureResults['failure'];
-  /** Since measuring began. */
+  /** Relative to the start of the measurement. */
   readonly atMs: number;
   readonly lastsMs: number;
 }
 
-/** An operation of the load that has ended, or never began. Times since the start of the run. */
+/** An operation that has completed or was dropped. Times are relative to the start of the run. */
 export interface TimedOperation {
   readonly kind: 'read' | 'write';
   readonly phase: 'warm-up' | 'measured';
-  /** When it was to begin; in a closed loop it began then. */
+  /** The scheduled start. In a closed loop it equals `startNs`. */
   readonly intendedNs: number;
   readonly startNs: number;
   readonly endNs: number;
-  /** As in a history; `dropped`: never begun, since too many were open. */
+  /** As in a history. `dropped`: never started, because too many operations were in flight. */
   readonly outcome: 'ok' | 'fail' | 'info' | 'dropped';
 }
 
-/** A read that began so long after the acknowledgement of a write, the only one of its key. */
+/** A read that started `afterMs` after the only write to its key was acknowledged. */
 export interface Probe {
   readonly afterMs: number;
   /** How much later than `afterMs` it really started. */
   readonly lateMs: number;
-  /** It returned what had been written. */
+  /** The read returned the written value. */
   readonly isFresh: boolean;
 }
 
-/** What a run tells while it goes on. Nothing of it is kept by the run. */
+/** Receives the events of a run as they happen. The run itself stores none of them. */
 export interface LoadObserver {
   onOperation(operation: TimedOperation): void;
   onProbe?(probe: Probe): void;
-  /** Measuring begins, and ends. */
+  /** The measurement starts or ends. */
   onMeasured?(what: 'begin' | 'end', nowNs: number): void;
-  /** The failure begins, and is healed from now on. */
+  /** The failure starts, or its healing starts. */
   onFailure?(what: 'begin' | 'heal', nowNs: number): void;
 }

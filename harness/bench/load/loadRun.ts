@@ -1,11 +1,11 @@
 /**
- * A load on a cluster as a state machine without I/O (harness/contract/world.ts), the same in virtual time and on real
- * processes:
+ * Runs a load against a cluster. A state machine without I/O (harness/contract/world.ts), so it is the same in
+ * virtual time and on real processes:
  *
  *   preload → warm-up → measured → ending → done
- *   every key │ until steady │        └ what is open ends, what failed is healed
+ *   every key │ until steady │        └ pending operations complete, the failure is healed
  *
- * It keeps nothing of what has ended: operations go to the observer, events to the history.
+ * Completed operations are not stored: they go to the observer, and their events to the history.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
@@ -43,7 +43,7 @@ export interface LoadOptions {
   readonly custom?: NextOperation | undefined;
 }
 
-/** Keys that are written at the same time before the load begins. */
+/** The number of concurrent writes during the preload. */
 const preloadWidth = 16;
 const preloadTimeoutMs = 60_000;
 const steadinessWindowMs = 250;
@@ -63,7 +63,7 @@ export class LoadRun implements Run {
   private isHealing = false;
   private performId: number | null = null;
   private phase: 'preload' | TimedOperation['phase'] | 'ending' | 'done' = 'preload';
-  /** Keys that nobody has begun to write. */
+  /** Keys whose initial write has not started. */
   private readonly unwritten: string[];
   private measuredFromNs = Infinity;
   private lastValue = 0;
@@ -79,7 +79,7 @@ export class LoadRun implements Run {
     this.options = options;
     this.prng = prng;
     this.nodes = nodes;
-    // Who stands in front of the nodes knows who leads.
+    // Proxies route requests to the leader themselves.
     const hasLeader = model.leaderless !== true && fronts.length === 0;
     this.routes = new Routes(entrances, hasLeader, prng.fork('routes'));
     const clients = new Clients({
@@ -147,7 +147,7 @@ export class LoadRun implements Run {
     }
   }
 
-  /** Writes every key once. The service may still be on its way up: what is not acknowledged is written again. */
+  /** Writes every key once. Unacknowledged writes are retried, because the service may still be starting. */
   private preload(): void {
     this.timers.set(this.giveUp, this.world.inMs(preloadTimeoutMs));
     if (this.unwritten.length === 0) return this.warmUp();

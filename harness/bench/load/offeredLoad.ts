@@ -1,4 +1,4 @@
-/** Reads and writes of a mix at a pace: an open loop, or clients that each ask again as soon as they are answered. */
+/** Generates a mix of reads and writes, in an open or a closed loop. */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Timers } from '../../run/timers.ts';
 import { Arrivals } from './arrivals.ts';
@@ -12,7 +12,7 @@ export interface OfferedLoadOptions {
   readonly keys: Keys;
   readonly clients: Clients;
   readonly timers: Timers<Alarm>;
-  /** Values that nobody else writes. */
+  /** Returns a unique value to write. */
   readonly nextValue: () => number;
   readonly onOperation: (operation: Omit<TimedOperation, 'phase'>) => void;
   readonly custom: NextOperation | undefined;
@@ -43,7 +43,7 @@ export class OfferedLoad {
     timers.set(this.onArrival, this.arrivals.nextNs);
   }
 
-  /** Nothing new begins. */
+  /** Starts no more operations. */
   stop(): void {
     this.isOn = false;
     this.options.timers.set(this.onArrival, null);

@@ -1,4 +1,4 @@
-/** Operations of a load, as they end: how many, and how long they took; in one run, and in several together. */
+/** Counts and latencies of completed operations, for one run or merged across runs. */
 import type { LoadResults, LoadRunResults, Times } from '../../contract/bench.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import type { TimedOperation } from './loadPlan.ts';
@@ -6,7 +6,7 @@ import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentilesAt, percentilesOf } from '../statistics/percentiles.ts';
 
 export class OperationTimes {
-  /** Of what succeeded: from the intended start, and from the true one. */
+  /** Successful operations only. Response time counts from the intended start, service time from the actual start. */
   readonly response = new LatencyHistogram();
   private readonly service = new LatencyHistogram();
   private errors = 0;
@@ -21,7 +21,7 @@ export class OperationTimes {
     }
   }
 
-  /** Adds those of another run, or of another kind. */
+  /** Adds the times of another run or another kind of operation. */
   merge({ errors, dropped, response, service }: Times): this {
     this.errors += errors;
     this.dropped += dropped;
@@ -51,7 +51,7 @@ export class RunTimes {
   readonly read = new OperationTimes();
   readonly write = new OperationTimes();
 
-  /** Those of the warm-up do not count. */
+  /** Ignores warm-up operations. */
   add(operation: TimedOperation): void {
     if (operation.phase === 'measured') this[operation.kind].add(operation);
   }
@@ -60,7 +60,7 @@ export class RunTimes {
     return new OperationTimes().merge(this.read.times()).merge(this.write.times());
   }
 
-  /** Of a run that was measured for so long. */
+  /** `lastsMs` is the length of the measurement. */
   figures(lastsMs: number): Pick<LoadRunResults, 'all' | 'read' | 'write' | 'perSecond'> {
     const { all, read, write } = this;
     const at = ({ response }: OperationTimes): LoadRunResults['all'] =>
@@ -76,13 +76,13 @@ interface RunOfLoad {
   readonly write: Times;
 }
 
-/** There is one run at least. */
+/** Has at least one run. */
 export interface RunsOfLoad<Run extends RunOfLoad = RunOfLoad> {
   readonly load: Pick<LoadResults, 'readShare' | 'keys' | 'isCustom' | 'perSecond' | 'ofCapacity'>;
   readonly runs: readonly Run[];
 }
 
-/** Histograms are added up, since percentiles of several runs have no average. */
+/** Merges the histograms, because percentiles cannot be averaged across runs. */
 export function loadResultsOf({ load, runs }: RunsOfLoad): LoadResults {
   const read = mergedTimes(runs.map((run) => run.read));
   const write = mergedTimes(runs.map((run) => run.write));

@@ -1,7 +1,7 @@
 /**
- * Probes of staleness (t-visibility; Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012): a write on a key of
- * its own, and one read that begins so long after its acknowledgement, by a client that has seen nothing. Each read has a
- * write of its own, since a read may repair what the next one would find.
+ * Staleness probes (t-visibility; Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012). A probe writes a
+ * new key, and a new client reads it a fixed delay after the acknowledgement. Each read has its own write, because
+ * read repair could affect a second read.
  */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Timers } from '../../run/timers.ts';
@@ -14,14 +14,14 @@ export interface ProbesOptions {
   readonly keyPrefix: string;
   readonly clients: Clients;
   readonly timers: Timers<Alarm>;
-  /** Of values that nobody else writes. */
+  /** Returns a unique value to write. */
   readonly nextValue: () => number;
   readonly onProbe: (probe: Probe) => void;
   readonly prng: Prng;
 }
 
 export class Probes {
-  /** Reads that have not begun yet. */
+  /** Scheduled reads that have not started yet. */
   waiting = 0;
   private readonly options: ProbesOptions;
   private arrivals: Arrivals | null = null;
@@ -37,7 +37,7 @@ export class Probes {
     timers.set(this.onArrival, this.arrivals.nextNs);
   }
 
-  /** No new ones; reads whose write is there still begin. */
+  /** Starts no more probes. Reads for writes that were already sent still run. */
   stop(): void {
     this.arrivals = null;
     this.options.timers.set(this.onArrival, null);

@@ -1,6 +1,7 @@
 /**
- * Which node an operation asks first. What one client learns all know at once: who leads, whether reads go there, too, and
- * who refuses connections. Where nobody leads, or any node answers, each operation goes to a random one.
+ * Chooses the first node to try for an operation. All clients share what they learn: the leader, whether reads must
+ * go to it too, and which nodes refuse connections. If there is no leader, or any node can serve the operation, the
+ * choice is random.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
@@ -8,22 +9,22 @@ import type { WireOutcome } from '../../contract/world.ts';
 
 export interface Route {
   readonly node: NodeId;
-  /** The client reaches no other one. */
+  /** The client cannot reach any other node. */
   readonly isPinned?: true;
 }
 
-/** A node that refused a connection is left alone for so long. */
+/** How long to avoid a node that refused a connection. */
 const shunnedMs = 500;
 
 export class Routes {
-  /** Who answered the last write that had to go to a leader. */
+  /** The node that accepted the last write, in a system with a leader. */
   leader: NodeId | null = null;
-  /** Nodes behind a cut, and with them the clients beside them: such a client reaches its own node, and nobody else. */
+  /** The nodes in the isolated minority. A client located at one of them can reach only that node. */
   cutOff: readonly NodeId[] = [];
   private readonly nodes: readonly NodeId[];
   private readonly hasLeader: boolean;
   private readonly prng: Prng;
-  /** A read was sent on to the leader. */
+  /** A read has been redirected to the leader. */
   private readsAreLed = false;
   private readonly shunnedUntilNs = new Map<NodeId, number>();
 
@@ -47,12 +48,12 @@ export class Routes {
     return prng.pick(open.length > 0 ? open : nodes);
   }
 
-  /** All nodes are up now: who refused connections was only on the way. */
+  /** Call when all nodes are up: those that refused connections were only starting. */
   forgive(): void {
     this.shunnedUntilNs.clear();
   }
 
-  /** An attempt at this node ended so. */
+  /** Records the outcome of an attempt at a node. */
   heard(node: NodeId, outcome: WireOutcome, nowNs: number): void {
     if (outcome.kind === 'answer') {
       this.shunnedUntilNs.delete(node);
@@ -62,7 +63,7 @@ export class Routes {
     if (this.leader === node) this.leader = null;
   }
 
-  /** An operation that asked one node first succeeded at this one. */
+  /** Records that an operation first sent to `asked` succeeded at `by`. */
   answered(isRead: boolean, asked: NodeId, by: NodeId): void {
     if (!this.hasLeader) return;
     if (!isRead) this.leader = by;

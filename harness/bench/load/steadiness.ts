@@ -1,8 +1,8 @@
-/** Whether a system that has just started runs as it will go on: throughput and latency neither rise nor fall any more. */
+/** Detects the end of the warm-up: throughput and latency no longer trend up or down. */
 
-/** Compared are so many windows of time. */
+/** The number of recent time windows to compare. */
 const windows = 6;
-/** What throughput and latency may change over all these windows, as a share of their means. */
+/** The largest allowed change in throughput and latency across these windows, relative to their means. */
 const changeMax = 0.1;
 
 export class Steadiness {
@@ -14,7 +14,7 @@ export class Steadiness {
     this.latencies.push(latencyNs);
   }
 
-  /** A window of time is over. Whether the last few were alike. */
+  /** Closes the current window. Returns whether the recent windows are steady. */
   endWindow(): boolean {
     const { latencies, counts, medians } = this;
     this.latencies = [];
@@ -24,7 +24,7 @@ export class Steadiness {
   }
 }
 
-/** By the slope of the line that fits best (least squares). */
+/** Uses the slope of the least-squares line. */
 function isFlat(figures: readonly number[]): boolean {
   const middle = (figures.length - 1) / 2;
   const mean = figures.reduce((sum, figure) => sum + figure, 0) / figures.length;

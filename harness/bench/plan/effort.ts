@@ -17,7 +17,7 @@ export interface Effort {
     readonly seeds: number;
   };
   readonly real: {
-    /** Of the closed loop that finds the maximum throughput. */
+    /** Timing of the closed loop that finds the maximum throughput. */
     readonly capacity: { readonly warmUpMs: number; readonly settleMs: number; readonly stepMs: number };
     /** The highest rate of the latency runs, in operations per second. */
     readonly rateMax: number;
@@ -52,7 +52,7 @@ export const longEffort: Effort = {
     capacity: { warmUpMs: 1500, settleMs: 200, stepMs: 700 },
     // Each waiting operation needs a connection. At a higher rate, a stall of 400 ms overflows Node's accept queue of 511.
     rateMax: 1000,
-    // The fewest with which six comparisons can all be significant.
+    // The fewest rounds with which six comparisons can all be significant.
     rounds: 8,
     run: { keys: 200, warmUp: { atLeastMs: 1500, atMostMs: 3500 }, lastsMs: 3500 },
     allowsSeveralClusters: false,
@@ -77,7 +77,7 @@ export const shortEffort: Effort = {
     capacity: { warmUpMs: 600, settleMs: 100, stepMs: 250 },
     // Low enough that requests do not queue for two cores, so the network dominates.
     rateMax: 120,
-    // The fewest with which three comparisons can all be significant.
+    // The fewest rounds with which three comparisons can all be significant.
     rounds: 7,
     // Every run first writes all of its keys.
     run: { keys: 64, warmUp: { atLeastMs: 500, atMostMs: 500 }, lastsMs: 1200 },

@@ -1,11 +1,11 @@
-/** How hard the open loops on real processes press. All subjects are asked the same. */
+/** The request rate of the open loops on real processes. It is the same for all subjects. */
 import type { LoadResults } from '../../contract/bench.ts';
 import { longEffort } from './effort.ts';
 
-/** Part of the lowest capacity: busy, but far from the knee, where every disturbance becomes a queue. */
+/** Fraction of the lowest capacity: busy, but well below the knee, where any disturbance causes queueing. */
 const share = 0.25;
 
-/** `capacities`: operations per second that each subject can do at most. */
+/** `capacities`: the maximum throughput of each subject, in operations per second. */
 export function paceOf(
   capacities: readonly number[],
   perSecondMax = longEffort.real.rateMax,

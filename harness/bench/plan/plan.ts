@@ -149,7 +149,7 @@ export function systemOf({ config, targets, network, effort }: SystemContext, su
   const target = open({});
   const set = Object.entries(subject.options).map(([name, value]) => `${name}=${value}`);
   const workload = workloadOf(target);
-  // A user's test may ask for partitions, which the loopback interface does not allow.
+  // A user's test may request partitions, which are not possible on the loopback interface.
   const faults = target.model.faultsDefault?.filter((fault) =>
     target.survivedFaults(optionsForWorkload(target.model, set, workload)).includes(fault),
   );

@@ -1,4 +1,4 @@
-/** What the runs of a subject on real processes come to, all together. */
+/** Combines a subject's runs on real processes into its results. */
 import type { BenchVerdict, Capacity, FailureResults, Measured } from '../../contract/bench.ts';
 import { worstOf } from '../processes/checkHistory.ts';
 import type { LoadOnce } from '../processes/loadOnce.ts';
@@ -6,14 +6,14 @@ import { loadResultsOf, type RunsOfLoad } from '../load/operationTimes.ts';
 import type { Prediction } from '../staleness/prediction.ts';
 import { stalenessOf, type Probed } from '../staleness/results.ts';
 
-/** What is null was not measured. */
+/** Null fields were not measured. */
 export interface RealParts {
   readonly loads: readonly RunsOfLoad<LoadOnce>[];
   readonly capacity: Capacity | null;
   readonly probed: readonly Probed[] | null;
   readonly prediction: Prediction | null;
   readonly failures: readonly FailureResults[] | null;
-  /** Of a run with faults. */
+  /** From a run with faults. */
   readonly verdict: BenchVerdict | null;
 }
 
@@ -40,7 +40,7 @@ export function realResultsOf(parts: RealParts): Measured {
 
 type Versions = LoadOnce['versions'];
 
-/** Of each run it is known how many reads were at most so far behind. */
+/** Merges the cumulative counts of reads by version lag across runs. */
 export function mergedVersions(all: readonly Versions[]): Versions {
   const lags = [...new Set(all.flatMap(({ shares }) => shares.map(({ behind }) => behind)))];
   const readsWithin = (behind: number): number =>

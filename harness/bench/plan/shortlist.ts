@@ -1,7 +1,7 @@
 /** Chooses the subjects to run on real processes, after all have been measured in virtual time. */
 import type { Recommendation, Subject, SubjectResults } from '../../contract/bench.ts';
 
-/** All of so few are measured: six comparisons have room for each with each. */
+/** Up to this many subjects, all are measured: they need at most six pairwise comparisons. */
 const allOf = 4;
 const chosenOf = 3;
 
@@ -10,8 +10,8 @@ export function shortlistSize(subjects: number): number {
 }
 
 /**
- * The cheapest linearizable one, the cheapest fresh one, and the other extreme: the fastest, or if that is one of them the
- * slowest. What answered nothing is left out. In the order of the subjects.
+ * The cheapest linearizable subject, the cheapest with fresh reads, and one extreme: the fastest, or the slowest if
+ * the fastest is already chosen. Unresponsive subjects are excluded. The original order is kept.
  */
 export function shortlistOf(
   results: readonly SubjectResults[],

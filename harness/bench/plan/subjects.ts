@@ -12,12 +12,12 @@ export interface SubjectRequest {
   readonly models: readonly Model[];
   /** All models, for the hint that an unknown option belongs to another one. */
   readonly others: readonly Model[];
-  /** Fixed options, as `name=value`. With several models each option must be one of some of them. */
+  /** Fixed options, as `name=value`. Each must belong to at least one of the models. */
   readonly set: readonly string[];
   readonly sweeps: readonly Sweep[];
-  /** Size of the cluster; null for what the model and its `n` need. */
+  /** The cluster size; null to derive it from the model and its `n`. */
   readonly nodes: number | null;
-  /** Why the harness cannot measure it; null when it can. */
+  /** The reason why a subject cannot be measured; null if it can. */
   readonly whyNot: (subject: Subject) => string | null;
 }
 
@@ -28,16 +28,16 @@ export interface SubjectSelection {
 
 /** More would take days. */
 const subjectsMax = 500;
-/** As everywhere: a cluster lives on one machine. */
+/** The general limit, since a cluster runs on one machine. */
 const nodesMax = 25;
 
-/** One value for each option that was chosen so far, as it was typed. */
+/** The value of each option chosen so far, as typed by the user. */
 type Choice = Readonly<Record<string, string>>;
 
 export function subjectsOf(asked: SubjectRequest): SubjectSelection {
   const fixed = pairsOf(asked.set);
   checkOptionNames(asked, Object.keys(fixed));
-  // Models that are compared get clusters of one size.
+  // All compared models get the same default cluster size.
   const nodesDefault = Math.min(...asked.models.map((model) => model.nodesDefault));
   const rows = asked.models.flatMap((of) => {
     const model = { ...of, nodesDefault };
@@ -47,7 +47,7 @@ export function subjectsOf(asked: SubjectRequest): SubjectSelection {
     const rowsOfModel = combinations(model, own, sweeps, asked.nodes).map((swept) =>
       subjectOf(asked, model, own, swept),
     );
-    // Values can mean the same: r=0 is a majority.
+    // Remove duplicates: different values can be equivalent, since r=0 means a majority.
     return [...new Map(rowsOfModel.map((row) => [nameOf(row), row])).values()];
   });
   const subjects = rows.flatMap((row) => ('subject' in row ? [row.subject] : []));
@@ -78,7 +78,7 @@ function pairsOf(set: readonly string[]): Choice {
   return Object.fromEntries(pairs);
 }
 
-/** Each option must be known to one of the models at least, and have one place where it is given. */
+/** Each option must belong to at least one model, and cannot be both fixed and swept. */
 function checkOptionNames({ models, others, sweeps, nodes }: SubjectRequest, fixed: readonly string[]): void {
   const options = [...new Set(models.flatMap((model) => model.options.map(({ name }) => name)))];
   const swept = sweeps.map(({ option }) => option);
@@ -101,7 +101,7 @@ function checkOptionNames({ models, others, sweeps, nodes }: SubjectRequest, fix
     );
 }
 
-/** All choices of the swept options, the last one changing fastest. */
+/** All combinations of the swept options, with the last option varying fastest. */
 function combinations(
   model: Model,
   fixed: Choice,
@@ -122,7 +122,7 @@ function combinations(
   );
 }
 
-/** What bounds may name: the options as they are in such a cluster, and its size. */
+/** The values that range bounds can refer to: the options, resolved for the cluster size, and `nodes`. */
 function numbersOf(model: Model, given: Choice, nodes: number | null): OptionValues {
   const { values, size } = typed(model, given, nodes);
   try {
@@ -133,7 +133,7 @@ function numbersOf(model: Model, given: Choice, nodes: number | null): OptionVal
   }
 }
 
-/** Throws UsageError for a value that the option can never have. */
+/** Throws UsageError for a value that is never valid for its option. */
 function typed(
   model: Model,
   { nodes: swept, ...given }: Choice,
@@ -145,7 +145,7 @@ function typed(
     !(Number.isInteger(Number(swept)) && Number(swept) >= 1 && Number(swept) <= nodesMax)
   )
     throw new UsageError(`--sweep nodes: '${swept}' is not a whole number from 1 to ${nodesMax}`);
-  // Replicas of a key beyond the cluster make it larger, unless its size was fixed.
+  // The cluster grows to fit the replication factor, unless its size is fixed.
   const size =
     swept === undefined
       ? (asked ?? model.requiredNodes?.(values) ?? Math.max(model.nodesDefault, Number(values['n'] ?? 0)))

@@ -7,14 +7,14 @@ import { UsageError } from '../../contract/exit.ts';
 
 export interface Sweep {
   readonly option: string;
-  /** Each a value, or a range of whole numbers with both ends. */
+  /** Single values, or inclusive ranges of integers. */
   readonly items: readonly (string | { readonly from: string; readonly to: string })[];
 }
 
 /** A longer range is probably a typo. */
 const valuesMax = 100;
 
-/** Throws UsageError for what cannot be read, and for an option that is swept twice. */
+/** Throws UsageError for a syntax error, or an option that is swept twice. */
 export function parseSweeps(texts: readonly string[]): readonly Sweep[] {
   const sweeps = texts.map(parseSweep);
   const twice = sweeps.find(({ option }, at) => sweeps.findIndex((other) => other.option === option) < at);
@@ -57,8 +57,8 @@ function itemOf(item: string, option: string): Sweep['items'][number] {
 }
 
 /**
- * The values of a sweep, each once, in the order in which they were typed. `known` has the numbers that bounds may name, and
- * `later` the options that are swept after this one.
+ * The distinct values of a sweep, in the order given. `known` holds the numbers that bounds can refer to, and `later`
+ * the options that are swept after this one.
  */
 export function valuesOf(
   { option, items }: Sweep,
@@ -92,7 +92,7 @@ export function valuesOf(
   return [...new Set(values)];
 }
 
-/** `w=n` means the value of n, and no choice of an option is the name of another option that has a number. */
+/** `w=n` means the value of n. This is unambiguous, because no option has a choice named like a numeric option. */
 function isNumberIn(known: Readonly<Record<string, string | number>>, name: string): boolean {
   return Object.hasOwn(known, name) && typeof known[name] === 'number';
 }

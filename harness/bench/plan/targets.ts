@@ -10,7 +10,7 @@ import { openSubmissionTarget } from '../../targets/submission/target.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { BenchConfig } from '../config.ts';
 
-/** A sweep makes several subjects of one target. Their `model` is this name. */
+/** A sweep produces several subjects from one target. Their `model` is the target's name. */
 export interface NamedTarget {
   readonly name: string;
   readonly open: (settings: RunSettings) => SystemUnderTest;

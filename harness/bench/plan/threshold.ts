@@ -9,11 +9,11 @@ import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentileAt } from '../statistics/percentiles.ts';
 
 export interface Threshold {
-  /** As it was typed. */
+  /** As typed by the user. */
   readonly text: string;
   readonly figure: Figure;
   readonly comparison: Comparison;
-  /** In milliseconds, operations per second, or a share. */
+  /** In milliseconds, operations per second, or as a fraction. */
   readonly bound: number;
 }
 
@@ -24,7 +24,7 @@ export type Figure =
   | {
       readonly kind: 'latency';
       readonly of: 'read' | 'write' | 'all';
-      /** Per cent of the operations, of which some name is known: 99 is p99. */
+      /** A percentile: 99 is p99. */
       readonly at: number | 'mean';
     }
   | { readonly kind: 'throughput' | 'errors' }
@@ -49,12 +49,12 @@ const figureNames = ['p50', 'p90', 'p99', 'p99.9', 'mean', 'throughput', 'errors
 /** The same delay as in the recommendations. */
 const freshDefault = 'fresh@10ms';
 
-/** One, or several with commas between them. Throws UsageError. */
+/** Parses a comma-separated list. Throws UsageError. */
 export function parseThresholds(typed: string): readonly Threshold[] {
   return typed.split(/,\s*(?=[a-z])/i).map(parseThreshold);
 }
 
-/** Throws UsageError, with the place where the text stops making sense. */
+/** Throws UsageError, with a caret at the position of the error. */
 export function parseThreshold(typed: string): Threshold {
   const text = typed.toLowerCase().replaceAll('μ', 'µ').replaceAll('≥', '>=').replaceAll('≤', '<=');
   const fail = (at: number, why: string): never => {
@@ -86,10 +86,10 @@ export function parseThreshold(typed: string): Threshold {
       text.indexOf(unit, at),
       `the unit of ${name} is ${Object.keys(unitsOf(figure)).filter(Boolean).join(' or ')}`,
     );
-  // Written out, since 99.9 · 0.01 is more than 0.999 for a computer.
+  // Parsed from text, because 99.9 · 0.01 exceeds 0.999 in floating point.
   const bound = Number(`${amount}e${power}`);
   const isShare = figure.kind === 'fresh' || figure.kind === 'errors';
-  // Nothing exceeds all: `errors>1` would let everything pass, and means one per cent.
+  // A fraction never exceeds 1, so `errors>1` would always pass. The user probably meant 1 %.
   if (isShare && (bound > 1 || (bound === 1 && comparison === '>')))
     fail(at, `${name} is a fraction and cannot exceed 1 (100%). For ${amount} percent, write ${amount}%`);
   return { text: typed.trim(), figure, comparison, bound };
@@ -106,7 +106,7 @@ function figureOf(name: string): Figure | null {
   return at === null ? null : { kind: 'latency', of: of as 'read' | 'write' | 'all', at };
 }
 
-/** `p95`, `p99.9`, which many write as p999, and `median`. */
+/** Accepts `p95`, `p99.9`, its common spelling `p999`, and `median`. */
 function percentileNamed(name: string): number | null {
   if (name === 'median') return 50;
   const [, percentile] = /^p(\d\d?(?:\.\d{1,3})?)$/.exec(name.replace(/^p99(9+)$/, 'p99.$1')) ?? [];
@@ -120,7 +120,7 @@ function unknownFigure(name: string): string {
   return `unknown metric '${name}'. ${nearest === null ? `Metrics: ${figureNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
 }
 
-/** Powers of ten. */
+/** Maps each unit to its power of ten. */
 function unitsOf({ kind }: Figure): Readonly<Record<string, number>> {
   if (kind === 'latency') return { '': 0, ms: 0, s: 3, us: -3, µs: -3 };
   return kind === 'throughput' ? { '': 0, '/s': 0, 'ops/s': 0 } : { '': 0, '%': -2 };
@@ -171,7 +171,7 @@ function valuesIn(results: SubjectResults, figure: Figure): Value[] {
   });
 }
 
-/** The figure of the headline load; null where it was not measured, or the sample is too small for it. */
+/** The metric under the primary load; null if it was not measured or there are too few samples. */
 export function valueOf({ loads: [load], capacity, staleness }: Measured, figure: Figure): number | null {
   switch (figure.kind) {
     case 'latency':

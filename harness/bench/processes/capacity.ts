@@ -1,7 +1,7 @@
 /**
- * What a system can do at most: a closed loop with 1, 2, 4 … clients, up to the knee, where more of them bring no more.
- * It says how hard the open loops may press (loadOnce.ts); its latencies are no latencies of the system, since clients
- * that wait ask less while it stalls.
+ * Finds the maximum throughput with a closed loop of 1, 2, 4 … clients, up to the knee where more clients add no
+ * throughput. The result sets the rate of the open loops (loadOnce.ts). The latencies measured here suffer from
+ * coordinated omission: blocked clients send fewer requests while the system stalls.
  */
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { transportOf } from '../../../nodes/kernel/transport.ts';
@@ -22,15 +22,15 @@ export interface CapacitySettings extends Clusters {
   readonly effort?: Effort;
 }
 
-/** A closed loop on a running cluster; the first part of it is not counted. */
+/** Runs a closed loop on a running cluster, ignoring the first `uncountedMs`. */
 type Step = (clients: number, uncountedMs: number) => Promise<ClosedLoopResult>;
 
 const warmUpClients = 16;
 const clientsMax = 1024;
 const keyCount = 64;
-/** A step that brings less than this above the best one so far brought nothing. */
+/** A step counts as a gain if it exceeds the best throughput so far by this factor. */
 const gainMin = 1.05;
-/** So many steps in a row without a gain are the knee: a single one may have met a disturbance. */
+/** This many consecutive steps without a gain mark the knee. A single one could be noise. */
 const flatSteps = 2;
 
 export async function capacityOf(system: System, settings: CapacitySettings): Promise<Capacity> {
@@ -59,7 +59,7 @@ async function withAutocannon(
   stepMs: number,
 ): Promise<Step> {
   const { profile } = system;
-  // Every load writes its keys first, also one without operations: no read finds nothing, which would cost less than a value.
+  // An empty load still preloads its keys. Reads of missing keys would be cheaper than reads of values.
   const nothing = { ...planOf(readShare), pace: null, warmUp: { atLeastMs: 0, atMostMs: 0 }, lastsMs: 0 };
   await runLoad({ system, running, plan: nothing, seed, signal });
   const keys = Array.from({ length: keyCount }, (_, at) => `k${at + 1}`);
@@ -74,7 +74,7 @@ async function withAutocannon(
     runClosedLoop({ urls, profile, clients, draw, signal, warmUpMs: uncountedMs, countedMs: stepMs });
 }
 
-/** Autocannon speaks nothing but HTTP/1.1. */
+/** For other protocols: autocannon supports only HTTP/1.1. */
 function withOwnClients(
   system: System,
   { running }: FreshCluster,
@@ -96,7 +96,7 @@ function planOf(readShare: number): Pick<LoadPlan, 'keys' | 'keyChoice' | 'readS
   return { keys: keyCount, keyChoice: 'uniform', readShare, timeoutMs: 2000 };
 }
 
-/** Whether the last steps brought nothing above the best one before them. */
+/** Whether the last steps failed to improve on the best earlier step. */
 export function isPastKnee(steps: readonly ClosedLoopResult[]): boolean {
   if (steps.length <= flatSteps) return false;
   const best = bestOf(steps.slice(0, -flatSteps)).perSecond;

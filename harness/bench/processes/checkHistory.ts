@@ -12,7 +12,7 @@ import type { System } from '../system.ts';
 
 export type CheckedSystem = Pick<System, 'model' | 'config' | 'workload'>;
 
-/** Of an ordinary run with faults and final reads, by which the whole claim is judged. */
+/** Checks an ordinary run with faults and final reads against the whole claim. */
 export function checkFaultyRun(system: CheckedSystem, history: readonly Op[], budget: Budget): BenchVerdict {
   return verdictBy(system, (level) => {
     const { valid, reasons, repro } = checkAgainst(system, level, history, budget);
@@ -22,8 +22,8 @@ export function checkFaultyRun(system: CheckedSystem, history: readonly Op[], bu
 }
 
 /**
- * Of a load, which has no final reads: they alone would show that replicas come to agree. So it says something about a claim
- * to be linearizable, and nothing about a weaker one.
+ * Checks the history of a load. It has no final reads, which are needed to show that replicas converge, so it can
+ * refute a claim of linearizability but says nothing about a weaker claim.
  */
 export function checkLoad(system: CheckedSystem, history: readonly Op[], budget: Budget): BenchVerdict {
   const { valid, reasons } = checkAgainst(system, 'linearizable', history, budget);
@@ -40,7 +40,7 @@ export function unchecked(system: CheckedSystem): BenchVerdict {
   return { valid: true, linearizable: ifClaimed(system, true), runs: 0 };
 }
 
-/** All of them together; the worst one explains itself. */
+/** Combines verdicts. The explanation comes from the worst one. */
 export function worstOf(verdicts: readonly BenchVerdict[]): BenchVerdict {
   const valid = worst(verdicts.map((verdict) => verdict.valid));
   const linearizable = worst(verdicts.map((verdict) => verdict.linearizable));
@@ -57,7 +57,7 @@ export function worstOf(verdicts: readonly BenchVerdict[]): BenchVerdict {
   };
 }
 
-/** Null: by what the run is held against anyway, its claim unless somebody asked for more. */
+/** A null `level` means the run's own guarantee: the system's claim, unless the user requested a stronger one. */
 function checkAgainst(
   { model, workload, config }: CheckedSystem,
   level: Guarantee | null,

@@ -1,7 +1,6 @@
 /**
- * So many clients that each ask again as soon as they are answered: autocannon. Its own histogram counts whole
- * milliseconds, and its correction for coordinated omission takes seconds for milliseconds, so neither is used: every
- * answer is counted here.
+ * A closed loop driven by autocannon. Its histogram has a resolution of one millisecond, and its correction for
+ * coordinated omission confuses seconds with milliseconds, so neither is used: every response is recorded here.
  */
 import autocannon from 'autocannon';
 import type { Action } from '../../contract/action.ts';
@@ -16,14 +15,14 @@ import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentilesAt } from '../statistics/percentiles.ts';
 
 export interface ClosedLoop {
-  /** Where the nodes listen; connections go to them in turn. */
+  /** Node addresses. Connections are distributed round-robin. */
   readonly urls: readonly string[];
   readonly profile: ApiProfile;
   readonly clients: number;
-  /** Not counted, before the rest is: connections open, code gets warm. */
+  /** Not measured: time to open connections and warm up the code. */
   readonly warmUpMs: number;
   readonly countedMs: number;
-  /** What is asked next. */
+  /** Generates the next request. */
   readonly draw: () => Action;
   readonly signal: AbortSignal;
 }
@@ -48,7 +47,8 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
   const finished = new Promise<void>((resolve, reject) => {
     const instance = autocannon(
       {
-        // The types know one only; autocannon takes a list, and gives its connections to them in turn.
+        // The type declarations allow only one URL, but autocannon accepts a list and distributes connections
+        // round-robin.
         url: urls as unknown as string,
         connections: clients,
         duration: (warmUpMs + countedMs) / 1000,
@@ -84,8 +84,8 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
 }
 
 /**
- * Each request is drawn when it is sent. What answers ask clients to give back is given back, or a store that keeps
- * concurrent values would pile them up.
+ * Generates each request when it is sent. Causal contexts from responses are sent back, or a store that keeps
+ * concurrent values would accumulate siblings.
  */
 function requestsOf(
   { profile, draw }: Pick<ClosedLoop, 'profile' | 'draw'>,

@@ -1,4 +1,4 @@
-/** What failures cost on real processes: each on a new cluster, under load. */
+/** Measures availability during failures on real processes. Each failure runs on a new cluster, under load. */
 import type { FailureResults, LoadResults } from '../../contract/bench.ts';
 import { orElse } from '../../contract/orElse.ts';
 import { Availability } from '../load/availability.ts';
@@ -12,17 +12,17 @@ type Failure = FailureResults['failure'];
 export interface FailureSettings extends Workspace {
   readonly load: Pick<LoadResults, 'readShare' | 'keys' | 'perSecond'>;
   readonly seed: number;
-  /** All that such a system can have, unless given. */
+  /** Default: all failures that apply to the system. */
   readonly failures?: readonly Failure[];
 }
 
 const warmUpMs = 700;
-/** How the system does without the failure. */
+/** Baseline period before the failure. */
 const beforeMs = 800;
 const outageMs = 2500;
 /** Databases take seconds to fail over, which must be well under half of the outage to count as surviving it. */
 const failoverOutageMs = 8000;
-/** Who gets no answer for so long has waited in vain. */
+/** An operation without a response after this time counts as failed. */
 const timeoutMs = 1000;
 
 export async function failuresOf(system: System, settings: FailureSettings): Promise<FailureResults[]> {
@@ -50,7 +50,7 @@ export async function failuresOf(system: System, settings: FailureSettings): Pro
   return results;
 }
 
-/** Nodes that connect directly cannot be partitioned, and those of a running cluster cannot be killed. */
+/** Nodes that connect directly cannot be partitioned, and nodes of an external cluster cannot be killed. */
 function isInjectable({ target }: System, failure: Failure): boolean {
   const fault = failure === 'minority-cut' ? 'partition' : 'kill';
   return orElse(() => {

@@ -1,4 +1,4 @@
-/** A short ordinary run with faults: it says whether a system keeps its claim, however fast it is. */
+/** A short ordinary run with faults, which checks a system's claimed guarantee regardless of its speed. */
 import { deadlineBudget } from '../../checkers/budget.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
@@ -11,7 +11,7 @@ import type { System } from '../system.ts';
 
 const checkBudgetMs = 20_000;
 
-/** The run is that of the system's configuration: `repro` repeats it. */
+/** Uses the system's own run configuration, so `repro` reproduces the run. */
 export async function verdictOf(system: System, place: Workspace): Promise<BenchVerdict> {
   const { target, model, config, workload, profile } = system;
   const history: Op[] = [];

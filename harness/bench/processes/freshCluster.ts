@@ -34,7 +34,7 @@ export function unfinished({ aborted }: AbortSignal, what: string): HarnessError
   return aborted ? new Interrupted(`${what} was interrupted`) : new HarnessError(`${what} timed out`);
 }
 
-/** The most concurrent clients of a database or adapter. Each needs its own connection. */
+/** The maximum number of concurrent clients for a database or adapter. Each needs its own connection. */
 export const ownClientsMax = 128;
 const electionMs = 30_000;
 const pollMs = 20;
@@ -106,7 +106,7 @@ export async function waitForLeader(
         const isAnswered = outcome.kind === 'answer' && outcome.status === 200;
         const { leader } = (outcome.kind === 'answer' ? outcome.body : {}) as { leader?: NodeId | null };
         if (leader) return leader;
-        // A status without the field will never name one.
+        // If the status has no `leader` field, the system will never report a leader.
         if (leader === undefined && isAnswered && hasOwnClient({ profile })) return null;
       }
       await sleep(pollMs);

@@ -1,4 +1,4 @@
-/** How fresh reads are on real processes: probes of staleness, and nothing else, so that no queue keeps messages waiting. */
+/** Measures staleness on real processes. Only probes run, with no other load, so that messages do not queue. */
 import { probedAfterMs, type LoadPlan } from '../load/loadPlan.ts';
 import type { Surroundings } from '../staleness/predictSystem.ts';
 import { standardError, type Probed } from '../staleness/results.ts';
@@ -10,7 +10,7 @@ import type { System } from '../system.ts';
 
 export interface FreshnessSettings extends Clusters {
   readonly seed: number;
-  /** Operations; a probe has two of them, a write and a read. */
+  /** Operations per second. A probe is two operations, a write and a read. */
   readonly perSecond: number;
   /** The length of one pass. */
   readonly lastsMs?: number;
@@ -20,7 +20,7 @@ export interface FreshnessSettings extends Clusters {
 
 export interface Freshness {
   readonly probed: readonly Probed[];
-  /** What a prediction has to know beside the network. */
+  /** Disk and client latencies, which the prediction needs in addition to the network's. */
   readonly surroundings: Surroundings;
 }
 
@@ -40,7 +40,7 @@ export async function freshnessOf(system: System, settings: FreshnessSettings): 
   });
 }
 
-/** Probes every delay once, then again those whose share of fresh reads is still imprecise. */
+/** Probes every delay once, then repeats the delays whose share of fresh reads is still imprecise. */
 async function probe(
   system: System,
   { running, nextKeyPrefix }: FreshCluster,

@@ -19,18 +19,18 @@ export interface LoadSettings extends Clusters {
   readonly keys?: number;
   readonly lastsMs?: number;
   readonly warmUp?: LoadPlan['warmUp'];
-  /** How often a disturbed run is repeated. */
+  /** The maximum number of times a disturbed run is repeated. */
   readonly repeatsMax?: number;
 }
 
-/** What is known of one run: plain data, to be kept in a file until all runs are there. */
+/** The results of one run, as plain data that can be stored in the journal. */
 export interface LoadOnce {
   readonly run: LoadRunResults;
   readonly read: Times;
   readonly write: Times;
-  /** How far its reads were behind. */
+  /** How many versions behind its reads were. */
   readonly versions: Pick<VersionsBehind, 'shares' | 'excluded'>;
-  /** What its history shows: a load has no faults, but thousands of operations. */
+  /** From checking its history: a load has no faults, but thousands of operations. */
   readonly verdict: BenchVerdict;
 }
 
@@ -58,8 +58,8 @@ export async function loadOnce(system: System, settings: LoadSettings): Promise<
 }
 
 /**
- * The attempt that was not disturbed; if all were, the one with the least lag. A violation counts in whichever attempt it was
- * seen: a busy machine makes systems slow, not wrong.
+ * The undisturbed attempt, or the one with the least lag if all were disturbed. A violation in any attempt counts: a
+ * busy machine can make a system slow, but not incorrect.
  */
 export function bestOf(attempts: readonly LoadOnce[]): LoadOnce {
   const rank = ({ run }: LoadOnce): number => (run.isDisturbed === true ? run.lagMs : -1);

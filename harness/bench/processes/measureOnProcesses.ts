@@ -28,7 +28,7 @@ import type { BenchSteps } from '../steps.ts';
 interface Parts {
   readonly system: System;
   capacity: Capacity | null;
-  /** Then nothing else is measured of it. */
+  /** If set, the subject's remaining measurements are skipped. */
   unresponsive: Unresponsive | null;
   /** For each load of the plan. */
   readonly runs: readonly LoadOnce[][];
@@ -36,7 +36,7 @@ interface Parts {
   readonly undelayed: { readonly system: System; readonly runs: LoadOnce[] };
   freshness: Freshness | null;
   failures: readonly FailureResults[] | null;
-  /** Of a run with faults. */
+  /** From a run with faults. */
   verdict: BenchVerdict | null;
 }
 
@@ -83,7 +83,7 @@ export async function measureOnProcesses(
     }
     for (const parts of responsive()) await measureFaults(plan, parts, pace.perSecond, steps, workspace);
   } catch (thrown) {
-    // Ctrl-C reaches every process of the terminal, so errors after it mean nothing.
+    // Ctrl-C reaches every process in the terminal, so errors after it are spurious.
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
   }
   return { measured: resultsOf(plan, all, pace), error };

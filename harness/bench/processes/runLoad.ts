@@ -1,4 +1,4 @@
-/** Puts a load on a running cluster, and counts what comes of it. */
+/** Runs a load against a running cluster and collects its measurements. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { nsPerMs, type Op } from '../../contract/event.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
@@ -20,20 +20,20 @@ export interface LoadOnCluster {
   readonly seed: number;
   readonly signal: AbortSignal;
   readonly leader?: NodeId | undefined;
-  /** Is told, too. */
+  /** An additional observer. */
   readonly observer?: Pick<LoadObserver, 'onOperation' | 'onFailure'>;
 }
 
 export interface LoadOutcome {
   readonly times: RunTimes;
-  /** How late operations began. */
+  /** The delay between the intended and the actual start of each operation. */
   readonly lag: LatencyHistogram;
   readonly probes: readonly Probed[];
   readonly machine: MachineState;
   readonly history: readonly Op[];
 }
 
-/** Beside warm-up and measuring: every key is written first, and what is open in the end has to end. */
+/** Time allowed beyond the warm-up and the measurement, for the preload and for pending operations to complete. */
 const graceMs = 60_000;
 
 export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {

@@ -1,4 +1,6 @@
-/** What takes time beside the network, on this machine: its disk, and the way from a client to a node. */
+/**
+ * Measures this machine's latencies outside the simulated network: disk syncs, and the path from a client to a node.
+ */
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -7,11 +9,11 @@ import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { Surroundings } from '../staleness/predictSystem.ts';
 import type { FreshCluster } from './freshCluster.ts';
 
-/** Between two samples: few enough to leave alone what is going on. */
+/** The pause between samples, long enough not to disturb the workload. */
 const pauseMs = 50;
 const timeoutMs = 1000;
 
-/** While this work goes on, since a disk that others write to, too, takes longer. */
+/** Samples while `work` runs, because a disk is slower when other processes write to it too. */
 export async function surroundingsDuring(
   work: Promise<unknown>,
   { running: { cluster }, entrances: [node], folder }: FreshCluster,
@@ -27,7 +29,7 @@ export async function surroundingsDuring(
     do {
       const syncs = file.write('a record of a journal').then(() => file.datasync());
       disk.push(await timeOf(syncs));
-      // Every host answers this at once.
+      // Every host responds to this immediately.
       const request = { method: 'GET', path: '/leader' } as const;
       if (node !== undefined)
         oneWay.push((await timeOf(client.send(cluster.endpoint(node), request, timeoutMs))) / 2);
@@ -46,8 +48,8 @@ async function timeOf(work: Promise<unknown>): Promise<number> {
 }
 
 /**
- * The shortest one, and an exponential part with their median. Not with their mean: what waits very long waits for a
- * processor, and so do the messages between nodes.
+ * Fits a shifted exponential distribution to the minimum and the median. The mean is not used: the longest samples
+ * were waiting for the CPU, which delays messages between nodes too.
  */
 function fitted(times: readonly number[]): Distribution {
   const sorted = [...times].sort((a, b) => a - b);

@@ -34,7 +34,7 @@ interface RoundsSettings extends HarnessSettings, Plan {
   readonly folder: string;
 }
 
-/** What `--json` prints; see benchHarness.schema.json. The measurements are medians over the rounds. */
+/** The output of `--json`; see benchHarness.schema.json. The measurements are medians over the rounds. */
 export interface HarnessSummary {
   readonly ratio: number;
   readonly ratioAim: number;
@@ -45,13 +45,13 @@ export interface HarnessSummary {
 export interface HarnessRound {
   readonly harnessPerSecond: number;
   readonly autocannonPerSecond: number;
-  /** Acknowledged writes for each fdatasync of the leader: group commit at work. */
+  /** Acknowledged writes per fdatasync on the leader, which shows the effect of group commit. */
   readonly writesPerFsync: number;
 }
 
-/** The part of a round that is not counted: connections open, code gets warm. */
+/** The unmeasured start of a round, in which connections open and the code warms up. */
 const warmUpSeconds = 1;
-/** So many rounds may be repeated because a leader lost its place in them, as happens on a busy machine. */
+/** The maximum number of rounds to repeat because the leader changed, which happens on a busy machine. */
 const disturbedMax = 10;
 const electionMs = 60_000;
 
@@ -129,7 +129,7 @@ async function syncsOf(cluster: RunningCluster, client: HttpClient, node: NodeId
   return (outcome.body as unknown as { host: { journal: { syncs: number } } }).host.journal.syncs;
 }
 
-/** One round of the harness: a run without faults, as fast as its clients go, recorded as always. */
+/** One round of the harness: an unthrottled run without faults, with its history recorded as usual. */
 async function drive(
   settings: RoundsSettings & { readonly cluster: RunningCluster; readonly historyFile: string },
 ): Promise<{ readonly perSecond: number; readonly writes: number }> {
@@ -139,7 +139,7 @@ async function drive(
   let writes = 0;
   try {
     await driveRun({
-      // Without deduplication, so that it sends what autocannon sends: each write once, without a Request-Id.
+      // No deduplication, so that requests match autocannon's: each write is sent once, without a Request-Id.
       run: new Runner({ config, workload: mixedLoad, model: { deduplicates: false } }),
       cluster,
       deadlineMs: (config.timeLimitSeconds + 30) * 1000,
@@ -157,7 +157,7 @@ async function drive(
   return { perSecond: counted / (config.timeLimitSeconds - warmUpSeconds), writes };
 }
 
-/** One round of autocannon, on the leader: the node at which the harness's clients end up too. */
+/** One round of autocannon against the leader, to which the harness's clients are redirected too. */
 async function fire(
   url: string,
   config: RunConfig,

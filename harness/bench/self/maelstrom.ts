@@ -15,10 +15,10 @@ import { startMaelstrom, type StartedProgram } from '../../targets/maelstrom/sta
 export interface MaelstromBenchSettings {
   readonly nodes: number;
   readonly seconds: number;
-  /** Of each node at a time. */
+  /** Concurrent requests per node. */
   readonly requests: number;
   readonly latencyMs: number;
-  /** Broadcasts a second, while latencies are measured. */
+  /** Broadcasts per second during the latency measurement. */
   readonly rate: number;
   readonly folder: string;
   readonly signal: AbortSignal;
@@ -26,17 +26,17 @@ export interface MaelstromBenchSettings {
 
 export interface Throughput {
   readonly messagesPerSecond: number;
-  /** What client, harness and carrier took together. */
+  /** The combined CPU time of the client, the harness and the carrier. */
   readonly cpuUsPerMessage: number;
 }
 
 export interface Exactness {
   readonly messages: number;
-  /** By how much messages came later than was drawn, in milliseconds. */
+  /** The delivery delay beyond the configured latency, in milliseconds. */
   readonly lateMs: { readonly median: number; readonly p99: number; readonly max: number };
 }
 
-/** What `--json` prints; see benchMaelstrom.schema.json. The targets are for an idle machine. */
+/** The output of `--json`; see benchMaelstrom.schema.json. The targets are for an idle machine. */
 export interface MaelstromBenchSummary extends Throughput, Exactness {
   readonly nodes: number;
   readonly latencyMs: number;
@@ -46,7 +46,7 @@ export interface MaelstromBenchSummary extends Throughput, Exactness {
 
 const program = fileURLToPath(new URL('./maelstromNode.mjs', import.meta.url));
 const timeoutMs = 10_000;
-/** Code gets warm. */
+/** Time for the JIT compiler to warm up. */
 const warmUpMs = 1_000;
 
 export async function benchMaelstrom(
@@ -83,7 +83,7 @@ async function measureThroughput(settings: MaelstromBenchSettings): Promise<Thro
     const before = { answered, atMs: performance.now(), cpuMs: await cpuMsOf(client) };
     await Promise.race([sleep(settings.seconds * 1000), Promise.all(asking)]);
     const seconds = (performance.now() - before.atMs) / 1000;
-    // A request, and its answer.
+    // Each echo is a request and a response.
     const messages = 2 * (answered - before.answered);
     const cpuMs = (await cpuMsOf(client)) - before.cpuMs;
     isOver = true;
@@ -92,7 +92,7 @@ async function measureThroughput(settings: MaelstromBenchSettings): Promise<Thro
   });
 }
 
-/** Every broadcast goes to all other nodes, over a network on which each message takes equally long. */
+/** Every broadcast goes to all other nodes, over a network with constant latency. */
 async function measureExactness(settings: MaelstromBenchSettings): Promise<Exactness> {
   const { latencyMs, rate, seconds, folder } = settings;
   await withNodes('broadcast', settings, `${latencyMs}ms`, async ({ cluster, client }) => {

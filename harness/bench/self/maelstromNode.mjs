@@ -1,4 +1,4 @@
-/** A node for Maelstrom's protocol that does as little as it can: it answers, and tells all others once what it was told. */
+/** A minimal Maelstrom node: it acknowledges every request, and forwards each broadcast once to all other nodes. */
 let rest = '';
 let self = '';
 /** @type {readonly string[]} */
@@ -9,7 +9,7 @@ let others = [];
 /** @type {(dest: string, body: object) => string} */
 const line = (dest, body) => `${JSON.stringify({ src: self, dest, body })}\n`;
 
-/** What to print for a line that was read. @type {(text: string) => string} */
+/** Returns the output for one input line. @type {(text: string) => string} */
 function answer(text) {
   const { src, body } = /** @type {{ src: string, body: Body }} */ (JSON.parse(text));
   const { type, msg_id: id, node_id: name, node_ids: all, message } = body;

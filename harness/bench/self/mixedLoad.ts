@@ -4,17 +4,17 @@ import type { Workload } from '../../generator/workload.ts';
 
 const keys = 64;
 
-/** The key of this number, in [0, keys). */
+/** Maps a number to one of the keys. */
 export function keyOf(number: number): string {
   return `bench${number % keys}`;
 }
 
-/** The same values for whoever drives the load: as short as those of a usual run. */
+/** Both load generators use these values, which are as short as those of an ordinary run. */
 export function valueOf(number: number): number {
   return number % 1_000_000;
 }
 
-/** As fast as the clients go; nothing is checked. */
+/** Unthrottled and unchecked. */
 export const mixedLoad: Workload = {
   name: 'bench',
   meaning: 'reads and writes, half and half',

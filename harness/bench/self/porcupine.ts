@@ -32,7 +32,7 @@ export interface PorcupineSettings {
   readonly onRound: (round: PorcupineRound) => void;
 }
 
-/** What `--json` prints; see benchPorcupine.schema.json. */
+/** The output of `--json`; see benchPorcupine.schema.json. */
 export interface PorcupineSummary {
   readonly logs: number;
   /** Empty logs, which neither program was given. */

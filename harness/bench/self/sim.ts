@@ -13,7 +13,7 @@ export interface SimRound extends Times {
 export interface SimBenchSettings {
   /** The command that starts `sim`. */
   readonly sim: readonly string[];
-  /** Measure a user's program against real runs: the flags that select it, and the command that starts `jepsen`. */
+  /** To compare a user's program with real runs: the flags that select it, and the command that starts `jepsen`. */
   readonly program?: { readonly flags: readonly string[]; readonly jepsen: readonly string[] };
   readonly seeds: number;
   readonly rounds: number;
@@ -21,7 +21,7 @@ export interface SimBenchSettings {
   readonly onRound: (round: SimBenchSummary) => void;
 }
 
-/** What `--json` prints; see benchSim.schema.json. The measurements are medians over the rounds. */
+/** The output of `--json`; see benchSim.schema.json. The measurements are medians over the rounds. */
 export interface SimBenchSummary {
   readonly seeds: number;
   readonly rounds: number;
@@ -29,7 +29,7 @@ export interface SimBenchSummary {
   readonly seedsPerMinuteAim: number;
   readonly cpuMsPerSeed: number;
   readonly operationsPerSeed: number;
-  /** Of a user's program: checked runs on real processes. */
+  /** Only for a user's program: checked runs on real processes. */
   readonly realRunsPerMinute?: number;
 }
 

@@ -2,10 +2,10 @@
 import { execFile } from 'node:child_process';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 
-/** Milliseconds of a process, its start included. */
+/** The times of a process, including its start-up. */
 export interface Times {
   readonly wallMs: number;
-  /** Of the process and those that it started, user and system time together. */
+  /** User plus system time of the process and its children. */
   readonly cpuMs: number;
 }
 
@@ -15,7 +15,9 @@ export interface Ended extends Times {
   readonly stderr: string;
 }
 
-/** Node does not tell the processor time of a child; `times` does, in its second line. Other shells count in 10 ms. */
+/**
+ * Node does not report a child's CPU time, but the second line of bash's `times` does. Other shells round to 10 ms.
+ */
 const timed = '"$@"; code=$?; times >&2; exit $code';
 
 const timesOutput = /(\d+m[\d.]+s\s+){4}$/;

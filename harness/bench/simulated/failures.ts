@@ -1,4 +1,4 @@
-/** How a system gets through each failure that can happen to it. */
+/** Measures availability in virtual time during each failure that applies to a system. */
 import type { FailureResults } from '../../contract/bench.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
@@ -6,7 +6,7 @@ import { longEffort } from '../plan/effort.ts';
 import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulateLoad.ts';
 
 const atMs = 1000;
-/** Elections take less. */
+/** Longer than an election. */
 const failsMs = 3000;
 
 export function failuresOf(

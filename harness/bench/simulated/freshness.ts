@@ -1,17 +1,22 @@
-/** How fresh reads are that begin some time after the acknowledgement of a write: by probes, beside what is predicted. */
+/**
+ * Measures in virtual time how many reads are fresh at given delays after a write is acknowledged, and adds the
+ * prediction.
+ */
 import type { Staleness } from '../../contract/bench.ts';
 import { predictSystem } from '../staleness/predictSystem.ts';
 import { freshnessFrom, nearlyAll, standardError, type Probed } from '../staleness/results.ts';
 import { clientUs, simulateLoad, syncUs, type SimulatedSystem } from './simulateLoad.ts';
 
 export interface Probing {
-  /** How long after the acknowledgement of their writes reads begin. */
+  /** Delays between the acknowledgement of a write and the start of its read. */
   readonly afterMs: readonly number[];
-  /** So many reads for each of these times in one run. */
+  /** Reads per delay and run. */
   readonly readsOnce: number;
-  /** More are made until the standard error of a share is below this. */
+  /** Runs are added until the standard error of each share is below this. */
   readonly errorMax: number;
-  /** Up to this many, more are also made while the share and its prediction disagree on whether it reaches 99.9 %. */
+  /**
+   * Runs are also added, up to this many reads, while the measured share reaches 99.9 % but the prediction does not.
+   */
   readonly readsMax?: number;
 }
 

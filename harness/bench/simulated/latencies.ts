@@ -1,4 +1,4 @@
-/** How long operations take at a rate that does not depend on their answers, and how far behind their reads are. */
+/** Measures latency in an open loop, and how many versions behind the reads are. */
 import type { LoadResults } from '../../contract/bench.ts';
 import { History } from '../../history/columns/history.ts';
 import { loadResultsOf, RunTimes } from '../load/operationTimes.ts';
@@ -8,10 +8,10 @@ import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulate
 
 /** Nothing queues in virtual time, so the rate matters little. */
 const perSecond = 1000;
-/** Of reads and of writes, in all runs together: some more than their 99th percentile needs, since chance decides. */
+/** Reads, and writes, across all runs: slightly more than a p99 needs, because the actual count is random. */
 const ofEachKind = 2200;
 
-/** How long a run is, so that the rarer kind of operations has a 99th percentile, too. */
+/** The length of a run, chosen so that the rarer kind of operation also has enough samples for a p99. */
 export function lastingMs({ readShare }: Pick<Mix, 'readShare'>, { sim } = longEffort): number {
   const rarerPerSecond = perSecond * Math.min(readShare, 1 - readShare);
   return Math.max(sim.runMs, Math.ceil((1000 * ofEachKind) / sim.latencyRuns / rarerPerSecond));

@@ -1,6 +1,6 @@
 /**
- * All that is measured of a system in virtual time. A pure function: the same system and seed give the same figures on any
- * machine, so that those of two systems differ by their protocols alone.
+ * All measurements of a system in virtual time. A pure function: the same system and seed give the same results on
+ * any machine, so differences between systems come from their protocols alone.
  */
 import type { Measured } from '../../contract/bench.ts';
 import { probedAfterMs } from '../load/loadPlan.ts';
@@ -15,7 +15,7 @@ import type { Mix } from './simulateLoad.ts';
 import { throughputOf } from './throughput.ts';
 import { verdictOf } from './verdict.ts';
 
-/** `mixes`: what the load consists of, the headline first; the others are for latencies only. */
+/** The first of `mixes` is the primary load. For the others, only latency is measured. */
 export function measureInSim(system: ReferenceSystem, mixes: readonly Mix[], effort = longEffort): Measured {
   try {
     return measuredWith(system, mixes, effort);

@@ -1,6 +1,6 @@
 /**
- * One load on a fresh cluster in virtual time, where nothing but the network and the disks takes time: differences between
- * systems are those of their protocols.
+ * Runs one load on a fresh cluster in virtual time. Only the network and the disks take time, so differences between
+ * systems come from their protocols.
  */
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
@@ -20,15 +20,15 @@ export type SimulatedSystem = Pick<ReferenceSystem, 'model' | 'network'> & {
 
 export type Mix = Pick<LoadResults, 'readShare' | 'keys'>;
 
-/** In virtual time nothing has to get warm, but a leader may still have to be found. */
+/** Code needs no warm-up in virtual time, but clients may still have to find the leader. */
 export function loadOf({ readShare, keys }: Mix, pace: Pace, lastsMs: number, warmUpMs = 300): LoadPlan {
   const warmUp = { atLeastMs: warmUpMs, atMostMs: warmUpMs };
   return { keys: 200, keyChoice: keys, readShare, pace, warmUp, lastsMs, timeoutMs: 2000 };
 }
 
-/** A sync of a solid state disk that keeps what it was given when power goes. */
+/** The sync latency of an SSD with power-loss protection. */
 export const syncUs = 50;
-/** One way between a client and a node of its choice, in the same building. */
+/** The one-way latency between a client and any node, in the same data center. */
 export const clientUs = 100;
 
 function placeWith(network: NetworkLatency): Personality {
@@ -48,10 +48,10 @@ function placeWith(network: NetworkLatency): Personality {
   };
 }
 
-/** Beside warm-up and measuring: every key is written first, and what is open in the end has to end. */
+/** Time allowed beyond the warm-up and the measurement, for the preload and for pending operations to complete. */
 const graceMs = 120_000;
 
-/** The history; throws if a core did. */
+/** Returns the history. Throws if a node's core threw. */
 export function simulateLoad(
   { model, network, config }: SimulatedSystem,
   plan: LoadPlan,

@@ -1,4 +1,4 @@
-/** What 16 clients get done that each ask again as soon as they are answered. */
+/** Measures the throughput of a closed loop with 16 clients. */
 import type { Capacity, LoadResults } from '../../contract/bench.ts';
 import { OperationTimes } from '../load/operationTimes.ts';
 import { longEffort } from '../plan/effort.ts';
@@ -7,7 +7,7 @@ import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulate
 
 const clients = 16;
 
-/** `known`: latencies in an open loop; they say how long so many operations will take. */
+/** `known` holds the open-loop latencies, from which the length of the run is estimated. */
 export function throughputOf(
   system: SimulatedSystem,
   mix: Mix,
@@ -25,7 +25,7 @@ export function throughputOf(
       if (what === 'begin') startNs = nowNs;
     },
     onOperation: (operation) => {
-      // What was under way at the start counts for what still is at the end.
+      // Operations in flight at the start make up for those still in flight at the end.
       if (operation.endNs >= startNs && operation.endNs < startNs + lastsNs) times.add(operation);
     },
   });

@@ -1,4 +1,4 @@
-/** Whether a system keeps its claim, and whether it is linearizable: by simulated runs with faults, as `npm run sim` does. */
+/** Checks a system's claimed guarantee, and linearizability, by simulated runs with faults, as `npm run sim` does. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
 import { simReproLine } from '../../engine/sim/campaign.ts';
@@ -16,7 +16,7 @@ export function verdictOf(system: ReferenceSystem, effort = longEffort): BenchVe
   );
 }
 
-/** Up to the first violation. */
+/** Stops at the first violation. */
 function judged(
   { subject, model, workload, config }: ReferenceSystem,
   guarantee: Guarantee | null,

@@ -1,9 +1,9 @@
-/** One message to each replica, and its answers in the order in which they come. Times are in microseconds. */
+/** One request to each replica, and the order in which the responses arrive. Times are in microseconds. */
 export class Exchange {
-  /** By replica: how long the message travels, and the answer. */
+  /** Per replica: the latency of the request and of the response. */
   readonly thereUs: Float64Array;
   readonly backUs: Float64Array;
-  /** Who answered, the first one first. */
+  /** The replicas in order of response. */
   readonly order: Uint8Array;
   private readonly answeredUs: Float64Array;
 
@@ -14,7 +14,7 @@ export class Exchange {
     this.answeredUs = new Float64Array(replicas);
   }
 
-  /** Finds the order, once all travels are known; of two answers at the same time that of the first replica is first. */
+  /** Computes `order` once all latencies are set. Ties go to the lower replica index. */
   arrange(): void {
     const { thereUs, backUs, order, answeredUs } = this;
     for (let replica = 0; replica < order.length; replica++) {
@@ -29,7 +29,7 @@ export class Exchange {
     }
   }
 
-  /** When so many have answered. */
+  /** The time until `answers` replicas have responded. */
   untilUs(answers: number): number {
     return answers === 0 ? 0 : (this.answeredUs[answers - 1] ?? Infinity);
   }

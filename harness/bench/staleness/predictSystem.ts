@@ -9,7 +9,7 @@ import { predict, type QuorumSystem } from './predict.ts';
 
 const trials = 100_000;
 
-/** Beside the network. */
+/** The latencies other than the network's. */
 export type Surroundings = Required<Pick<QuorumSystem, 'disk' | 'client'>>;
 
 export interface PredictedSystem {

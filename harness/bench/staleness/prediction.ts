@@ -1,9 +1,12 @@
-/** What trying a write and a read after it many times says: how fresh reads are, and how long both take. */
+/**
+ * The result of a Monte Carlo simulation of a write followed by a read: the freshness of reads, and the latency of
+ * both.
+ */
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 
-/** A write and a read after it, in microseconds. */
+/** One write and a subsequent read. Times are in microseconds. */
 export interface Trial {
-  /** From so long after the acknowledgement of the write on, a read that begins sees it; below 0 if even earlier. */
+  /** A read sees the write if it starts at least this long after the acknowledgement. Can be negative. */
   readonly visibleUs: number;
   readonly readUs: number;
   readonly writeUs: number;
@@ -29,12 +32,12 @@ export class Prediction {
     for (const us of [this.visibleUs, this.readUs, this.writeUs]) us.sort();
   }
 
-  /** The share of reads that see the write if they begin so long after its acknowledgement: t-visibility. */
+  /** t-visibility: the share of reads that see the write if they start `afterMs` after its acknowledgement. */
   freshAt(afterMs: number): number {
     return firstNotBelow(this.visibleUs, Math.floor(afterMs * usPerMs) + 1) / this.visibleUs.length;
   }
 
-  /** How long after the acknowledgement reads must begin for this share of them to see the write. */
+  /** The delay after the acknowledgement at which this share of reads sees the write. */
   freshAfterMs(share: number): number {
     return Math.max(0, quantileMs(this.visibleUs, share));
   }
@@ -48,7 +51,7 @@ export class Prediction {
   }
 }
 
-/** The least one that this share of them does not exceed. */
+/** The nearest-rank quantile. */
 function quantileMs(ascendingUs: Float64Array, share: number): number {
   const rank = Math.max(1, Math.ceil(share * ascendingUs.length));
   return (ascendingUs[rank - 1] ?? NaN) / usPerMs;

@@ -1,4 +1,4 @@
-/** Who holds a key, and how long messages travel to them: drawn anew for every trial. */
+/** The replicas of a key and the message latencies to them, sampled anew for every trial. */
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Distribution, Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
@@ -8,17 +8,17 @@ import type { Exchange } from './exchange.ts';
 
 export interface Cluster {
   readonly nodes: number;
-  /** How many of them hold a key. */
+  /** The replication factor. */
   readonly n: number;
   readonly network: NetworkLatency;
-  /** Until what a node was asked to store is durable there; no time unless given. */
+  /** The time for a node to make a write durable. Default: 0. */
   readonly disk?: Distribution;
 }
 
 export class Replicas {
   private readonly cluster: Cluster;
   private readonly prng: Prng;
-  /** By sender and receiver. */
+  /** Indexed by sender, then receiver. */
   private readonly legs: readonly (readonly Legs[])[];
   /** The first n hold the key. */
   private readonly nodes: number[];
@@ -31,7 +31,7 @@ export class Replicas {
     this.legs = ids.map((from) => ids.map((to) => legsBetween(cluster.network, from, to)));
   }
 
-  /** Another key: others hold it, in another order. */
+  /** Moves to another key: picks new replicas, in random order. */
   change(): void {
     const { nodes, prng } = this;
     for (let place = 0; place < this.cluster.n; place++) {
@@ -40,12 +40,12 @@ export class Replicas {
     }
   }
 
-  /** Any node coordinates any key. */
+  /** Any node can coordinate any key. */
   coordinator(): number {
     return this.prng.int(0, this.nodes.length);
   }
 
-  /** Sends a message to all of them; what a coordinator asks itself takes no time. */
+  /** Sends a message to all replicas. The coordinator's message to itself takes no time. */
   ask({ thereUs, backUs }: Exchange, coordinator: number, leg: Leg): void {
     const { legs, nodes, prng } = this;
     for (let replica = 0; replica < thereUs.length; replica++) {
@@ -57,7 +57,7 @@ export class Replicas {
     }
   }
 
-  /** Until a node may say that it stored something. */
+  /** The time until a node can acknowledge a write as durable. */
   storeUs(): number {
     const { disk } = this.cluster;
     return disk === undefined ? 0 : drawUs(disk, this.prng);

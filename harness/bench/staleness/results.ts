@@ -1,21 +1,21 @@
-/** What probes and histories say about staleness, beside what was predicted: as bench.json has it. */
+/** Combines probes, histories and the prediction into the staleness results of bench.json. */
 import type { Staleness } from '../../contract/bench.ts';
 import { isotonic } from '../statistics/isotonic.ts';
 import { wilson } from '../statistics/wilson.ts';
 import type { Prediction } from './prediction.ts';
 import type { VersionsBehind } from './versions.ts';
 
-/** Reads that began so long after the acknowledgement of a write, and how many of them saw it. */
+/** The reads that started `afterMs` after a write was acknowledged, and how many of them saw the write. */
 export interface Probed {
   readonly afterMs: number;
   readonly reads: number;
   readonly fresh: number;
-  /** The total time by which these reads started late, because real timers do. */
+  /** The total time by which these reads started late, since real timers fire late. */
   readonly lateMs?: number;
 }
 
 export const nearlyAll = 0.999;
-/** Fewer reads cannot tell nearly all from all. */
+/** Fewer reads cannot distinguish 99.9 % from 100 %. */
 const readsMin = 1000;
 
 export function stalenessOf(
@@ -26,7 +26,7 @@ export function stalenessOf(
   return { ...freshnessFrom(probed, prediction), versions: shares, excluded };
 }
 
-/** The times ascend; those without a read are left out. */
+/** The delays are ascending. Those without reads are omitted. */
 export function freshnessFrom(
   probed: readonly Probed[],
   prediction: Prediction | null,
@@ -47,9 +47,11 @@ export function freshnessFrom(
   };
 }
 
-/** The first probed time from which on nearly all reads were fresh; null if there is none, or too few reads to tell. */
+/**
+ * The first probed delay from which 99.9 % of reads were fresh; null if there is none, or if there are too few reads.
+ */
 function freshFrom(points: readonly Probed[]): number | null {
-  // A write only spreads: what looks like a step back is chance.
+  // Freshness can only increase with time, so any decrease is noise.
   const shares = isotonic(points.map(({ reads, fresh }) => ({ value: fresh / reads, weight: reads })));
   const first = shares.findIndex((share) => share >= nearlyAll);
   const reads = points.slice(first).reduce((sum, point) => sum + point.reads, 0);

@@ -1,7 +1,7 @@
 /**
- * How far the reads of a load were behind (passive measurement of staleness): how many newer versions had been acknowledged
- * when a read began. Values must be unique, as those of a load are. Which of two writes is newer is only
- * known where one began after the other was there, so reads are at least so far behind.
+ * Passive measurement of staleness: for each read of a load, the number of newer versions that had been acknowledged
+ * when it started. Written values must be unique, as they are in a load. Two writes can be ordered only if one
+ * started after the other had taken effect, so the result is a lower bound.
  */
 import type { Staleness } from '../../contract/bench.ts';
 import { accessesOf, initialId, noValue } from '../../checkers/accesses.ts';
@@ -14,7 +14,10 @@ import { never } from '../../history/columns/operations.ts';
 import { register } from '../../specs/register.ts';
 
 export class VersionsBehind {
-  /** Reads of values whose write has no clear outcome: it may have taken effect at any time. Also reads of what nobody wrote. */
+  /**
+   * Reads that are not measured: their value was never written, or its write is indeterminate and may have taken
+   * effect at any time.
+   */
   excluded = 0;
   private readonly readsByLag = new Map<number, number>();
 
@@ -36,7 +39,7 @@ export class VersionsBehind {
     }
   }
 
-  /** Ascending; the last share is 1. */
+  /** Cumulative, by ascending lag; the last share is 1. */
   get shares(): Staleness['versions'] {
     const lags = [...this.readsByLag].sort(([a], [b]) => a - b);
     const total = lags.reduce((sum, [, reads]) => sum + reads, 0);

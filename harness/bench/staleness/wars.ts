@@ -1,8 +1,9 @@
 /**
- * How stale reads of quorums are, from how long messages travel (Bailis et al., "Probabilistically Bounded Staleness for
- * Practical Partial Quorums", VLDB 2012). To each replica a write travels W, its acknowledgement A, a read R and its response
- * S. The write goes to all n replicas and ends with the w-th acknowledgement; the read goes to all and takes the first r
- * responses. It is stale if it reached each of these r replicas before the write did.
+ * The WARS model, which predicts the staleness of quorum reads from message latencies (Bailis et al.,
+ * "Probabilistically Bounded Staleness for Practical Partial Quorums", VLDB 2012). For each replica, the write takes
+ * W, its acknowledgement A, the read R and its response S. The write goes to all n replicas and completes with the
+ * w-th acknowledgement; the read goes to all and uses the first r responses. It is stale if it reached each of these
+ * r replicas before the write did.
  */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Distribution, Legs } from '../../contract/latency.ts';
@@ -13,13 +14,16 @@ import { Prediction } from './prediction.ts';
 export interface Quorums {
   /** Replicas of a key. */
   readonly n: number;
-  /** How many of them answer a read. */
+  /** The read quorum. */
   readonly r: number;
-  /** How many of them acknowledge a write. */
+  /** The write quorum. */
   readonly w: number;
 }
 
-/** The model of the paper: messages travel alike everywhere, and who coordinates is no replica. O(trials · n). */
+/**
+ * The paper's model: all links have the same latency distribution, and the coordinator is not a replica. O(trials ·
+ * n).
+ */
 export function wars(quorums: Quorums, legs: Legs, trials: number, prng: Prng): Prediction {
   const [write, read] = [new Exchange(quorums.n), new Exchange(quorums.n)];
   const draw = (travelsUs: Float64Array, distribution: Distribution): void => {
@@ -41,7 +45,10 @@ export function wars(quorums: Quorums, legs: Legs, trials: number, prng: Prng): 
   });
 }
 
-/** From how long after the acknowledgement of the write on this read would see it: one trial speaks for all times. */
+/**
+ * The earliest delay after the write's acknowledgement at which this read would see it. One trial thus covers all
+ * delays.
+ */
 export function visibleUs(write: Exchange, read: Exchange, { r, w }: Pick<Quorums, 'r' | 'w'>): number {
   let soonestUs = Infinity;
   for (const replica of read.order.subarray(0, r)) {

@@ -1,6 +1,6 @@
 /**
- * Which of the subjects that were measured in turns are faster, and whether that is more than chance. Runs of one block came
- * one after the other on the same machine, so they are compared as pairs.
+ * Tests whether latency differences between subjects are significant. The runs of a block ran back to back on the
+ * same machine, so they are compared as pairs.
  */
 import type { Comparison, LoadRunResults } from '../../contract/bench.ts';
 import { holm } from './holm.ts';
@@ -12,14 +12,14 @@ const comparisonsMax = 6;
 const usPerMs = 1000;
 
 export interface Compared {
-  /** The subject. */
+  /** The subject's name. */
   readonly name: string;
   readonly runs: readonly Pick<LoadRunResults, 'block' | 'all'>[];
 }
 
 type Candidate = readonly [a: Compared, b: Compared, figure: Comparison['figure']];
 
-/** What has fewer than six pairs is left out: it could show nothing. */
+/** Comparisons with fewer than six pairs are omitted, because they cannot be significant. */
 export function comparisonsOf(subjects: readonly Compared[]): Comparison[] {
   const tested = candidatesOf(subjects).flatMap(([a, b, figure]) => {
     const differencesUs = pairedDifferences(a, b, figure);
@@ -28,7 +28,7 @@ export function comparisonsOf(subjects: readonly Compared[]): Comparison[] {
     const { p, low, high } = signFlips(differencesUs);
     const found = {
       differenceMs: middle / usPerMs,
-      // Where the differences are very lopsided, the median could lie outside.
+      // With very skewed differences, the median could lie outside the interval.
       low: Math.min(low, middle) / usPerMs,
       high: Math.max(high, middle) / usPerMs,
     };
@@ -43,8 +43,8 @@ export function comparisonsOf(subjects: readonly Compared[]): Comparison[] {
 }
 
 /**
- * Chosen before looking at any result: all with each other by both figures, or as much of that as fits. With more subjects
- * each is compared with the first one.
+ * Chooses the comparisons without looking at the results: all pairs of subjects on both metrics, or on the median
+ * alone if that is too many. With still more subjects, each is compared with the first.
  */
 function candidatesOf(subjects: readonly Compared[]): readonly Candidate[] {
   const all = subjects.flatMap((a, at) => subjects.slice(at + 1).map((b) => [a, b] as const));
@@ -57,7 +57,7 @@ function candidatesOf(subjects: readonly Compared[]): readonly Candidate[] {
   );
 }
 
-/** In microseconds, of the blocks in which both have the figure. */
+/** In microseconds, for the blocks in which both subjects have the metric. */
 function pairedDifferences(a: Compared, b: Compared, figure: Comparison['figure']): number[] {
   const ofA = new Map(a.runs.map(({ block, all }) => [block, all[figure]]));
   return b.runs.flatMap(({ block, all }) => {

@@ -1,6 +1,6 @@
 /**
- * Several tests at once (Holm, "A Simple Sequentially Rejective Multiple Test Procedure", 1979): each p corrected such that,
- * when those up to 0.05 are believed, the chance that even one of them is wrong is 0.05.
+ * Corrects p-values for multiple comparisons (Holm, "A Simple Sequentially Rejective Multiple Test Procedure", 1979).
+ * Rejecting at a corrected p ≤ 0.05 keeps the family-wise error rate at 0.05.
  */
 export function holm(ps: readonly number[]): number[] {
   const order = ps.map((p, at) => ({ p, at })).sort((a, b) => a.p - b.p);

@@ -1,6 +1,6 @@
 /**
- * The closest numbers, by weighted squares, that never descend: for measurements of something that cannot, such as how many
- * reads are fresh as time goes by. Neighbours in the wrong order share their mean (pool adjacent violators). O(n).
+ * Isotonic regression: the non-decreasing sequence closest to the points by weighted least squares. For quantities
+ * that cannot decrease, such as the share of fresh reads over time. Uses the pool adjacent violators algorithm. O(n).
  */
 export function isotonic(points: readonly { readonly value: number; readonly weight: number }[]): number[] {
   const pools: { value: number; weight: number; length: number }[] = [];

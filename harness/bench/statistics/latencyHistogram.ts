@@ -7,18 +7,18 @@ import {
 } from 'hdr-histogram-js';
 
 const usPerMs = 1000;
-/** An hour. What took longer counts as this long. */
+/** One hour. Longer latencies are clamped. */
 const highestUs = 3600 * 1000 * usPerMs;
 
 export class LatencyHistogram {
   private readonly counts: Histogram;
 
   constructor(counts?: Histogram) {
-    // All have one size: the same latencies make the same text, in whatever order they came or were merged.
+    // A fixed size makes the encoding independent of the order in which latencies were recorded or merged.
     this.counts = counts ?? build({ highestTrackableValue: highestUs, autoResize: false });
   }
 
-  /** From what `encode` made; throws if it is something else. */
+  /** The inverse of `encode`. Throws on invalid input. */
   static decode(text: string): LatencyHistogram {
     return new LatencyHistogram(decodeFromCompressedBase64(text));
   }
@@ -33,7 +33,7 @@ export class LatencyHistogram {
     this.counts.recordValue(Math.min(Math.round(ms * usPerMs), highestUs));
   }
 
-  /** Adds the counts of another one, which is how percentiles of several runs are found: theirs have no average. */
+  /** Adds another histogram's counts. Percentiles cannot be averaged, so runs are combined this way. */
   add(other: LatencyHistogram): void {
     this.counts.add(other.counts);
   }
@@ -42,12 +42,12 @@ export class LatencyHistogram {
     return this.counts.totalCount;
   }
 
-  /** Null when there is nothing. */
+  /** Null if empty. */
   get meanMs(): number | null {
     return this.count === 0 ? null : this.counts.mean / usPerMs;
   }
 
-  /** The least latency that so many per cent did not exceed; 0 when there is nothing. */
+  /** The latency at a percentile; 0 if empty. */
   msAt(percentile: number): number {
     return this.counts.getValueAtPercentile(percentile) / usPerMs;
   }

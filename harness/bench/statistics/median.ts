@@ -1,6 +1,6 @@
-/** What is typical of several runs: one that was disturbed hardly moves it. */
+/** The median, which summarizes several runs and is robust to a disturbed one. */
 
-/** O(n log n); throws when there is no value. */
+/** O(n log n). Throws if `values` is empty. */
 export function median(values: readonly number[]): number {
   const sorted = Float64Array.from(values).sort();
   const [below, above] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];

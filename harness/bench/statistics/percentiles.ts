@@ -1,13 +1,16 @@
-/** Percentiles, as far as a sample carries them: one that rests on a few latencies says more about chance than about a system. */
+/**
+ * Computes only the percentiles for which there are enough samples. A percentile that rests on a few samples is
+ * mostly noise.
+ */
 import type { Percentiles } from '../../contract/bench.ts';
 import type { LatencyHistogram } from './latencyHistogram.ts';
 
-/** So many latencies must lie above a percentile. */
+/** The minimum number of samples above a percentile. */
 const aboveMin = 20;
 
 type PercentileName = keyof Percentiles['at'];
 
-/** How many in a thousand lie above. */
+/** Samples per thousand above each percentile. */
 const above: Readonly<Record<PercentileName, number>> = { p50: 500, p90: 100, p99: 10, 'p99.9': 1 };
 
 export function percentilesOf(histogram: LatencyHistogram): Percentiles {
@@ -19,7 +22,7 @@ export function percentilesOf(histogram: LatencyHistogram): Percentiles {
   };
 }
 
-/** Milliseconds by name; null for what the sample does not carry. */
+/** Milliseconds by percentile name; null if there are too few samples. */
 export function percentilesAt<Name extends PercentileName>(
   histogram: LatencyHistogram,
   names: readonly Name[],
@@ -28,12 +31,12 @@ export function percentilesAt<Name extends PercentileName>(
   return Object.fromEntries(names.map((name) => [name, at(name)])) as Record<Name, number | null>;
 }
 
-/** Any one of them, with up to three decimals. */
+/** An arbitrary percentile, with up to three decimals. */
 export function percentileAt(histogram: LatencyHistogram, percent: number): number | null {
   return carried(histogram, Math.round((100 - percent) * 1000), 100_000);
 }
 
-/** Hundredths of what the axis still has to show, evenly spread where it is logarithmic: 0 %, 10 % … 88 %, then 90 % … 98.8 % */
+/** Percentages of the remaining tail, evenly spaced on a logarithmic axis: 0 %, 10 % … 88 %, then 90 % … 98.8 % */
 const steps = [100, 90, 80, 70, 60, 50, 40, 30, 25, 20, 15, 12];
 
 /** For an axis on which 90 %, 99 % and 99.9 % are equally far apart. */
@@ -48,7 +51,7 @@ function curveOf(histogram: LatencyHistogram): Percentiles['curve'] {
   }
 }
 
-// Both count in whole numbers, since 200 · (1 − 0.9) is less than 20 for a computer.
+// Uses integers, because 200 · (1 − 0.9) is less than 20 in floating point.
 
 function isCarried({ count }: LatencyHistogram, aboveIt: number, of: number): boolean {
   return count * aboveIt >= aboveMin * of;

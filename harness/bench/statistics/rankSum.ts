@@ -1,17 +1,17 @@
 /**
- * Whether the values of one group lie above or below those of another one by more than chance: Wilcoxon's rank-sum test,
- * exact, also with equal values. Without a difference every way to split all ranks into groups of these sizes is as likely,
- * so those whose sum lies as far from the middle as that of `b` are counted.
+ * Wilcoxon's rank-sum test, two-sided and exact, including ties. Under the null hypothesis, all splits of the ranks
+ * into groups of these sizes are equally likely. The test counts the splits whose rank sum is at least as far from
+ * the mean as that of `b`.
  */
 
-/** The share of such splits. O(n⁴) time for n values in all; whole numbers, so nothing is rounded up to 50 of them. */
+/** Returns the p-value. O(n⁴) time for n values in total. The counts are integers, and exact for n up to 50. */
 export function rankSum(a: readonly number[], b: readonly number[]): number {
   const all = [...a, ...b].sort((one, other) => one - other);
-  // Twice the rank, since equal values share the mean of theirs.
+  // Twice the rank, since tied values get the mean of their ranks.
   const rankOf = (value: number): number => all.indexOf(value) + all.lastIndexOf(value) + 2;
   const ranks = all.map(rankOf);
   const sumMax = ranks.reduce((sum, rank) => sum + rank, 0);
-  /** By size, then by sum: how many subsets there are. */
+  /** The number of subsets, by size and then by sum. */
   const ways = Array.from({ length: b.length + 1 }, () => new Float64Array(sumMax + 1));
   ways[0]?.fill(1, 0, 1);
   for (const rank of ranks) {

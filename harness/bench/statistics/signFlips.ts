@@ -1,24 +1,24 @@
 /**
- * Whether paired differences are more than chance: Fisher's exact test. Without a real difference each sign would be as
- * likely as its opposite, so all 2^n ways to flip them are tried, and p is the share whose sum is as far from zero as that
- * of the differences found. A flip does so exactly if what it flips, or what it leaves, sums up to the other side of zero
- * or to zero: the means of all subsets decide. Hartigan ("Using Subsample Values as Typical Values", JASA 1969) reads the
- * interval from the same means, so it leaves out zero exactly if p ≤ 0.05.
+ * Fisher's exact permutation test for paired differences. Under the null hypothesis both signs of a difference are
+ * equally likely, so all 2^n sign flips are tried, and p is the share whose sum is at least as far from zero as the
+ * observed sum. That holds for a flip exactly if the flipped or the unflipped differences sum to zero or to the
+ * opposite sign, so the means of all subsets determine p. Hartigan ("Using Subsample Values as Typical Values", JASA
+ * 1969) derives the confidence interval from the same means, so it excludes zero exactly if p ≤ 0.05.
  */
 
-/** Below it no p is small enough. */
+/** With fewer pairs, p cannot reach 0.05. */
 export const pairsMin = 6;
-/** Above it there are too many ways to flip. */
+/** With more pairs, there are too many flips to enumerate. */
 const pairsMax = 20;
 
 export interface SignFlips {
   readonly p: number;
-  /** Holds every true difference that the test would not reject at 5 %. */
+  /** The confidence interval: every true difference that the test would not reject at 5 %. */
   readonly low: number;
   readonly high: number;
 }
 
-/** Exact for whole numbers, whose sums are not rounded. O(2^n n). */
+/** Exact for integers, whose sums are not rounded. O(2^n n). */
 export function signFlips(differences: readonly number[]): SignFlips {
   const count = differences.length;
   if (count < pairsMin || count > pairsMax)
@@ -35,7 +35,7 @@ export function signFlips(differences: readonly number[]): SignFlips {
   };
 }
 
-/** Of every subset but the empty one. */
+/** The means of all non-empty subsets. */
 function subsetMeans(values: readonly number[]): Float64Array {
   const sums = new Float64Array(2 ** values.length);
   const sizes = new Uint8Array(sums.length);

@@ -1,4 +1,4 @@
-/** The 95 % interval of a share, of which so many trials say something (Wilson 1927). It is right for shares near 0 and 1, too. */
+/** The 95 % Wilson score interval for a proportion (Wilson 1927). It is also accurate near 0 and 1. */
 export function wilson(successes: number, trials: number): { readonly low: number; readonly high: number } {
   if (trials === 0) return { low: 0, high: 1 };
   const z = 1.959963984540054;

@@ -1,50 +1,50 @@
-/** What a case of the benchmark is, and what is measured of it. */
+/** Types for the cases of the checker benchmark and their measurements. */
 
 export interface BenchCase {
   readonly name: string;
   readonly meaning: string;
-  /** What the median of the timed part should not exceed; an aim, no bound that anything fails at. */
+  /** The target for the median time. Missing it is not a failure. */
   readonly aimMs: number;
-  /** What peak memory should not exceed, in MiB. */
+  /** The target for peak memory, in MiB. */
   readonly aimMib?: number;
   /** Whether it needs recorded histories that do not come with the project. */
   readonly needsHistories?: boolean;
-  /** Makes the files that the rounds read; once, in a process of its own. */
+  /** Creates the files that the rounds read. Runs once, in a separate process. */
   readonly makeFiles?: (place: Place) => void;
-  /** Does everything that comes before the timed part. */
+  /** Untimed setup. */
   readonly prepare: (place: Place) => Work;
 }
 
 export interface Place {
-  /** A temporary folder, for the files that the case makes. */
+  /** A temporary folder for the files that the case creates. */
   readonly folder: string;
-  /** The folder of recorded histories, if somebody has one. */
+  /** The folder of recorded histories, if one was given. */
   readonly histories?: string;
 }
 
 export interface Work {
   readonly operations: number;
-  /** The timed part; answers its result in words. */
+  /** The timed part. Returns a description of its result. */
   readonly run: () => string;
-  /** Of a result that was not expected, what was. */
+  /** The expected result of `run`. */
   readonly expected: string;
 }
 
 /** One round of a case, in a fresh process. */
 export interface Measured {
   readonly operations: number;
-  /** Reading or generating, before the timed part. */
+  /** Time spent reading or generating input, before the timed part. */
   readonly preparationMs: number;
   readonly milliseconds: number;
-  /** Processor time of the timed part, of all threads: it says more than the clock where others work too. */
+  /** CPU time of the timed part, across all threads. More reliable than wall time on a busy machine. */
   readonly cpuMs: number;
-  /** The largest resident set of the process. */
+  /** The peak resident set size of the process. */
   readonly peakMib: number;
   readonly result: string;
   readonly expected: string;
 }
 
-/** What the process of a round is told. */
+/** The input of a round's process. */
 export interface RoundOrder {
   readonly name: string;
   readonly place: Place;

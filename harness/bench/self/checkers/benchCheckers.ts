@@ -9,15 +9,15 @@ import { runCase, type CaseSummary, type RoundSettings } from './rounds.ts';
 import { growthOf, type Growth } from './table.ts';
 
 export interface CheckersSettings extends Omit<RoundSettings, 'place'> {
-  /** Selects the cases whose name contains it. */
+  /** Selects the cases whose name contains this string. */
   readonly only?: string;
   /** A folder with recorded histories. */
   readonly histories?: string;
-  /** Called for each selected case that needs `histories` if there are none. */
+  /** Called for each selected case that needs `histories`, if none were given. */
   readonly onSkipped: (name: string) => void;
 }
 
-/** What `--json` prints; see benchCheckers.schema.json. */
+/** The output of `--json`; see benchCheckers.schema.json. */
 export interface CheckersSummary {
   readonly rounds: number;
   readonly machine: {

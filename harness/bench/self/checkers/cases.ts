@@ -1,4 +1,4 @@
-/** The cases of `npm run bench:checkers`: what is checked, and how fast it should be. */
+/** The cases of `npm run bench:checkers` and their target times. */
 import type { History } from '../../../history/columns/history.ts';
 import type { BenchCase } from './benchCase.ts';
 import { causalHistory } from './causalHistory.ts';
@@ -121,7 +121,7 @@ const listAppend: readonly BenchCase[] = [
   },
 ];
 
-/** Half of the writers did not read what they replaced: the order of the transactions has to be found. */
+/** Half of the writes are blind, so the checker must search for the order of the transactions. */
 const blindWrites: readonly BenchCase[] = (['uniform', 'zipf'] as const).flatMap((keys) =>
   (
     [
@@ -190,7 +190,7 @@ export const benchCases: readonly BenchCase[] = [
   reading,
 ];
 
-/** Pairs of cases that differ in their size alone: their times should grow as their sizes do. */
+/** Pairs of cases that differ only in size. Their times should grow in proportion. */
 export const growths: readonly { readonly small: string; readonly large: string }[] = [
   { small: 'cas-10k', large: 'cas-100k' },
   { small: 'unique-1m', large: 'unique-10m' },

@@ -1,9 +1,9 @@
 /**
- * Causally convergent histories of a replicated store. All writes stand in one log, in the order in which they
- * happened; a session sees its own writes and, a while later, those of others: always a prefix of the log. Whatever a
- * write depends on stands before it in the log, so that who sees a write sees its causes; and since the newest write
- * of the log wins everywhere, the log is the arbitration that causal convergence (CCv) asks for. The own write that hides
- * what comes later but stands before it breaks PRAM now and then: convergence has that price.
+ * Generates causally convergent histories of a replicated store. All writes are appended to one log. A session sees
+ * its own writes immediately and other writes later, always as a prefix of the log. A write's dependencies precede it
+ * in the log, so a session that sees a write also sees its causes. The latest write in the log wins everywhere, so
+ * the log is the arbitration order that causal convergence (CCv) requires. A session's own write can hide a write
+ * that arrives later but precedes it in the log. This sometimes violates PRAM, which is the price of convergence.
  */
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
@@ -17,7 +17,7 @@ export interface CausalLoad {
   readonly seed: number;
 }
 
-/** The history of a store in which every write has its own value; deterministic. O(sessions · writes). */
+/** A deterministic history in which every write has a unique value. O(sessions · writes). */
 export function causalHistory({ operations, sessions, keys, seed }: CausalLoad): History {
   const prng = createPrng(seed).fork('causal');
   const builder = new HistoryBuilder(2 * operations);
@@ -26,9 +26,9 @@ export function causalHistory({ operations, sessions, keys, seed }: CausalLoad):
   // The log: the key and the value id of each write.
   const logKeys: number[] = [];
   const logValues: number[] = [];
-  /** By session: how much of the log it has seen. */
+  /** Per session: the length of the log prefix that it has seen. */
   const seen = new Int32Array(sessions);
-  /** By session and key: the log position of the newest write that it has seen, or -1. */
+  /** Per session and key: the log position of the latest write seen, or -1. */
   const newest = new Int32Array(sessions * keys).fill(-1);
 
   const catchUp = (session: number): void => {

@@ -1,15 +1,16 @@
-/** Makes a correct history of one cas register wrong, in one answer. */
+/** Makes a valid history of a single CAS register invalid by changing one response. */
 import { History } from '../../../history/columns/history.ts';
 import { falseId } from '../../../history/columns/interner.ts';
 import { noEvent, okOutcome } from '../../../history/columns/operations.ts';
 import { casOf } from '../../../specs/register.ts';
 
-/** How many operations before a read are looked at. */
+/** How many operations before a read are examined. */
 const windowRows = 300;
 
 /**
- * The same history, but a read after three quarters of it answers another value, one that was really written. No order
- * can explain it: before the read began, some write completed which began after all writes of that value had completed.
+ * A copy of the history in which one read in the last quarter returns a stale value that was really written. No
+ * linearization exists: another write started after all writes of that value had completed, and completed before the
+ * read started.
  */
 export function withCorruptedRead(history: History): History {
   const { operations, events } = history;
@@ -25,7 +26,7 @@ export function withCorruptedRead(history: History): History {
   throw new RangeError('the history has no read to corrupt');
 }
 
-/** A value that the read of this row can certainly not have seen, though it was written shortly before. */
+/** A value that was written shortly before the read in this row, but that the read cannot have seen. */
 function staleValue(history: History, row: number): number | undefined {
   const { start, end, output } = history.operations;
   const readStart = start[row] ?? 0;
@@ -47,7 +48,7 @@ function staleValue(history: History, row: number): number | undefined {
   return undefined;
 }
 
-/** The id of the value that an operation left behind, if it changed something. */
+/** The id of the value that an operation wrote, if any. */
 function leftBy({ operations, events }: History, row: number): number | undefined {
   const { fNames, values } = events;
   const f = fNames.get(operations.f[row] ?? 0);

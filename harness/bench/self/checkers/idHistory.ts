@@ -1,4 +1,4 @@
-/** Histories of an id generator whose ids all differ. */
+/** Generates histories of a correct unique-id generator. */
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
 import { nullId } from '../../../history/columns/interner.ts';

@@ -1,4 +1,4 @@
-/** The timed part of most cases: one verdict. */
+/** The timed part of most cases: checking one history. */
 import type { Guarantee } from '../../../../nodes/kernel/model.ts';
 import { deadlineBudget } from '../../../checkers/budget.ts';
 import { judgeHistory } from '../../../verdict/judgeHistory.ts';
@@ -8,23 +8,23 @@ import { specNamed } from '../../../specs/index.ts';
 import type { Work } from './benchCase.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 
-/** A checker that takes longer is given up, and answers `unknown`. */
+/** After this time a checker gives up and returns `unknown`. */
 const budgetMs = 120_000;
 
-/** The verdict of a level over histories of a spec; pairing invocations with answers is part of it. */
+/** Checks a history against one level. Includes pairing invocations with completions. */
 export function judge(level: Guarantee, spec: string, history: History): Verdict {
   const found = specNamed(spec);
   if (!found) throw new RangeError(`there is no spec ${spec}`);
   const budget = deadlineBudget(() => performance.now(), budgetMs);
   const effort = { budget, strongest: 'never', measured: 'never', minimisedMax: 0 } as const;
-  // The level alone: what is checked beside it would blur the figure.
+  // Only this level: the additional checks would distort the measurement.
   const question = { ...checkPlanOf({ spec: found }, [level]), always: [] };
   const verdict = judgeHistory(history, question, effort).checkers.get(level);
   if (!verdict) throw new RangeError(`${spec} histories were not checked for ${level}`);
   return verdict;
 }
 
-/** The work of judging one history. `expected` is `valid`, or `invalid` with the kind of the anomaly. */
+/** The work of checking one history. `expected` is `valid`, or `invalid` with the kind of anomaly. */
 export function judged(
   level: Guarantee,
   spec: string,
@@ -32,7 +32,7 @@ export function judged(
   expected: 'valid' | `invalid: ${string}`,
 ): Work {
   return {
-    // Every operation of a generated history is answered.
+    // Every operation in a generated history completes.
     operations: history.length / 2,
     expected,
     run: () => describe(judge(level, spec, history)),

@@ -1,7 +1,7 @@
 /**
- * Strict serializable histories of list-append transactions: each happens at one instant. As Elle's generator does, a
- * few keys are in use at any time, and one that was appended to often enough is replaced by a new one, so that lists
- * stay short however long the history is.
+ * Generates strict serializable histories of list-append transactions, each of which takes effect at one instant. As
+ * in Elle's generator, a few keys are active at a time, and a key is retired after a fixed number of appends, so
+ * lists stay short however long the history is.
  */
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { invokeType, okType } from '../../../history/columns/events.ts';
@@ -13,7 +13,7 @@ export interface ListAppendLoad {
   readonly transactions: number;
   readonly clients: number;
   readonly seed: number;
-  /** In the middle of the history these transactions happen too, on keys and by clients of their own. */
+  /** Transactions to insert in the middle of the history, with their own keys and clients. */
   readonly planted?: PlantedCycle;
 }
 
@@ -21,19 +21,19 @@ const keysInUse = 10;
 const appendsPerKey = 32;
 const microsMax = 4;
 
-/** A micro-operation that was drawn; `element` is 0 for a read. */
+/** A generated micro-operation; `element` is 0 for a read. */
 interface Micro {
   readonly key: number;
   readonly element: number;
 }
 
-/** The history; deterministic. O(length of what is read). */
+/** Deterministic. O(total length of the lists read). */
 export function listAppendHistory({ transactions, clients, seed, planted }: ListAppendLoad): History {
   const prng = createPrng(seed).fork('list-append');
   const builder = new HistoryBuilder(2 * (transactions + microsMax));
   const f = builder.fNames.idOf('txn');
   const inUse = Array.from({ length: keysInUse }, (_, key) => key);
-  // By key: how many appends were invoked; and the elements of the list, separated by commas.
+  // Per key: the number of appends invoked, and the list's elements, comma-separated.
   const appends = inUse.map(() => 0);
   const lists = inUse.map(() => '');
   let untilPlanted = transactions >> 1;
@@ -68,7 +68,7 @@ export function listAppendHistory({ transactions, clients, seed, planted }: List
   });
 }
 
-/** `seen` is the JSON of what a read returned. */
+/** `seen` is the JSON of a read's result. */
 function textOf({ key, element }: Micro, seen: string): string {
   return element === 0 ? `["r",${key},${seen}]` : `["append",${key},${element}]`;
 }

@@ -1,6 +1,6 @@
 /**
- * Small sets of list-append transactions that no serial order explains, each with one cycle of a known kind. The kinds
- * are Adya's, as Elle names them (Kingsbury & Alvaro 2020, §4).
+ * Small sets of list-append transactions that are not strict serializable, each with one cycle of a known kind. The
+ * kinds are Adya's, as named by Elle (Kingsbury & Alvaro 2020, §4).
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 
@@ -14,7 +14,7 @@ const read = (key: Key, list: number[]): Micro => ['r', key, list];
 
 export interface PlantedCycle {
   readonly kind: string;
-  /** The transactions of a round are concurrent; each round begins when the one before it has ended. */
+  /** The transactions of a round are concurrent. A round starts after the previous one has completed. */
   readonly rounds: readonly (readonly Transaction[])[];
 }
 
@@ -31,7 +31,7 @@ export const plantedCycles: readonly PlantedCycle[] = [
     ],
   },
   {
-    // Each reads what the other one appends.
+    // Each transaction reads the other's append.
     kind: 'G1c',
     rounds: [
       [
@@ -41,7 +41,7 @@ export const plantedCycles: readonly PlantedCycle[] = [
     ],
   },
   {
-    // One half of a transaction is seen, the other one is not.
+    // A reader sees only half of a transaction.
     kind: 'G-single',
     rounds: [
       [
@@ -59,7 +59,7 @@ export const plantedCycles: readonly PlantedCycle[] = [
     ],
   },
   {
-    // Write skew: each misses what the other one appends.
+    // Write skew: each transaction misses the other's append.
     kind: 'G2-item',
     rounds: [
       [
@@ -70,7 +70,7 @@ export const plantedCycles: readonly PlantedCycle[] = [
     ],
   },
   {
-    // A stale read: serializable, but against real time.
+    // A stale read: serializable, but in violation of real-time order.
     kind: 'G-single-realtime',
     rounds: [[[append('x', 1)]], [[read('x', [])]], [[read('x', [1])]]],
   },

@@ -1,4 +1,4 @@
-/** The timed part is reading a history from its file. */
+/** The case that times reading a history file. */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { readJsonl } from '../../../history/formats/jsonl.ts';
@@ -9,7 +9,7 @@ const lines = 1_000_000;
 
 const fileIn = ({ folder }: Place): string => join(folder, 'history.jsonl');
 
-/** Writes the history as a run would, with the nodes that were asked. */
+/** Writes the history as a run would, including the node of each operation. */
 export function writeLines(place: Place): void {
   const history = registerHistory({ operations: lines / 2, clients: 10, keys: 100, seed: 1 });
   const fd = openSync(fileIn(place), 'w');

@@ -1,4 +1,4 @@
-/** Recorded logs of etcd (a CAS register, at first null), with the verdicts that they should get. */
+/** Recorded etcd logs (a CAS register, initially null) and their expected verdicts. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../../contract/exit.ts';
@@ -7,8 +7,8 @@ import type { Place, Work } from './benchCase.ts';
 import { judge } from './judging.ts';
 
 /**
- * All files `etcd_*.log` anywhere in the folder of histories. Where a file EXPECTED.txt stands beside their folder,
- * with a line `etcd_000.log false` for each, the verdicts are compared with it.
+ * Checks all `etcd_*.log` files anywhere under the histories folder. If that folder has an EXPECTED.txt, with a line
+ * such as `etcd_000.log false` per log, the verdicts are compared with it.
  */
 export function recordedLogs({ histories }: Place): Work {
   if (histories === undefined)

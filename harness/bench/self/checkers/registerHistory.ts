@@ -1,4 +1,6 @@
-/** Linearizable histories of registers: every operation acts on one shared state at its instant. */
+/**
+ * Generates linearizable register histories: every operation takes effect on one shared state at a single instant.
+ */
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
 import { falseId, nullId } from '../../../history/columns/interner.ts';
@@ -8,21 +10,23 @@ export interface RegisterLoad {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** So many values are written again and again, by writes and cas alike; without it every write has its own. */
+  /**
+   * The number of distinct values that writes and CAS operations reuse. If omitted, every write has a unique value.
+   */
   readonly values?: number;
   readonly seed: number;
 }
 
 /**
- * The history of these registers, all null at first; deterministic. With unique writes half of the operations are
- * reads; else reads, writes and cas are a third each, and a cas that does not match answers false. O(operations).
+ * A deterministic history of registers that are initially null. With unique writes, half of the operations are reads.
+ * Otherwise reads, writes and CAS are a third each, and a CAS that does not match returns false. O(operations).
  */
 export function registerHistory(load: RegisterLoad): History {
   const prng = createPrng(load.seed).fork('registers');
   const builder = new HistoryBuilder(2 * load.operations);
   const { fNames, keyNames, values } = builder;
   const [readId, writeId, casId] = [fNames.idOf('read'), fNames.idOf('write'), fNames.idOf('cas')];
-  /** By key id: the id of its value. */
+  /** Maps key ids to value ids. */
   const store: number[] = [];
   const keys = Array.from({ length: load.keys }, (_, key) => keyNames.idOf(`k${key}`));
   let written = 0;

@@ -1,6 +1,6 @@
 /**
- * Histories of transactions on registers, of which half of the writers did not read what they replaced. The store is
- * strict serializable: each transaction happens at one instant.
+ * Generates histories of register transactions in which half of the writes are blind. The store is strict
+ * serializable: each transaction takes effect at one instant.
  */
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
@@ -10,7 +10,7 @@ import { takeTurns, transactionId } from './clients.ts';
 export interface RegisterTransactionsLoad {
   readonly transactions: number;
   readonly clients: number;
-  /** How often keys are used: all alike, or the n-th one 1/n times as often as the first (Zipf). */
+  /** The key distribution. With Zipf, the n-th key is used 1/n times as often as the first. */
   readonly keys: 'uniform' | 'zipf';
   readonly seed: number;
 }
@@ -21,13 +21,13 @@ const microsMax = 15;
 const writesPart = 0.4;
 const blindPart = 0.5;
 
-/** A micro-operation that was drawn; `value` is 0 for a read. */
+/** A generated micro-operation; `value` is 0 for a read. */
 interface Micro {
   readonly key: number;
   readonly value: number;
 }
 
-/** The history; deterministic. O(micro-operations). */
+/** Deterministic. O(micro-operations). */
 export function registerTransactions({
   transactions,
   clients,
@@ -67,7 +67,7 @@ export function registerTransactions({
   });
 }
 
-/** What a read saw is 0 when it saw nothing, or is not answered yet. */
+/** `seen` is 0 if the read found no value or has not completed yet. */
 function textOf({ key, value }: Micro, seen: number): string {
   return value > 0 ? `["w",${key},${value}]` : `["r",${key},${seen === 0 ? 'null' : seen}]`;
 }

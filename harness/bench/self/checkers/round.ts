@@ -1,4 +1,4 @@
-/** One round: does one case once, cold, in a process of its own, and tells what was measured. */
+/** One round: runs a case once, cold, in its own process, and returns the measurements. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Measured, RoundOrder } from './benchCase.ts';
 import { benchCases } from './cases.ts';
@@ -28,7 +28,9 @@ export function measure({ name, place, part }: RoundOrder): Measured | null {
   };
 }
 
-/** Where the system tells it, the peak since this program began; a fork remembers the peak of its parent too. */
+/**
+ * Prefers VmHWM, the peak since this program started. `maxRSS` also includes the parent's peak from before the fork.
+ */
 function peakKib(): number {
   const status = '/proc/self/status';
   const [, ownPeak] = (existsSync(status) && /VmHWM:\s*(\d+)/.exec(readFileSync(status, 'utf8'))) || [];

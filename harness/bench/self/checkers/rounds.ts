@@ -1,11 +1,11 @@
-/** Runs cases, a process a round, and sums the rounds up. */
+/** Runs cases with one process per round, and summarizes the rounds. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { HarnessError } from '../../../contract/exit.ts';
 import type { BenchCase, Measured, Place, RoundOrder } from './benchCase.ts';
 import { median } from '../../statistics/median.ts';
 
-/** What the rounds of a case came to; milliseconds, ascending. */
+/** The summary of a case's rounds. `milliseconds` is sorted in ascending order. */
 export interface CaseSummary {
   readonly name: string;
   readonly meaning: string;
@@ -17,22 +17,22 @@ export interface CaseSummary {
   readonly medianCpuMs: number;
   readonly medianPreparationMs: number;
   readonly peakMib: number;
-  /** What the timed part answered, and whether that is right. */
+  /** The result of the timed part, and whether it was the expected one. */
   readonly result: string;
   readonly isExpected: boolean;
 }
 
 export interface RoundSettings {
-  /** What a round is started with, before its order: a program and perhaps arguments. */
+  /** The program that runs a round, and any arguments that precede the `RoundOrder`. */
   readonly program: readonly string[];
   readonly rounds: number;
   readonly place: Place;
   readonly onRound: (name: string, measured: Measured) => void;
-  /** Ends the round that is going on. */
+  /** Aborts the current round. */
   readonly signal: AbortSignal;
 }
 
-/** Runs a case; undefined when it was interrupted. Throws HarnessError when a round fails. */
+/** Runs a case; undefined if interrupted. Throws HarnessError if a round fails. */
 export async function runCase(
   benchCase: BenchCase,
   settings: RoundSettings,
@@ -55,7 +55,7 @@ export async function runCase(
   return summaryOf(benchCase, measured);
 }
 
-/** Large histories need more than the default heap where a checker keeps objects. */
+/** Checkers that allocate objects need more than the default heap for large histories. */
 const heapMib = 8192;
 
 async function runPart({ program, signal }: RoundSettings, order: RoundOrder): Promise<Measured | null> {
@@ -93,7 +93,7 @@ export function summaryOf(benchCase: BenchCase, measured: readonly Measured[]): 
   };
 }
 
-/** Of an invalid history the expected kind must stand among those that were found. */
+/** For an invalid history, the expected kind of anomaly must be among those found. */
 function isAsExpected(result: string, expected: string): boolean {
   const [, kind] = /^invalid: (.*)$/.exec(expected) ?? [];
   if (kind === undefined) return result === expected;

@@ -1,4 +1,4 @@
-/** What was measured, for people. */
+/** Formats the measurements for the terminal. */
 import { aligned } from '../../../../reports/data/format.ts';
 import type { CaseSummary } from './rounds.ts';
 
@@ -12,7 +12,7 @@ export interface Growth {
 
 const header = ['case', 'median', 'range', 'cpu', 'target', 'setup', 'peak', 'result'];
 
-/** A table with a line for each case. */
+/** One row per case. */
 export function tableOf(summaries: readonly CaseSummary[]): string {
   return aligned([header, ...summaries.map(rowOf)], '  ', isNumeric).join('\n');
 }
@@ -38,7 +38,7 @@ export function duration(ms: number): string {
   return ms < 1000 ? `${ms.toPrecision(ms < 1 ? 1 : ms < 10 ? 2 : 3)} ms` : `${(ms / 1000).toPrecision(3)} s`;
 }
 
-/** The growth of each pair of which both cases were measured. */
+/** The growth for each pair whose cases were both measured. */
 export function growthOf(
   pairs: readonly { readonly small: string; readonly large: string }[],
   summaries: readonly CaseSummary[],

@@ -8,7 +8,7 @@ import { History } from '../../../history/columns/history.ts';
 const sessionCount = 20;
 const microCount = 8;
 
-/** The history, with as many keys as transactions; deterministic. */
+/** A deterministic history with as many keys as transactions. */
 export function untimedTransactions(transactions: number, seed: number): History {
   const prng = createPrng(seed).fork('untimed-transactions');
   const store = new Map<number, number>();
