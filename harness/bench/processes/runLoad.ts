@@ -83,6 +83,6 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
     signal,
     isPunctual: true,
   });
-  if (interrupted || machine === null) throw unfinished(signal, 'a load');
+  if (interrupted || machine === null) throw unfinished(signal, 'a load run');
   return { times, lag, probes, machine, history };
 }
