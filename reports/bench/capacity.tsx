@@ -10,10 +10,10 @@ import { modeNames, type BenchView, type SubjectView } from './view.ts';
 type Step = CapacityResults['steps'][number];
 type Mode = BenchView['mode'];
 
-/** More have no room on a phone. */
+/** More ticks do not fit on a phone. */
 const ticksMax = 8;
 
-/** Of the first mode that has curves: in virtual time there may be one number of clients only. */
+/** Shows the first mode that has curves: virtual time may have only one client count. */
 export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | null {
   const modes: readonly Mode[] = [view.mode, 'real', 'sim'];
   const mode = modes.find((one) => view.subjects.some((subject) => stepsOf(subject, one).length > 1));

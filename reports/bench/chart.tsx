@@ -1,10 +1,10 @@
-/** What the charts of the page share: frame, grid, axes, and names of lines that do not cover each other. */
+/** Shared chart components: frame, grid, axes and non-overlapping line labels. */
 import type { ScaleLogarithmic } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
 import { milliseconds } from '../data/format.ts';
 import { round } from '../plots/frame.tsx';
 
-/** In units of the picture; the page scales it to the width of a column. */
+/** In SVG units; the page scales the chart to the width of a column. */
 const chartWidth = 560;
 const chartHeight = 300;
 const margin = { left: 70, right: 14, top: 26, bottom: 40 };
@@ -16,7 +16,7 @@ export interface Tick {
   readonly text: string;
 }
 
-/** The powers of ten of a scale of milliseconds; with their halves where there are few. */
+/** Ticks at the powers of ten of a millisecond scale, plus their multiples by 2 and 5 if there are few. */
 export function latencyTicks(scale: ScaleLogarithmic<number, number>): Tick[] {
   const [from = 1, to = 1] = scale.domain();
   const powers: number[] = [];
@@ -30,7 +30,7 @@ export function latencyTicks(scale: ScaleLogarithmic<number, number>): Tick[] {
 export interface ChartProps {
   readonly id: string;
   readonly title: string;
-  /** What the picture shows, in a sentence with its main figures, for those who do not see it. */
+  /** A one-sentence summary of the chart and its main numbers, for screen readers. */
   readonly description: string;
   readonly xTicks: readonly Tick[];
   readonly yTicks: readonly Tick[];
@@ -88,7 +88,7 @@ export interface Label {
 
 const pitch = 14;
 
-/** Moves labels apart that would cover each other, keeping their order; as close to their places as they fit. */
+/** Moves overlapping labels apart, keeping their order and staying as close to their positions as possible. */
 export function apart<L extends Label>(labels: readonly L[], height: number = plotHeight): L[] {
   const sorted = [...labels].sort((a, b) => a.y - b.y);
   let above = -Infinity;

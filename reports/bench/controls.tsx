@@ -11,7 +11,7 @@ import type { BenchView, SubjectView } from './view.ts';
 
 const shownMax = 3;
 
-/** What the benchmark has data for. */
+/** The choices for which the benchmark has data. */
 function choicesOf(subjects: readonly SubjectView[]): {
   readonly [Name in keyof Requirements]: readonly Requirements[Name][];
 } {

@@ -1,4 +1,4 @@
-/** The figures by which subjects are compared at a glance: how each is found, written, and which way is better. */
+/** The summary metrics of a subject: how each is computed and formatted, and which direction is better. */
 import type { Times } from '../../harness/contract/bench.ts';
 import { stoppedBy, wasLinearizable, worstNodeDown } from '../../harness/contract/benchFindings.ts';
 import { count, share, milliseconds } from '../data/format.ts';
@@ -8,7 +8,7 @@ export interface Figure {
   readonly id: string;
   readonly name: string;
   readonly better: 'less' | 'more';
-  /** Null: not measured, or the sample is too small. */
+  /** Null if not measured, or if there are too few samples. */
   of(subject: SubjectView): number | null;
   text(value: number): string;
 }
@@ -61,7 +61,7 @@ export const figures: readonly Figure[] = [
   },
 ];
 
-/** The figures that any subject has. */
+/** The metrics that at least one subject has. */
 export function measuredFigures(subjects: readonly SubjectView[]): readonly Figure[] {
   return figures.filter((figure) => subjects.some((subject) => figure.of(subject) !== null));
 }
@@ -69,8 +69,8 @@ export function measuredFigures(subjects: readonly SubjectView[]): readonly Figu
 export const shades = 5;
 
 /**
- * From 0, the worst of these subjects, to `shades`, the best. Times and rates are compared by their ratio; shares by
- * their difference.
+ * From 0 for the worst subject to `shades` for the best. Times and rates use a logarithmic scale, shares a linear
+ * one.
  */
 export function shadeOf(figure: Figure, value: number, subjects: readonly SubjectView[]): number {
   const scale =
@@ -84,7 +84,7 @@ export function shadeOf(figure: Figure, value: number, subjects: readonly Subjec
   return Math.round(shades * (figure.better === 'more' ? place : 1 - place));
 }
 
-/** Runs without a violation prove nothing where the system itself does not claim the level. */
+/** Runs without a violation prove nothing unless the system claims the level. */
 export function linearizableInWords({ results, measured }: SubjectView): string {
   if (!measured) return '– not measured';
   const linearizable = wasLinearizable(results);

@@ -1,4 +1,4 @@
-/** Subjects as rows, figures as columns: a number each, and a bar as long as it is large. */
+/** A table with one row per subject and one column per metric. Each cell has a number and a proportional bar. */
 import type { JSX } from 'preact';
 import { linearizableInWords, measuredFigures, shadeOf, shades, type Figure } from './figures.ts';
 import { SubjectName } from './subjectName.tsx';

@@ -1,6 +1,7 @@
 /**
- * How soon reads show a write: measured, beside what the latencies alone let expect (Bailis et al., "Probabilistically
- * Bounded Staleness", VLDB 2012). Where the two differ by much, the system does something that its latencies do not tell.
+ * Charts how soon reads see a write, measured and as predicted from the latencies alone (Bailis et al.,
+ * "Probabilistically Bounded Staleness", VLDB 2012). A large gap means that the system does something that its
+ * latencies do not explain.
  */
 import { scaleLinear, scalePoint } from 'd3-scale';
 import type { JSX } from 'preact';
@@ -68,7 +69,7 @@ function summaryOf(points: readonly Point[]): string {
   const widest = others.reduce((a, b) => (b.apart > a.apart ? b : a), first);
   const lines = `${dots} Lines are predictions from the network latencies.${joined}`;
   if (widest.apart < 0.0005) return `${lines} Measurements and predictions agree.`;
-  // Nothing else makes reads fresher than their latencies do.
+  // Only repair can make reads fresher than the latencies predict.
   const repaired =
     widest.fresh - widest.predicted > 0.02
       ? ' The prediction ignores repair mechanisms, which make reads fresher.'

@@ -1,4 +1,4 @@
-/** Explains each of the two default quorum grids, with the measured figures that show its trade-off. */
+/** Explains each of the two default quorum grids, with the measurements that show its trade-off. */
 import type { JSX } from 'preact';
 import { stoppedBy, worstNodeDown } from '../../harness/contract/benchFindings.ts';
 import { milliseconds } from '../data/format.ts';
@@ -10,7 +10,7 @@ export const protocolTitles = {
   ABD: 'Two rounds (ABD): the price of linearizability',
 } as const;
 
-/** Nothing for a plane that is not one of the two. */
+/** Renders nothing for any other plane. */
 export function Lesson({
   plane,
   planes,

@@ -15,7 +15,7 @@ export interface LineGroup {
   /** Suffixes for the id and the title of the chart. */
   readonly id: string;
   readonly title: string;
-  /** Their names omit what the title says. */
+  /** Their names omit the part that is in the title. */
   readonly subjects: readonly SubjectView[];
   readonly classOf: (subject: SubjectView) => string;
 }
@@ -51,16 +51,16 @@ export function lineGroupsOf(
   }));
 }
 
-/** As many names as fit above each other. */
+/** The number of labels that fit vertically. */
 const namedMax = 16;
 /** A name is preceded by a sample of its line. */
 const sampleWidth = 26;
-/** Of a name at the end of a line: how many letters there is room for, and about how wide one is. */
+/** For the label at the end of a line: the bounds on its length in letters, and the approximate width of a letter. */
 const lettersMin = 8;
 const lettersMax = 24;
 const letterWidth = 8;
 
-/** What the names of these subjects leave of a chart for their lines. */
+/** The width left for the lines after reserving room for the labels. */
 export function linesWidth(subjects: readonly SubjectView[]): number {
   const longest = Math.max(lettersMin, ...subjects.map((subject) => labelOf(subject).length));
   return plotWidth - 12 - sampleWidth - letterWidth * Math.min(lettersMax, longest);
@@ -90,7 +90,7 @@ export function Lines(props: {
     .y(([, value]) => y(value))
     .digits(1);
   const drawn = lines.filter(({ points }) => points.length > 0);
-  // What stands out is drawn last, on top.
+  // Highlighted lines are drawn last, on top.
   const ordered = drawn.toSorted((a, b) => rank(a.subject) - rank(b.subject));
   const named = drawn.filter(({ subject }) => drawn.length <= namedMax || rank(subject) > 0);
   const labels = named.map(({ subject, points }) => ({
@@ -127,7 +127,7 @@ function rank(subject: SubjectView): number {
   return subject.answers.length + (subject.isBroken ? 1 : 0);
 }
 
-/** The class of a subject's marks: `broken`, the question that it answers, or `other`. */
+/** The CSS class of a subject's marks: `broken`, the recommendation that it won, or `other`. */
 export function lookOf(subject: SubjectView): string {
   return subject.isBroken ? 'broken' : (subject.answers[0] ?? 'other');
 }

@@ -144,7 +144,7 @@ function sum<T>(items: readonly T[], of: (item: T) => number): number {
   return items.reduce((all, item) => all + of(item), 0);
 }
 
-/** One-way times between places, a row for each pair; the same in both directions is said once. */
+/** One-way latencies, with one row per pair of regions. A symmetric link is listed once. */
 function linksOf({ results: { network } }: BenchView): (readonly [string, string])[] {
   return Object.entries(network.between).flatMap(([from, others]) =>
     Object.entries(others).map(([to, { write, other }]) => {

@@ -1,4 +1,6 @@
-/** The whole distribution of latencies: percentiles on an axis of nines, so that each further nine gets as much room. */
+/**
+ * Charts the latency distribution, on a logarithmic percentile axis where each additional nine gets the same width.
+ */
 import { scaleLog } from 'd3-scale';
 import type { JSX } from 'preact';
 import { latencyTicks, plotHeight } from './chart.tsx';

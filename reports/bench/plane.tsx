@@ -1,6 +1,6 @@
 /**
- * The r × w plane: a cell for each pair, coloured by the figure that is chosen above it. The choice is made of radio
- * buttons and style alone, so it works without script: each cell holds every figure, and the style shows one.
+ * The r × w plane: one cell per pair, coloured by the metric selected above it. The selection uses only radio buttons
+ * and CSS, so it works without JavaScript: each cell contains every metric, and the style sheet shows one.
  */
 import type { JSX } from 'preact';
 import { share, milliseconds } from '../data/format.ts';

@@ -1,4 +1,7 @@
-/** Subjects as planes of r × w, where that is what was swept; one plane for each model, and setting of whatever else was. */
+/**
+ * Groups subjects into r × w planes if r and w were swept: one plane per model and per setting of the other swept
+ * options.
+ */
 import { protocolOf } from '../../harness/contract/benchFindings.ts';
 import { visible } from '../data/text.ts';
 import type { SubjectView } from './view.ts';
@@ -9,11 +12,11 @@ export interface Plane {
   readonly rs: readonly number[];
   readonly ws: readonly number[];
   readonly subjects: readonly SubjectView[];
-  /** Replicas of a key. */
+  /** The replication factor. */
   readonly n: number;
 }
 
-/** Null when the subjects differ in something other than the sizes of quorums. */
+/** Null unless the subjects form a grid of quorum sizes. */
 export function planesOf(subjects: readonly SubjectView[]): readonly Plane[] | null {
   const groups = new Map<string, SubjectView[]>();
   const models = new Set(subjects.map(({ results }) => results.subject.model));
@@ -56,7 +59,7 @@ export function replicasOf({ results: { subject } }: SubjectView): number {
   return typeof n === 'number' && n > 0 ? n : subject.nodes;
 }
 
-/** `2 of 3`, `all 3`, on one line. */
+/** `2 of 3` or `all 3`, with non-breaking spaces. */
 export function someOf(size: number, n: number): string {
   return size === n ? `all\u00a0${n}` : `${size}\u00a0of\u00a0${n}`;
 }
@@ -65,7 +68,10 @@ export function at(plane: Plane, r: number, w: number): SubjectView | undefined 
   return plane.subjects.find((subject) => sizeOf(subject, 'r') === r && sizeOf(subject, 'w') === w);
 }
 
-/** With the usual options of a quorum store, which make it linearizable. Textbooks often leave out both first steps. */
+/**
+ * True with the quorum store's default options, whose two extra phases make it linearizable. Textbooks often omit
+ * both.
+ */
 export function doesBothTwice({ results: { subject } }: SubjectView): boolean {
   return protocolOf(subject) === 'ABD';
 }

@@ -1,4 +1,4 @@
-/** On real processes: what was measured there, beside virtual time, and which differences are more than chance. */
+/** The section on real processes: their measurements, the predictions from virtual time, and significance tests. */
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Comparison, LoadResults } from '../../harness/contract/bench.ts';

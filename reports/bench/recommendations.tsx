@@ -81,7 +81,7 @@ function RecommendationCard({
   );
 }
 
-/** What r and w mean, for those who have not met them. */
+/** Explains r and w for readers who are new to quorums. */
 function sizesInWords(subject: SubjectView | undefined): string | null {
   const [r, w] = subject ? [sizeOf(subject, 'r'), sizeOf(subject, 'w')] : [null, null];
   if (!subject || r === null || w === null) return null;
@@ -92,12 +92,12 @@ function sizesInWords(subject: SubjectView | undefined): string | null {
   return `${protocol}A read queries ${someOf(r, n)} replicas, a write is stored on ${someOf(w, n)}; both need ${someOf(Math.max(r, w), n)} to be up.`;
 }
 
-/** No line ends between a number and its unit. */
+/** Prevents line breaks between a number and its unit. */
 function unbroken(text: string): string {
   return text.replace(/(\d|p99) (?=[mµ]s|%|\d)/g, '$1\u00a0');
 }
 
-/** Where nodes are far from each other, those of a leader look as if clients everywhere were near it. */
+/** With several regions, results for a system with a leader look as if all clients were close to the leader. */
 function isUnfair({ results, subjects }: BenchView): boolean {
   const hasLeader = subjects.some(({ measured }) =>
     measured?.failures.some(({ failure }) => failure === 'leader-killed'),
@@ -136,7 +136,7 @@ function fixedIn(subjects: readonly SubjectResults[], implied: object): readonly
   return [...new Set(chosen)];
 }
 
-/** What latencies a network has, where its name does not tell. */
+/** Descriptions of the networks whose names are not self-explanatory. */
 const origins: Readonly<Record<string, string>> = {
   'lnkd-ssd': 'LinkedIn’s measured latencies with SSDs',
   'lnkd-disk': 'LinkedIn’s measured latencies with hard disks',

@@ -1,6 +1,6 @@
 /**
- * The report of a benchmark: bench.json in, one self-contained HTML page out. Pure, and without any script: what can be
- * chosen on the page is chosen by its style. Each part of the page is a file of its own.
+ * Renders bench.json as one self-contained HTML page. A pure function. The page has no JavaScript: its controls use
+ * CSS alone. Each section has its own file.
  */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -92,7 +92,7 @@ const places = {
   method: 'Method',
 } as const;
 
-/** Links to the parts that this page has. */
+/** Links to the sections that are present on this page. */
 function Places({ main }: { readonly main: string }): JSX.Element {
   return (
     <nav aria-label="Sections">

@@ -1,4 +1,4 @@
-/** What more replicas cost, for quorums that grow with them: one, a majority, all. */
+/** The cost of more replicas, for quorums of one, a majority and all. */
 import type { JSX } from 'preact';
 import { count, milliseconds } from '../data/format.ts';
 import { replicasOf, sizeOf } from './planes.ts';
@@ -26,7 +26,7 @@ export function Scaling({ subjects }: { readonly subjects: readonly SubjectView[
   });
   const sizesOf = (subject: SubjectView): string =>
     [replicasOf(subject), sizeOf(subject, 'r'), sizeOf(subject, 'w')].join(' ');
-  // Where something else differs, too, a cell would have to show several subjects.
+  // If subjects also differ in other options, a cell would have to show several of them.
   const isAmbiguous = new Set(subjects.map(sizesOf)).size < subjects.length;
   if (ns.length < 2 || rows.length === 0 || isAmbiguous) return null;
   return (

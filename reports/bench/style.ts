@@ -1,16 +1,16 @@
-/** What the page of a benchmark has beyond the style of a run's report. */
+/** The CSS that the benchmark page adds to that of a run report. */
 import { style as runStyle } from '../page/style.ts';
 import { figures, shades } from './figures.ts';
 import { lineStyles } from './lines.tsx';
 
-/** The chosen figure is the only one that a cell of the plane shows large. */
+/** A cell of the plane shows only the selected metric in large type. */
 const choices = figures.map(({ id }) => `#show-${id}:checked~.plane-scroll .${id}`).join(',');
 const tints = Array.from(
   { length: shades + 1 },
   (_, shade) => `.shade-${shade}{opacity:${(0.04 + (0.42 * shade) / shades).toFixed(2)}}`,
 ).join('\n');
 
-/** Text has a contrast of at least 4.5 with each of these, in both themes. */
+/** Each of these colours has a text contrast of at least 4.5, in both themes. */
 const colours = ['ok', 'info', 'good', 'fail', 'ink', 'muted'];
 const dashes = ['none', '8 4', '2 3', '10 3 2 3', '4 6', '16 4'];
 const series = Array.from(

@@ -1,4 +1,7 @@
-/** The name of a subject, with what must be said wherever it appears: that it is an answer, violates its guarantee, or often fails. */
+/**
+ * A subject's name, with the badges shown wherever it appears: recommended, violates its guarantee, or has a high
+ * error rate.
+ */
 import type { JSX } from 'preact';
 import type { Recommendation } from '../../harness/contract/bench.ts';
 import { percent } from '../data/format.ts';

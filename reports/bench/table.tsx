@@ -1,14 +1,14 @@
-/** A table of figures that scrolls by itself when it is wider than the page, or has many rows. */
+/** A table that gets its own scroll bars if it is wider than the page or has many rows. */
 import { toChildArray, type ComponentChildren, type JSX } from 'preact';
 
-/** More scroll by themselves. */
+/** Tables with more rows scroll. */
 export const rowsMax = 15;
 
 export function Table({
   head,
   children,
 }: {
-  /** Names of the columns; the first one names the rows. */
+  /** Column headings. The first column holds the row headings. */
   readonly head: readonly string[];
   readonly children: ComponentChildren;
 }): JSX.Element {

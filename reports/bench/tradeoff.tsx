@@ -1,4 +1,7 @@
-/** Latency against staleness: nobody should choose what lies off the front, since something is faster and at least as fresh. */
+/**
+ * Plots latency against freshness, with the Pareto front. For any point off the front, another is faster and at least
+ * as fresh.
+ */
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import { listed, share, milliseconds } from '../data/format.ts';
@@ -7,9 +10,9 @@ import { Chart, plotHeight, plotWidth } from './chart.tsx';
 import { lookOf } from './lines.tsx';
 import type { SubjectView } from './view.ts';
 
-/** For names above the best. */
+/** Room for labels above the highest points. */
 const headroom = 30;
-/** Of more points, only those that matter have a name. */
+/** With more points, only recommendations and the front are labelled. */
 const namedMax = 12;
 
 export interface Point {
@@ -27,10 +30,10 @@ export function pointsOf(subjects: readonly SubjectView[]): Point[] {
   });
 }
 
-/** Means that are closer differ by nothing but chance. */
+/** Means within this ratio are treated as equal, since the difference is noise. */
 const sameMean = 1.01;
 
-/** The points that no other one beats: from the fastest on, each that is fresher than all before it. */
+/** The Pareto front: starting from the fastest, each point that is fresher than all before it. */
 export function frontOf(points: readonly Point[]): Point[] {
   let best = -Infinity;
   return points
@@ -40,10 +43,10 @@ export function frontOf(points: readonly Point[]): Point[] {
     .filter(({ meanMs }, at, front) => (front[at + 1]?.meanMs ?? Infinity) > meanMs * sameMean);
 }
 
-/** Shares of fresh reads that are closer differ by nothing but chance. */
+/** Shares of fresh reads within this difference are treated as equal. */
 const sameFresh = 0.01;
 
-/** The front, and what only chance keeps off it. */
+/** The front, plus the points that are within noise of it. */
 export function besideFront(points: readonly Point[], front: readonly Point[]): readonly Point[] {
   const isAlike = (a: Point, b: Point): boolean =>
     Math.abs(a.fresh - b.fresh) < sameFresh &&
@@ -97,7 +100,10 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
   );
 }
 
-/** Names beside their points, wherever no other name or point stands already; the front goes first. */
+/**
+ * Places labels next to their points without covering other labels or points. Recommendations and the front have
+ * priority.
+ */
 function PointNames({
   points,
   front,

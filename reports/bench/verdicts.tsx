@@ -1,4 +1,4 @@
-/** Whether each subject keeps what it claims: a fast one that does not is no choice. */
+/** Shows whether each subject keeps its claimed guarantee. One that does not is disqualified, however fast it is. */
 import type { JSX } from 'preact';
 import type { BenchVerdict } from '../../harness/contract/bench.ts';
 import { worst } from '../../harness/contract/verdict.ts';
@@ -66,7 +66,7 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
   );
 }
 
-/** One of them is enough: the modes find the same. */
+/** One explanation is enough, since both modes find the same violation. */
 function Found({ verdicts }: { readonly verdicts: readonly BenchVerdict[] }): JSX.Element | null {
   const found =
     verdicts.find(({ valid, why }) => why !== undefined && valid === false) ??

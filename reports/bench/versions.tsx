@@ -1,4 +1,7 @@
-/** How many versions reads are behind, over the whole load and not probes alone, and from when on nearly all show a write. */
+/**
+ * Shows how many versions behind reads are, over the whole load rather than the probes, and the time to 99.9 % fresh
+ * reads.
+ */
 import type { JSX } from 'preact';
 import type { Staleness } from '../../harness/contract/bench.ts';
 import { listed, share, milliseconds } from '../data/format.ts';
@@ -64,7 +67,7 @@ function shareWithin({ versions }: Staleness, behind: number): number {
   return versions.findLast((version) => version.behind <= behind)?.share ?? 0;
 }
 
-/** Reads were probed at a few moments, so the true one lies between two of them. */
+/** Reads were probed at only a few delays, so the true time lies between two of them. */
 function freshFrom({ fresh, freshAfterMs: { measured } }: Staleness): string {
   if (measured !== null) return measured === 0 ? 'immediate' : `at most ${milliseconds(measured)}`;
   const last = fresh.at(-1);

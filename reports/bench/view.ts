@@ -1,4 +1,7 @@
-/** What all parts of the page draw from: the subjects under short names, with what is to be said wherever one appears. */
+/**
+ * The view model for all sections of the page: the subjects, with short names and the status shown wherever they
+ * appear.
+ */
 import type {
   Recommendation,
   BenchResults,
@@ -18,19 +21,19 @@ import type { Environment } from '../data/view.ts';
 
 export interface SubjectView {
   readonly results: SubjectResults;
-  /** To be looked at; without the name of the model where all have the same. */
+  /** The display name. Omits the model if all subjects share it. */
   readonly name: string;
-  /** Set where the benchmark has both default grids. */
+  /** Set if the benchmark has both default grids. */
   readonly protocol: ReturnType<typeof protocolOf>;
-  /** In the mode that the page compares first; null when it was not measured there. */
+  /** The measurements in the page's primary mode; null if there are none. */
   readonly measured: Measured | null;
-  /** The first load there. */
+  /** The primary load in that mode. */
   readonly load: LoadResults | null;
-  /** It was seen to violate its claim: its other figures are worth nothing. */
+  /** It violated its claimed guarantee, which makes its other metrics meaningless. */
   readonly isBroken: boolean;
-  /** Operations under load that failed, where that is worth a word: latencies do not tell of them. */
+  /** The share of failed operations under load, unless negligible. Latencies do not include them. */
   readonly failed: { readonly share: number; readonly mode: BenchView['mode'] } | null;
-  /** The questions that it answers. */
+  /** The recommendations that it won. */
   readonly answers: readonly Recommendation['question'][];
 }
 
@@ -65,7 +68,7 @@ export function viewOf(results: BenchResults, environment: Environment): BenchVi
   return { results, environment, mode, subjects };
 }
 
-/** In the mode where more of them failed. */
+/** For the mode with the higher error rate. */
 function failedOf(subject: SubjectResults): SubjectView['failed'] {
   const shares = (['sim', 'real'] as const).flatMap((mode) => {
     const [load] = subject[mode]?.loads ?? [];
@@ -75,7 +78,7 @@ function failedOf(subject: SubjectResults): SubjectView['failed'] {
   return most && most.share >= failedShareMax ? most : null;
 }
 
-/** `quorum r=1 w=2` → `r=1 w=2`, if all names begin like that. */
+/** `quorum r=1 w=2` → `r=1 w=2`, if all names have that prefix. */
 function shortener(subjects: readonly SubjectResults[]): (name: string) => string {
   const prefix = `${subjects[0]?.subject.model ?? ''} `;
   const isShared = subjects.every(({ subject: { name } }) => name.startsWith(prefix) && name !== prefix);
@@ -89,5 +92,4 @@ export function repeatedAnswer([first, second]: BenchResults['answers']): Recomm
 
 export const alsoFresh = 'It is also the best choice if reads may be up to 10 ms stale.';
 
-/** Where something was measured. */
 export const modeNames = { sim: 'in virtual time', real: 'on real processes' } as const;
