@@ -15,7 +15,7 @@ export interface CampaignOptions {
   readonly model?: string;
   readonly submission?: string;
   readonly maelstrom?: string;
-  /** Of a Maelstrom program. */
+  /** The arguments of a Maelstrom program. */
   readonly args?: readonly string[];
   readonly challenge?: string;
   readonly topology?: string;

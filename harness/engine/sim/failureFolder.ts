@@ -96,7 +96,9 @@ function scenarioPath(folder: string): string {
   return join(folder, 'scenario.json');
 }
 
-/** Independent of the working directory, and of a schedule file, which the scenario replaces. */
+/**
+ * Makes the options independent of the working directory, and drops the schedule file, which the scenario replaces.
+ */
 function portable(
   { schedule: _schedule, ...options }: CampaignOptions,
   { config }: RecordedRun,

@@ -22,7 +22,7 @@ export async function openProgram(options: CampaignOptions): Promise<ProgramCamp
   if (program === undefined) throw new UsageError(`${target.model.name} cannot be simulated`);
   const plan = planRun({
     ...target,
-    // Unlike a real run, this needs no libfaketime, and no cooperation for a power loss.
+    // Unlike a real run, simulation needs no libfaketime, and no help from the program to simulate a power loss.
     survivedFaults: (values) => survivedBy(target.model, values),
     validateFaults(faults) {
       const impossible = faults.filter((fault) => faultsOf('members').includes(fault));

@@ -14,7 +14,7 @@ import type { CampaignOptions } from './campaign.ts';
 import { openProgram } from './programCampaign.ts';
 import { serveCampaign } from './serve.ts';
 
-/** Enough for every kind of operation to succeed once, also after a slow first election. */
+/** Enough for every kind of operation to succeed once, even after a slow first election. */
 const firstRun = { rate: 4, timeLimitSeconds: 15, faults: [], schedule: [] } as const;
 
 serveCampaign(async (options) => {

@@ -12,7 +12,7 @@ export interface SeedRange {
 export interface SimFailure extends Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation'> {
   /** The command that reproduces it. */
   readonly repro: string;
-  /** Of the first failure: the run folder of its shrunk form. */
+  /** Only for the first failure: the run folder of its shrunk form. */
   readonly folder?: string;
   readonly shrunk?: ShrunkFailure;
 }
@@ -26,9 +26,9 @@ export interface ShrunkFailure {
   readonly repro: string;
 }
 
-/** What `mergeShards` needs from one part of a campaign. */
+/** The data that `mergeShards` needs from one part of a campaign. */
 export interface SimShard {
-  /** From 1. */
+  /** 1-based. */
   readonly number: number;
   readonly of: number;
   readonly release: string;
@@ -39,7 +39,7 @@ export interface SimShard {
   readonly trials: readonly Trial[];
 }
 
-/** What `sim --json` prints, plus `valid` and `firstUnknown`. */
+/** The output of `sim --json`, plus `valid` and `firstUnknown`. */
 export interface SimResult extends Omit<Summary, 'failures'> {
   readonly valid: Validity;
   /** In seed order. */

@@ -1,4 +1,4 @@
-/** What a worker process of a campaign does: it runs seeds, shrinks a failure, or replays a scenario. */
+/** The tasks of a campaign's worker process: run seeds, shrink a failure, or replay a scenario. */
 import type { System } from '../../../nodes/kernel/model.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -99,7 +99,7 @@ export async function shrinkSeed(subject: Subject, seed: number, budget = shrink
     return { hasFailed, history: simulated.history, steps };
   };
   const scripted = scenarioOf(original.history);
-  // A script draws no random numbers, so the final reads may go to other nodes than in the original.
+  // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
   const isFaithful = (await attempt(scripted)).hasFailed;
   const scenario = isFaithful ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
   return shrink({ scenario, history: original.history }, constraintsOf(campaign, plan), attempt, budget);

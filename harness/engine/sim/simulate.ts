@@ -22,7 +22,7 @@ export interface SimOptions extends Partial<CampaignOptions> {
   readonly jobs?: number;
   /** Run only part `number` (from 1) of `of`. Needs `seed`. */
   readonly shard?: { readonly number: number; readonly of: number };
-  /** Shrink the first failure and store it as a run folder. A shard never does. */
+  /** Shrink the first failure and store it as a run folder. Ignored for a shard. */
   readonly shrink?: boolean;
   /** The parent of that folder. */
   readonly out?: string;
@@ -34,7 +34,7 @@ export interface SimOptions extends Partial<CampaignOptions> {
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: SimProgress) => void;
   readonly onShrink?: (seed: number) => void;
-  /** The result stands, but its first failure could not be shrunk or stored. */
+  /** Called if the first failure could not be shrunk or stored. The result is still valid. */
   readonly onWarning?: (warning: string) => void;
 }
 
@@ -113,7 +113,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   }
 }
 
-/** Runs today's code, so a fixed program passes. A run that still fails is stored again, with its new logs. */
+/** Runs the current code, so a fixed program passes. A run that still fails is stored again, with its new logs. */
 async function replayFolder(folder: string, storage: Storage, signal?: AbortSignal): Promise<SimResult> {
   const { options: flags, scenario } = readScenario(folder);
   const workers = await Workers.open(flags, signal);

@@ -1,4 +1,4 @@
-/** The worker processes of a campaign, as its parent sees them. */
+/** Manages the worker processes of a campaign from the parent process. */
 import type { System } from '../../../nodes/kernel/model.ts';
 import { simJobProgram } from '../../build/processes.ts';
 import { describeTarget } from '../../contract/target.ts';
@@ -39,7 +39,7 @@ export class Workers {
 
   async runSeeds(range: SeedRange, jobs: number, onTrial: (trial: Trial) => void): Promise<void> {
     const { campaign, options, signal } = this;
-    // A program can take its worker down, which must cost only the seed that it was running.
+    // A program can crash its worker, which must lose only the seed that it was running.
     const size = campaign.program === undefined ? seedsPerBatch : 1;
     await runInPool<SeedsTask, readonly Trial[]>({
       program: await this.program(),
