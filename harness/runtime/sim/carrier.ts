@@ -1,7 +1,8 @@
 /**
- * Messages that travel as requests of their own (`carried` in nodes/kernel/model.ts), as in the real host: the request
- * crosses the link to the peer, which takes it like a client's; the answer crosses the link back. Either may be lost,
- * late or doubled by what the links do; each message ends once, by its answer or by null.
+ * Delivers node messages that travel as requests (`carried` in nodes/kernel/model.ts), as the real host does. The
+ * request crosses the link to the peer, which handles it like a client request, and the response crosses the link
+ * back. Either may be lost, delayed or duplicated. Each message completes exactly once, with its response or with
+ * null.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { WireAnswer, WireRequest } from '../../../nodes/kernel/wire.ts';
@@ -15,13 +16,13 @@ export interface CarrierParts {
   readonly network: SimNetwork;
   readonly legOf: (from: SimHost, message: unknown) => Leg;
   readonly scheduler: Scheduler;
-  /** Undefined for a node that is not there. */
+  /** Undefined if the node does not exist. */
   readonly hostOf: (node: NodeId) => SimHost | undefined;
-  /** Hands a request to a node as if a client had asked; calls back once, if at all. */
+  /** Delivers a request to a node as if it came from a client. Calls `back` at most once. */
   readonly arrive: (host: SimHost, request: WireRequest, back: (outcome: WireOutcome) => void) => void;
 }
 
-/** How long the real host waits, too. */
+/** The same timeout as in the real host. */
 const timeoutUs = 1_000_000;
 
 export class SimCarrier {
@@ -31,7 +32,7 @@ export class SimCarrier {
     this.parts = parts;
   }
 
-  /** False for a message that goes as a message. */
+  /** Sends the message as a request if the model says so. Returns false for an ordinary message. */
   takes(from: SimHost, to: NodeId, message: unknown): boolean {
     const request = from.model.carried?.(message) ?? null;
     if (request !== null) this.ask(from, to, message, request);
@@ -52,7 +53,7 @@ export class SimCarrier {
     network.dispatch(from.id, to, request, onArrival, legOf(from, message));
   }
 
-  /** Tells the core that sent the message how it ended: the first time, and no core that came after it. */
+  /** Returns a callback that reports the outcome to the sending core: only once, and never to a later incarnation. */
   private endOf(sender: SimHost, to: NodeId, message: unknown): (answer: WireAnswer | null) => void {
     const { model, incarnation } = sender;
     let isOver = false;
@@ -66,7 +67,7 @@ export class SimCarrier {
   }
 }
 
-/** A connection that was refused or broke is no answer, but news of it travels like one. */
+/** A refused or broken connection becomes null, which travels back over the link like a response. */
 function answerOf(outcome: WireOutcome): WireAnswer | null {
   if (outcome.kind !== 'answer' || outcome.body === undefined) return null;
   return { status: outcome.status, body: outcome.body };

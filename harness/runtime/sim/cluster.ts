@@ -1,6 +1,6 @@
 /**
- * A simulated cluster: hosts, their network, and the primitives that a world performs on them. Client requests take the
- * same way as over HTTP (route, request of the core, answer), without bytes in between.
+ * A simulated cluster: its hosts, their network, and the fault actions on them. Client requests take the same path as
+ * over HTTP (route, core request, response), but without serialization.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
@@ -23,9 +23,9 @@ import { ClusterActions, type VirtualCluster } from './virtualCluster.ts';
 
 export interface ClusterSetup {
   readonly model: NodeModel;
-  /** The members from the start, n1 to nN; options may put proxies in front of them. */
+  /** The initial members, n1 to nN. Options may put proxies in front of them. */
   readonly nodes: readonly NodeId[];
-  /** Nodes that run, but belong to no cluster until somebody adds them. */
+  /** Nodes that run, but are not members until they are added. */
   readonly joining?: readonly NodeId[];
   readonly options: OptionValues;
   readonly bug: string | null;
@@ -133,7 +133,7 @@ export class SimCluster implements VirtualCluster {
     return [...this.hosts.values()];
   }
 
-  /** One attempt of a client to ask a node. `done` is called once. */
+  /** One client attempt at a node. `done` is called once. */
   ask(node: NodeId, request: WireRequest, timeoutMs: number, done: Done): void {
     const { scheduler } = this.setup;
     const call: Call = { node, request, done, isOver: false };
@@ -148,7 +148,7 @@ export class SimCluster implements VirtualCluster {
     });
   };
 
-  /** One way between a client and a node. */
+  /** The one-way latency between a client and a node. */
   private clientUs(): number {
     return drawUs(this.setup.personality.client, this.clientPrng);
   }
@@ -159,7 +159,7 @@ export class SimCluster implements VirtualCluster {
       return;
     }
     const { model } = host;
-    // The host's own route is a request like any other: a paused node does not answer it.
+    // The host's own route is handled like any other request: a paused node does not respond.
     const ofHost = answerOfHost(model, request);
     if (ofHost !== null) {
       host.inspect((status) => {
@@ -181,7 +181,7 @@ export class SimCluster implements VirtualCluster {
     });
   }
 
-  /** Only asked for where it makes a difference. */
+  /** Consults the model only if the network distinguishes writes from other messages. */
   private legOf({ model }: SimHost, message: unknown): Leg {
     const { travel } = this.setup.personality.network;
     return travel !== undefined && model.stores?.(message) === true ? 'write' : 'other';

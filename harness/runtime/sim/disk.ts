@@ -1,14 +1,14 @@
 /**
- * The simulated disk of one node: a journal of records with a durable prefix. A sync makes durable what was written
- * before it began; a crash forgets an arbitrary suffix of the rest. A compaction replaces the journal as one piece: after
- * a crash either the old journal is there or the new one, never a mixture.
+ * The simulated disk of one node: a journal of records with a durable prefix. A sync makes durable everything written
+ * before it started; a crash loses an arbitrary suffix of the rest. Compaction is atomic: a crash leaves either the
+ * old journal or the new one, never a mixture.
  *
- * A loss of power may also damage a record and leave later ones whole. A journal that checks what it reads ends at the
- * first damaged record, as the real one does (nodes/host/journalFormat.ts), so what is left is a prefix again.
+ * A power loss may also corrupt one record and leave later ones intact. A journal that validates its records ends at
+ * the first corrupt one, as the real one does (nodes/host/journalFormat.ts), so the result is again a prefix.
  */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 
-/** One write: a record to append, or a journal that replaces all before it. */
+/** One write: a record to append, or a journal that replaces all earlier records. */
 type Write = { readonly record: unknown } | { readonly journal: readonly unknown[] };
 
 export class SimDisk {
@@ -26,22 +26,21 @@ export class SimDisk {
     this.unsynced.push({ journal });
   }
 
-  /** A sync begins: it covers what is written now. */
+  /** Starts a sync, which covers everything written so far. */
   beginSync(): void {
     this.syncing = this.unsynced.length;
   }
 
-  /** The sync is done. */
   endSync(): void {
     this.keep(this.syncing);
   }
 
-  /** Writes everything out, as a node that is stopped in order does. */
+  /** Makes all writes durable, as in a graceful shutdown. */
   flush(): void {
     this.keep(this.unsynced.length);
   }
 
-  /** Power goes: of what no sync covered, some prefix is left, or nothing without a stream to draw from. */
+  /** A power loss: a random prefix of the unsynced writes survives, or none if `prng` is null. */
   crash(prng: Prng | null): void {
     if (this.unsynced.length > 0) this.keep(prng?.int(0, this.unsynced.length + 1) ?? 0);
     this.unsynced = [];
@@ -49,8 +48,8 @@ export class SimDisk {
   }
 
   /**
-   * Power goes, and some record that no sync covered is damaged: it and all after it are lost, unless `readsOn`, by which
-   * a flawed journal takes what is whole beyond the damage. Answers how many records were unsynced.
+   * A power loss that corrupts one unsynced record. That record and all later ones are lost, unless `readsOn`
+   * simulates a flawed journal that keeps the intact records after it. Returns the number of unsynced records.
    */
   damage(prng: Prng, readsOn: boolean): number {
     const { length } = this.unsynced;
@@ -63,12 +62,12 @@ export class SimDisk {
     return length;
   }
 
-  /** Forgets even what was synced: only a broken disk does this. */
+  /** Loses even synced records, which only a broken disk does. */
   corrupt(keptRecords: number): void {
     this.durable = this.durable.slice(0, keptRecords);
   }
 
-  /** The journal as the next incarnation finds it. */
+  /** The journal that the next incarnation recovers. */
   recover(): readonly unknown[] {
     return this.durable.slice();
   }

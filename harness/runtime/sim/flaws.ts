@@ -1,20 +1,20 @@
-/** Hosts that are broken on purpose: tests plant these flaws, and checkers must notice. */
+/** Deliberate host bugs, which tests inject and checkers must detect. */
 
-/** A law that a host breaks on purpose, to show that tests and checkers notice. */
+/** A deliberate violation of one of the host laws. */
 export type HostFlaw =
-  /** Law 1: an event is taken in the middle of another step. */
+  /** Law 1: an event is handled in the middle of another step. */
   | 'reentrant'
-  /** Law 2: outputs leave before their records are durable. */
+  /** Law 2: outputs are sent before their records are durable. */
   | 'early-output'
-  /** Law 3: a timer that was set again also fires at its old time. */
+  /** Law 3: a timer that was reset also fires at its old time. */
   | 'timers-pile-up'
   /** Law 3: timers outlive their incarnation. */
   | 'timers-survive'
   /** Law 4: every message is sent again a little later. */
   | 'resends'
-  /** Law 5: a crash forgets records that were synced. */
+  /** Law 5: a crash loses synced records. */
   | 'lossy-disk'
-  /** Law 5: a damaged record is skipped, and those after it are taken: what is left is no prefix. */
+  /** Law 5: a corrupt record is skipped and later ones are kept, so the recovered journal is not a prefix. */
   | 'reads-past-damage'
-  /** Law 5: requests stay open when the node is gone. */
+  /** Law 5: requests stay open after the node goes down. */
   | 'requests-linger';

@@ -23,26 +23,28 @@ export interface HostSetup {
   readonly prng: Prng;
   readonly scheduler: Scheduler;
   readonly fsync: Latency;
-  /** What a crash leaves of the records that were not synced: nothing, or any prefix. */
+  /** Which unsynced records survive a crash: none, or a random prefix. */
   readonly crashKeeps: 'nothing' | 'prefix';
-  /** Added to the simulated epoch: the node's idea of the time of day. */
+  /** The skew of the node's wall clock, added to the simulated epoch. */
   readonly wallOffsetMs: number;
   readonly flaw: HostFlaw | null;
 }
 
-/** What the surroundings of a host get to know. */
+/** Callbacks from a host to its cluster. */
 export interface HostPorts {
   send(from: SimHost, to: NodeId, message: unknown): void;
-  /** A step is about to be taken. */
+  /** Called before each step. */
   stepping(node: NodeId, event: NodeEvent<Protocol>): void;
-  /** A step was released that shows something new: all that it rests on is durable, and its outputs have left. */
+  /**
+   * A step with a new status was released: everything that it depends on is durable, and its outputs have been sent.
+   */
   released(node: NodeId, incarnation: number, status: unknown): void;
   probe(name: string): void;
   /** The core threw. The node is down. */
   failed(node: NodeId, error: unknown): void;
 }
 
-/** How a request to a core ended: its response, or a broken connection. */
+/** Receives the outcome of a request to a core: its response, or a broken connection. */
 export type Answered = (response: unknown, isBroken: boolean) => void;
 
 interface Batch {
@@ -51,7 +53,7 @@ interface Batch {
   readonly status: unknown;
 }
 
-/** What lives from a start to the next crash. */
+/** The state of one incarnation, from a start to the next crash. */
 interface Life {
   readonly core: ProtocolCore<Protocol>;
   readonly incarnation: number;
@@ -74,12 +76,12 @@ export class SimHost implements VirtualNode {
   private readonly diskPrng: Prng;
   private life: Life | null = null;
   private incarnations = 0;
-  /** What arrived while the node was paused, in order; null while it runs. */
+  /** Events that arrived while the node was paused, in order; null while it runs. */
   private arrivals: (() => void)[] | null = null;
   private isStepping = false;
-  /** Whose syncs are held back by `holdSyncs`; null while syncs end by themselves. */
+  /** The incarnations whose syncs are blocked by `holdSyncs`; null while syncs complete normally. */
   private heldSync: Life[] | null = null;
-  /** How wrong a fault makes the wall clock, on top of what it always is; also while the node is down. */
+  /** The wall clock error injected by a fault, on top of the constant skew. It persists while the node is down. */
   clockOffsetMs = 0;
   private syncs = 0;
 
@@ -99,7 +101,7 @@ export class SimHost implements VirtualNode {
     return this.life?.incarnation;
   }
 
-  /** The last released status of the running incarnation; null when it has released nothing. */
+  /** The last released status of the running incarnation; null if it has released none. */
   get status(): unknown {
     return this.life?.released ?? null;
   }
@@ -109,7 +111,7 @@ export class SimHost implements VirtualNode {
     return this.syncs;
   }
 
-  /** From now on no sync ends, until `releaseSyncs` or a crash. */
+  /** Blocks all syncs until `releaseSyncs` or a crash. */
   holdSyncs(): void {
     this.heldSync ??= [];
   }
@@ -120,13 +122,13 @@ export class SimHost implements VirtualNode {
     for (const life of held ?? []) this.endSync(life);
   }
 
-  /** Fires a timer now, whenever it is due. */
+  /** Fires a timer now, regardless of when it is due. */
   fire(timer: string): void {
     this.life?.timers.set(timer, null);
     this.hear({ kind: 'timeout', timer });
   }
 
-  /** Puts off all timers of the running incarnation. */
+  /** Delays all timers of the running incarnation. */
   postponeTimers(byMs: number): void {
     this.life?.timers.postpone(byMs);
   }
@@ -154,7 +156,10 @@ export class SimHost implements VirtualNode {
     this.step({ kind: 'start' });
   }
 
-  /** SIGKILL and loss of power in one: the disk keeps at least what was synced. How much of the rest was damaged. */
+  /**
+   * SIGKILL combined with a power loss: the disk keeps at least the synced records. With `damage`, returns the number
+   * of unsynced records, otherwise 0.
+   */
   kill(damage?: Damage): number {
     this.endLife();
     const { crashKeeps, flaw } = this.setup;
@@ -165,24 +170,24 @@ export class SimHost implements VirtualNode {
     return damaged;
   }
 
-  /** Gone for good, with its disk: whoever started it again would find nothing. */
+  /** Removes the node for good and wipes its disk. */
   discard(): void {
     this.endLife();
     this.disk.corrupt(0);
   }
 
-  /** SIGTERM: what was written is kept, what was not released is never sent. */
+  /** SIGTERM: all writes are kept, and unreleased outputs are never sent. */
   stop(): void {
     this.disk.flush();
     this.endLife();
   }
 
-  /** From here on nothing is taken, until `resume`. */
+  /** Queues all events until `resume`. */
   pause(): void {
     if (this.life !== null) this.arrivals ??= [];
   }
 
-  /** Takes everything that arrived during the pause, in order, at the time of now. */
+  /** Handles everything that arrived during the pause, in order, at the current time. */
   resume(): void {
     const arrivals = this.arrivals;
     this.arrivals = null;
@@ -193,7 +198,7 @@ export class SimHost implements VirtualNode {
     this.hear({ kind: 'message', from, message });
   }
 
-  /** A client's request. `answered` is called once, unless the request stays open for ever. */
+  /** A client request. `answered` is called once, unless the request never completes. */
   request(request: unknown, answered: Answered): void {
     const { life } = this;
     if (life === null) return answered(null, true);
@@ -202,12 +207,12 @@ export class SimHost implements VirtualNode {
     this.hear({ kind: 'request', id, request });
   }
 
-  /** Shows the last released status, as soon as the node runs. */
+  /** Passes the last released status to `show`, as soon as the node is not paused. */
   inspect(show: (status: unknown) => void): void {
     this.take(() => show(this.status));
   }
 
-  /** Takes an event, as `take` does; the usual one leaves nothing behind that would have to remember it. */
+  /** Handles an event like `take`, but allocates no closure in the common case. */
   private hear(event: NodeEvent<Protocol>): void {
     if (this.isFree) this.step(event);
     else this.take(() => this.step(event));
@@ -218,7 +223,7 @@ export class SimHost implements VirtualNode {
     return this.arrivals === null && (!this.isStepping || this.setup.flaw === 'reentrant');
   }
 
-  /** Does it now, or after the pause; never when the incarnation that it was meant for is gone. */
+  /** Runs `act` now, or after the pause or the current step; never after the current incarnation has ended. */
   private take(act: () => void): void {
     const { life } = this;
     if (life === null) return;

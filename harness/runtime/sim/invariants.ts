@@ -1,4 +1,4 @@
-/** Watches a run's released statuses with the invariants of its model. */
+/** Checks the released statuses of a run against the invariants of its model. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 
@@ -9,14 +9,14 @@ function observersOf({ invariants }: NodeModel): readonly {
   return invariants.map((invariant) => ({ name: invariant.name, observe: invariant.observer() }));
 }
 
-/** Shows a released status to every invariant; answers with the first that is broken. Cost: O(change). */
+/** Passes a released status to every invariant, and returns the first violation. Cost: O(change). */
 export type InvariantWatch = (
   node: NodeId,
   incarnation: number,
   status: unknown,
 ) => { readonly name: string; readonly explanation: string } | null;
 
-/** The processes in front of a cluster, if there are any, have invariants of their own. */
+/** Proxies in front of a cluster have their own invariants. */
 export function watchInvariants(model: NodeModel, fronts: readonly NodeId[] = []): InvariantWatch {
   const ofNodes = observersOf(model);
   const ofFronts = model.front === undefined ? [] : observersOf(model.front.model);

@@ -1,10 +1,10 @@
 /**
- * How long things take in simulated time. Distributions are tables of integers: the logarithms of the mathematical
- * library are not the same on every engine, and a seed must mean the same run everywhere.
+ * Latency distributions for simulated time. They are integer tables because `Math.log` differs between JavaScript
+ * engines, and a seed must produce the same run everywhere.
  */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 
-/** `minUs`, plus an exponential part of mean `meanUs`, which once in a while is twenty times as long. */
+/** `minUs` plus an exponential delay with mean `meanUs`, which is occasionally twenty times as long. */
 export interface Latency {
   readonly minUs: number;
   readonly meanUs: number;
@@ -21,7 +21,7 @@ const exponential = [
 
 const tailFactor = 20;
 
-/** One draw, at least a microsecond: nothing that crosses a wire or a disk takes no time. */
+/** Samples a latency of at least one microsecond: network and disk operations always take time. */
 export function drawUs(latency: Latency, prng: Prng): number {
   const quantile = exponential[prng.int(0, exponential.length)] ?? 0;
   const isLong = latency.tailRatio > 0 && prng.chance(latency.tailRatio);

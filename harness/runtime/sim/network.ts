@@ -1,7 +1,7 @@
 /**
- * The simulated network: one directed link for every ordered pair of nodes. Messages are lost, late, duplicated and
- * reordered as the run's network personality has it, on top of the rule that a fault sets on the link. Every link draws
- * from its own stream, so that a fault on one moves nothing on another.
+ * The simulated network: one directed link per ordered pair of nodes. Messages are lost, delayed, duplicated and
+ * reordered according to the run's network personality, in addition to any rule that a fault sets on the link. Each
+ * link has its own random stream, so a fault on one link does not perturb the others.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
@@ -20,13 +20,13 @@ export interface NetworkPersonality {
   readonly latency: Latency;
   readonly lossRatio: number;
   readonly duplicateRatio: number;
-  /** Whether each link delivers in order, like a connection; else every message travels alone. */
+  /** Whether each link delivers in order, like a connection. Otherwise messages are delayed independently. */
   readonly ordered: boolean;
-  /** In place of `latency`; then every message travels alone. */
+  /** Replaces `latency`. Messages are then delayed independently. */
   readonly travel?: NetworkLatency;
   /**
-   * From then on no message is lost, or later than on `travel`. A system must answer only if such a time comes (Dwork, Lynch and
-   * Stockmeyer, Consensus in the Presence of Partial Synchrony, 1988).
+   * The global stabilization time: from then on, no message is lost or delayed beyond `travel`. Liveness is required
+   * only if such a time comes (Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchrony, 1988).
    */
   readonly quietFromMs?: number;
 }
@@ -40,7 +40,7 @@ export const quietNetwork: NetworkPersonality = {
 };
 
 export type Deliver = (from: NodeId, to: NodeId, message: unknown) => void;
-/** Hears what a rule of a fault does to a message. */
+/** Called when a fault's rule affects a message. */
 export type OnFault = (
   from: NodeId,
   to: NodeId,
@@ -48,7 +48,7 @@ export type OnFault = (
   message: unknown,
 ) => void;
 
-/** What travels, and what happens when it arrives. */
+/** A message in flight, with its delivery callback. */
 interface Parcel {
   readonly link: Link;
   readonly content: unknown;
@@ -62,11 +62,11 @@ interface Link {
   readonly to: NodeId;
   rule: LinkRule;
   readonly prng: Prng;
-  /** How long messages travel; null where the personality's usual latency holds. */
+  /** The link's latency distributions; null if the personality's `latency` applies. */
   readonly legs: Legs | null;
-  /** Stalled by a rule of mode `hold`, in order. */
+  /** Messages stalled by a rule in `hold` mode, in order. */
   held: Parcel[];
-  /** Until when earlier bytes occupy a link of limited bandwidth. */
+  /** With limited bandwidth: the time until which earlier messages occupy the link. */
   busyUntilUs: number;
   /** When the last message of an ordered link arrives. */
   lastArrivalUs: number;
@@ -81,7 +81,7 @@ export class SimNetwork {
   private readonly onFault: OnFault;
   private quietFromUs: number;
   private gate: MessageGate | null = null;
-  /** Messages that a rule held, dropped or reset: whether cuts met any traffic. */
+  /** The number of messages that a rule held, dropped or reset. Shows whether partitions affected any traffic. */
   cutCount = 0;
   trace: Trace | undefined;
 
@@ -104,7 +104,7 @@ export class SimNetwork {
     this.dispatch(from, to, message, this.deliver, leg);
   }
 
-  /** Sends what is no message of a core; `arrive` is called each time that it arrives. */
+  /** Sends arbitrary content. `arrive` is called for each copy that is delivered. */
   dispatch(from: NodeId, to: NodeId, content: unknown, arrive: Deliver, leg: Leg = 'other'): void {
     const link = this.link(from, to);
     const parcel: Parcel = { link, content, leg, sentUs: this.scheduler.nowUs, arrive };
@@ -126,7 +126,9 @@ export class SimNetwork {
     this.personality = { ...this.personality, ...quietNetwork };
   }
 
-  /** Changes what a link does. What it held leaves now if it passes again, and is lost if it is reset. */
+  /**
+   * Changes a link's rule. Held messages are sent on if the link now passes traffic, and lost if it drops or resets.
+   */
   setRule(from: NodeId, to: NodeId, rule: LinkRule): void {
     const link = this.link(from, to);
     link.rule = rule;
@@ -159,7 +161,7 @@ export class SimNetwork {
     this.scheduler.at(this.arrivalUs(parcel), this.arrive, parcel);
   }
 
-  /** The rule counts when a message arrives: a cut also takes what is under way. */
+  /** The rule applies on arrival, so a partition also affects messages in flight. */
   private readonly arrive = (parcel: Parcel): void => {
     const { link, content } = parcel;
     const { mode } = link.rule;

@@ -1,14 +1,14 @@
-/** What kind of place a simulated cluster lives in: drawn once from the seed, so that every run has a character. */
+/** The environment of a simulated cluster: its network, disks and clocks. Generated once per run from the seed. */
 import type { Latency } from './latency.ts';
 import { quietNetwork, type NetworkPersonality } from './network.ts';
 
 export interface Personality {
   readonly network: NetworkPersonality;
-  /** One way between a client and a node. */
+  /** The one-way latency between a client and a node. */
   readonly client: Latency;
-  /** One sync of a disk. */
+  /** The latency of one disk sync. */
   readonly fsync: Latency;
-  /** What a crash leaves of the records that were not synced: nothing, or any prefix. */
+  /** Which unsynced records survive a crash: none, or a random prefix. */
   readonly crashKeeps: 'nothing' | 'prefix';
   /** From the start of a process until it is ready. */
   readonly start: Latency;
@@ -16,7 +16,7 @@ export interface Personality {
   readonly wallSkewMs: number;
 }
 
-/** A quiet local network and a usual disk. */
+/** A quiet local network and a typical disk. */
 export const calm: Personality = {
   network: quietNetwork,
   client: { minUs: 100, meanUs: 200, tailRatio: 0 },

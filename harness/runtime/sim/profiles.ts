@@ -1,7 +1,8 @@
 /**
- * A profile is a kind of run. Bugs differ in what reveals them by orders of magnitude (crashes of three nodes find what
- * no partition ever does, and the other way round), so a campaign takes turns among all of them. Inside a profile the
- * seed decides: each run has a character of its own, rather than a little of everything.
+ * A profile is a kind of run. How often a bug shows up differs by orders of magnitude between kinds of faults:
+ * crashes in a three-node cluster find bugs that no partition does, and vice versa. A campaign therefore rotates
+ * through all profiles. Within a profile the seed picks the parameters, so each run stresses something specific
+ * rather than a little of everything.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
@@ -12,14 +13,14 @@ import type { NetworkPersonality } from './network.ts';
 import type { Personality } from './personality.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 
-/** What the seed decides about a run, unless the command line does. */
+/** The parameters of a run that the seed picks, unless the command line sets them. */
 export interface Character {
   readonly nodes: number;
   readonly faults: readonly string[];
   readonly faultIntervalSeconds: number;
   /** Operations per second. */
   readonly rate: number;
-  /** Clients at a time. */
+  /** Concurrent clients. */
   readonly concurrency: number;
   readonly personality: Personality;
 }
@@ -31,10 +32,10 @@ const usualConcurrency = 6;
 export interface SimProfile {
   readonly name: string;
   readonly meaning: string;
-  /** Only for models whose members can be changed. */
+  /** Only for models that support membership changes. */
   readonly changesMembers?: true;
   draw(prng: Prng): Character;
-  /** Changes the drawn schedule into one that only a simulation can afford. */
+  /** Makes the random schedule harsher, in ways that are practical only in simulation. */
   tune?(entries: readonly ScheduleEntry[], prng: Prng, options: TuneOptions): readonly ScheduleEntry[];
 }
 
@@ -44,7 +45,7 @@ export interface TuneOptions {
   readonly faultIntervalSeconds: number;
 }
 
-/** A little of everything: a random subset of the faults in a random place. */
+/** Swarm testing: a random subset of the faults in a random environment. */
 const swarm: SimProfile = {
   name: 'swarm',
   meaning: 'a random subset of all faults, on a random network',
@@ -59,7 +60,7 @@ const swarm: SimProfile = {
   tune: shortenKills,
 };
 
-/** Crashes that come faster than elections, one at a time and all together, with quick restarts. */
+/** Crashes that come faster than elections, of single nodes and of all at once, with quick restarts. */
 const crash: SimProfile = {
   name: 'crash',
   meaning: 'three nodes that crash and restart within milliseconds, sometimes all at once',
@@ -80,7 +81,7 @@ const crash: SimProfile = {
   tune: (entries, prng, options) => withPowerLoss(shortenKills(entries, prng), prng, options),
 };
 
-/** Cuts of every shape, on a network that otherwise does what it should. */
+/** Partitions of every shape, on an otherwise reliable network. */
 const partition: SimProfile = {
   name: 'partition',
   meaning: 'network partitions only',
@@ -94,7 +95,7 @@ const partition: SimProfile = {
   }),
 };
 
-/** A bad network: messages are lost, doubled, overtaken, and sometimes very late. */
+/** A bad network: messages are lost, duplicated, reordered, and sometimes very late. */
 const slow: SimProfile = {
   name: 'slow',
   meaning: 'lost, duplicated, reordered and delayed messages, and paused nodes',
@@ -108,7 +109,7 @@ const slow: SimProfile = {
   }),
 };
 
-/** Leaders fall as soon as they are found, so that logs diverge as far as they can (Figure 8 of the Raft paper). */
+/** Leaders fail soon after their election, so that logs diverge as far as possible (Figure 8 of the Raft paper). */
 const leaders: SimProfile = {
   name: 'leaders',
   meaning: 'each leader is killed or partitioned soon after its election',
@@ -116,7 +117,7 @@ const leaders: SimProfile = {
     nodes: 5,
     faults: ['kill', 'partition'],
     faultIntervalSeconds: between(prng, 0.12, 0.28),
-    // A leader that hears of no operation in its own term has only the entries of others to commit.
+    // A leader that receives no operation in its own term has only entries from earlier terms to commit.
     rate: prng.pick([8, 20, usualRate]),
     concurrency: prng.pick([1, 3, usualConcurrency]),
     personality: { ...anyDisk(prng), network: anyNetwork(prng), client: quick, wallSkewMs: 0 },
@@ -124,7 +125,7 @@ const leaders: SimProfile = {
   tune: (_entries, prng, options) => leadersFall(prng, options),
 };
 
-/** Members change while the cluster is split or its leader falls: several changes are asked for at the same moment. */
+/** Several membership changes are requested at once, while the cluster is partitioned or its leader fails. */
 const members: SimProfile = {
   name: 'members',
   meaning: 'bursts of membership changes, during partitions and crashes',
@@ -140,7 +141,7 @@ const members: SimProfile = {
   tune: (_entries, prng, options) => membersChange(prng, options),
 };
 
-/** All profiles. A campaign takes turns in this order among those that its model can do. */
+/** All profiles. A campaign rotates, in this order, through those that its model supports. */
 export const simProfiles: readonly SimProfile[] = [swarm, crash, partition, slow, leaders, members];
 
 const quick = { minUs: 100, meanUs: 300, tailRatio: 0 };
@@ -150,13 +151,16 @@ function between(prng: Prng, from: number, to: number): number {
   return from + prng.next() * (to - from);
 }
 
-/** A random subset, not empty. */
+/** A random non-empty subset. */
 function someFaults(prng: Prng, faults: readonly string[]): readonly string[] {
   const some = faults.filter(() => prng.chance(0.5));
   return some.length > 0 ? some : [prng.pick(faults)];
 }
 
-/** From a stream of their own, so that they move nothing else; seldom, so that they take little from the others. */
+/**
+ * These faults use their own random stream, so that they perturb nothing else, and are rare, so that they do not
+ * crowd out the others.
+ */
 function seldomFaults(prng: Prng): readonly string[] {
   return simulated('seldom').filter(() => prng.chance(0.2));
 }
@@ -195,7 +199,7 @@ function anyNetwork(prng: Prng): NetworkPersonality {
   return prng.chance(0.4) ? calmNetwork(prng) : badNetwork(prng);
 }
 
-/** Most kills last 20 to 150 ms: a node that is back before anybody missed it forgets most quietly. */
+/** Most kills last 20 to 150 ms: a node that restarts before its peers notice can lose state undetected. */
 function shortenKills(entries: readonly ScheduleEntry[], prng: Prng): readonly ScheduleEntry[] {
   return entries.map((entry) => {
     const isShort = entry.fault === 'kill' && prng.chance(0.8);
@@ -224,7 +228,7 @@ function withPowerLoss(
   return [...entries, ...losses].sort((a, b) => a.atMs - b.atMs || a.id - b.id);
 }
 
-/** Every entry is aimed at whoever leads then, and several may be out at once. */
+/** Every entry targets the current leader, and several nodes may be down or isolated at once. */
 function leadersFall(
   prng: Prng,
   { timeLimitSeconds, faultIntervalSeconds }: TuneOptions,
@@ -247,7 +251,10 @@ function leadersFall(
   return entries;
 }
 
-/** Bursts: the cluster is split or loses its leader, and within the same heartbeats it is asked for several changes. */
+/**
+ * Bursts: the cluster is partitioned or loses its leader, and several membership changes follow within a few
+ * heartbeats.
+ */
 function membersChange(
   prng: Prng,
   { timeLimitSeconds, faultIntervalSeconds }: TuneOptions,

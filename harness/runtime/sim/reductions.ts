@@ -4,7 +4,10 @@ import type { Op } from '../../contract/event.ts';
 import type { ScriptedOperation } from '../../generator/script.ts';
 import type { Scenario } from './scenario.ts';
 
-/** The simplest failing scenario so far. It changes whenever a candidate is accepted, also while a reduction is iterating. */
+/**
+ * The simplest failing scenario so far. It changes whenever a candidate is accepted, even while a reduction is
+ * iterating.
+ */
 export interface Current {
   readonly scenario: Scenario;
   readonly history: readonly Op[];
@@ -60,7 +63,10 @@ export const fewerFaults: Reduction = (current) =>
     (schedule) => ({ ...current.scenario, schedule }),
   );
 
-/** The values of a fault's parameter that hit a single node. Some of the others need five nodes, and all are harder to follow. */
+/**
+ * The values of a fault's parameters that affect a single node. Some other values need five nodes, and all are harder
+ * to follow.
+ */
 const simplest: Readonly<Record<string, readonly string[]>> = {
   shape: ['isolate-leader', 'one'],
   target: ['leader', 'one'],
@@ -106,7 +112,7 @@ export function* lessLoad(current: Current): Iterable<Scenario> {
 export function* fewerNodes({ scenario }: Current, { sizes, entrances }: Constraints): Iterable<Scenario> {
   const [nodes = Infinity] = sizes.filter((size) => size < scenario.nodes).slice(-1);
   if (nodes === Infinity) return;
-  // Operations that went to different nodes still do, as far as there are enough.
+  // Operations that went to different nodes still do, as long as enough nodes remain.
   const used = [...new Set(scenario.operations?.flatMap(({ node, entry }) => node ?? entry ?? []))].sort();
   const left = entrances(nodes);
   const moved = (node: NodeId): NodeId => left[used.indexOf(node) % left.length] ?? node;
@@ -144,7 +150,7 @@ export function* directRequests(
   if (direct.some((op, at) => op !== operations[at])) yield { ...scenario, operations: direct };
 }
 
-/** Gives the operations of the last client to an earlier one, until none can take them. */
+/** Reassigns the operations of the last client to an earlier one, for as long as the scenario still fails. */
 export function* fewerClients(current: Current): Iterable<Scenario> {
   for (let tried; current.scenario !== tried;) {
     tried = current.scenario;

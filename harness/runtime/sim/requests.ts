@@ -1,4 +1,6 @@
-/** A client's request on its way to a core, as the real host has it: its own routes, the model's routes, refusals. */
+/**
+ * Routes a client request to a core as the real host does: the host's own routes, the model's routes, and rejections.
+ */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { routeOf } from '../../../nodes/kernel/model.ts';
 import { type WireAnswer, type WireRequest, errorAnswer } from '../../../nodes/kernel/wire.ts';
@@ -7,7 +9,10 @@ export type ToCore =
   | { readonly kind: 'request'; readonly request: unknown }
   | { readonly kind: 'refused'; readonly answer: WireAnswer };
 
-/** Finds the route and maps the request. Bodies are not validated: generators make none that are malformed. */
+/**
+ * Finds the route and converts the request. Bodies are not validated, because generators never produce malformed
+ * ones.
+ */
 export function toCore(model: NodeModel, request: WireRequest): ToCore {
   const routing = routeOf(model.routes, request);
   switch (routing) {
@@ -25,7 +30,7 @@ export function toCore(model: NodeModel, request: WireRequest): ToCore {
   }
 }
 
-/** The answer to a route of the host itself, from the last released status; null for a route of the model. */
+/** For one of the host's own routes, a function from the last released status to the response. Otherwise null. */
 export function answerOfHost(
   model: NodeModel,
   request: WireRequest,

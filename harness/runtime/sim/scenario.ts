@@ -11,7 +11,7 @@ import { simProfiles } from './profiles.ts';
 import { planTrial, type Campaign, type Plan } from './trial.ts';
 
 export interface Scenario {
-  /** With the profile, it decides the model's options and the speeds of the network and the disks. */
+  /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
   readonly seed: number;
   readonly profile: string;
   /** Selects the random latencies and timeouts. 0 selects those of the seed. */
@@ -24,7 +24,7 @@ export interface Scenario {
   readonly operations: readonly ScriptedOperation[] | null;
   readonly rate: number | null;
   readonly hasFinalReads: boolean;
-  /** Only faults lose, duplicate or reorder messages. */
+  /** If true, only faults lose, duplicate or reorder messages. */
   readonly hasQuietNetwork: boolean;
 }
 

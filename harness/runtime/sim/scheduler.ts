@@ -1,8 +1,8 @@
 /**
- * Virtual time: a heap of things to do, taken in the order of their time, and among equal times in the order in which
- * they were planned. Nothing else decides an order anywhere in the simulator, so one seed is one run.
+ * Virtual time: a heap of events, ordered by time and then by insertion. Nothing else in the simulator determines an
+ * order, so a seed always produces the same run.
  *
- * Time is whole microseconds since the run began (a small integer for the engine, unlike nanoseconds).
+ * Time is in whole microseconds since the start of the run. Unlike nanoseconds, these fit V8's small integers.
  */
 
 interface Planned {
@@ -21,14 +21,14 @@ export class Scheduler {
     return this.time;
   }
 
-  /** How many things were ever planned. */
+  /** The total number of events ever scheduled. */
   get count(): number {
     return this.planned;
   }
 
   /**
-   * Plans `run` for a time, which is now at the earliest. O(log n). What is planned thousands of times hands its subject over,
-   * instead of making a function each time.
+   * Schedules `run`; a time in the past means now. O(log n). Hot paths pass `subject` to avoid allocating a closure
+   * per event.
    */
   at(atUs: number, run: () => void): void;
   at<Subject>(atUs: number, run: (subject: Subject) => void, subject: Subject): void;
@@ -48,12 +48,12 @@ export class Scheduler {
     this.at(this.time + delayUs, run, subject);
   }
 
-  /** The time of the next thing to do; null when there is none. */
+  /** The time of the next event; null if there is none. */
   nextUs(): number | null {
     return this.heap[0]?.atUs ?? null;
   }
 
-  /** Does the next thing, at its time; false when there is none. O(log n). */
+  /** Advances the clock to the next event and runs it. Returns false if there is none. O(log n). */
   step(): boolean {
     const first = this.heap[0];
     if (first === undefined) return false;
@@ -65,13 +65,13 @@ export class Scheduler {
     return true;
   }
 
-  /** Does everything up to and including a time, and leaves the clock there. */
+  /** Runs all events up to and including `untilUs`, and leaves the clock there. */
   runUntil(untilUs: number): void {
     for (let next = this.nextUs(); next !== null && next <= untilUs; next = this.nextUs()) this.step();
     this.time = Math.max(this.time, untilUs);
   }
 
-  /** Takes the root away and moves the earlier child up at each level; answers with the leaf that is free then. */
+  /** Removes the root by moving the earlier child up at each level. Returns the leaf that becomes free. */
   private openLeaf(): number {
     const { heap } = this;
     const size = heap.length;
@@ -84,7 +84,7 @@ export class Scheduler {
     return hole;
   }
 
-  /** Puts `item` where it belongs between a free leaf and the root. */
+  /** Sifts `item` up from a free leaf. */
   private rise(item: Planned, leaf: number): void {
     const { heap } = this;
     let hole = leaf;

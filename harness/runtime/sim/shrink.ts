@@ -37,7 +37,7 @@ export interface ShrinkBudget {
   readonly steps: number;
 }
 
-/** Those that make later attempts cheapest come first. */
+/** The reductions that speed up later attempts the most come first. */
 const reductions: readonly Reduction[] = [
   endEarlier,
   lessNoise,
@@ -84,7 +84,7 @@ export async function shrink(
     for (let before = Infinity; sizeOf(current) < before;) {
       before = sizeOf(current);
       for (const reduce of reductions) {
-        // Retries are spent on what a reader has to follow, not on how long it takes.
+        // Retries go to reductions that leave a reader less to follow, not to those that only shorten the run.
         const isCosmetic = reduce === shorterPauses || reduce === endEarlier || reduce === fewerClients;
         for (const candidate of reduce(current, constraints))
           if (!(await consider(candidate, isCosmetic ? Math.min(retries, 2) : retries)))
@@ -94,7 +94,7 @@ export async function shrink(
   return current.scenario;
 }
 
-/** Every other timing also aims the faults at other nodes, since the cluster or its leader may have changed. */
+/** Every second timing also retargets the faults, since the cluster or its leader may have changed. */
 function retimed(scenario: Scenario, timing: number): Scenario {
   const reaimed = scenario.schedule.map((entry) => ({ ...entry, seed: `${timing}/${entry.id}` }));
   return { ...scenario, timing, schedule: timing % 2 === 0 ? reaimed : scenario.schedule };

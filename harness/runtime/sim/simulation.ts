@@ -40,7 +40,7 @@ export interface SimulationSetup extends RunSetup {
 
 export interface Simulated {
   readonly history: readonly Op[];
-  /** What broke inside the cluster; the run ends there. */
+  /** A failure inside the cluster, which ends the run. */
   readonly failure: InternalFailure | null;
   /** Why the run was abandoned without a verdict. */
   readonly abandoned?: string;
@@ -57,7 +57,7 @@ export interface Simulated {
   readonly cutMessages: number;
 }
 
-/** Thousands of times the rate of a busy cluster. Only a loop in which no time passes gets there. */
+/** Thousands of times the event rate of a busy cluster. Only a loop in which no time passes reaches it. */
 const plannedPerMsMax = 50;
 
 /** A run that neither finished nor failed within its limit: a bug in the harness, not in the system under test. */

@@ -1,24 +1,24 @@
 /**
- * The trials of a campaign, summed up. Trials may come in any order and from any number of jobs: the hash is taken over
- * the seeds in ascending order, at the end.
+ * Summarizes the trials of a campaign. Trials may arrive in any order and from any number of jobs: the hash is
+ * computed at the end, in seed order.
  */
 import { TraceHash } from './traceHash.ts';
 import type { Trial } from './trial.ts';
 
 export interface Summary {
   readonly seeds: number;
-  /** In the order of their seeds. */
+  /** In seed order. */
   readonly failures: readonly Trial[];
-  /** Seeds whose history could not be decided. */
+  /** Seeds with an unknown verdict. */
   readonly unknown: number;
-  /** Seeds in which there was nothing to judge. */
+  /** Seeds with nothing to check. */
   readonly vacuous: number;
   readonly operations: number;
   /** Covers the traces of all seeds. */
   readonly hash: string;
-  /** What cores reached, counted over all seeds. */
+  /** Counts of protocol events, summed over all seeds. */
   readonly probes: Readonly<Record<string, number>>;
-  /** Why the first undecided seed is undecided; null when there is none. */
+  /** The first seed with an unknown verdict, and the reason; null if there is none. */
   readonly firstUnknown: { readonly seed: number; readonly reason: string } | null;
 }
 

@@ -1,14 +1,15 @@
 /**
- * The named timers of one incarnation (host law 3). A timer that is set again before it fires, as election timers are at
- * every heartbeat, costs no new entry in the scheduler: the planned one looks when it comes up, and plans itself anew.
+ * The named timers of one incarnation (host law 3). Resetting a timer to a later time, as every heartbeat does to an
+ * election timer, adds no scheduler event: the existing event checks the deadline when it runs, and reschedules
+ * itself.
  */
 import type { Scheduler } from './scheduler.ts';
 
 interface Timer {
   readonly name: string;
-  /** When it fires; null when it is not set. */
+  /** When it fires; null if it is not set. */
   dueUs: number | null;
-  /** When the scheduler comes back to it; null when it will not. */
+  /** The time of its scheduler event; null if there is none. */
   plannedUs: number | null;
 }
 
@@ -18,13 +19,13 @@ export class SimTimers {
   private readonly onDue: (name: string) => void;
   private isDead = false;
 
-  /** `onDue` is told when a timer comes due, and then asks `take` whether it still is. */
+  /** `onDue` is called when a timer expires. The caller must then confirm with `take` that it is still due. */
   constructor(scheduler: Scheduler, onDue: (name: string) => void) {
     this.scheduler = scheduler;
     this.onDue = onDue;
   }
 
-  /** Sets, replaces, or with null cancels the timer of this name. */
+  /** Sets or replaces the named timer. A null delay cancels it. */
   set(name: string, delayMs: number | null): void {
     let timer = this.timers.get(name);
     if (timer === undefined) this.timers.set(name, (timer = { name, dueUs: null, plannedUs: null }));
@@ -32,7 +33,7 @@ export class SimTimers {
     this.plan(timer);
   }
 
-  /** Whether the timer is due now; it is not set any more afterwards. */
+  /** Returns whether the timer is due, and if so clears it. */
   take(name: string): boolean {
     const timer = this.timers.get(name);
     if (timer?.dueUs === null || timer === undefined || timer.dueUs > this.scheduler.nowUs) return false;
@@ -40,12 +41,12 @@ export class SimTimers {
     return true;
   }
 
-  /** Puts off every timer that is set: time can go by without any of them firing. */
+  /** Delays every active timer, so that time can pass without any of them firing. */
   postpone(byMs: number): void {
     for (const timer of this.timers.values()) if (timer.dueUs !== null) timer.dueUs += byMs * 1000;
   }
 
-  /** The incarnation is over: nothing fires any more. */
+  /** Ends the incarnation: no timer fires after this. */
   kill(): void {
     this.isDead = true;
   }

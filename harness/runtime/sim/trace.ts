@@ -5,7 +5,7 @@ import type { CarriedMessage } from '../../contract/carriedMessage.ts';
 import type { NodeLog, NodeState, Traced } from '../../contract/trace.ts';
 import type { Scheduler } from './scheduler.ts';
 
-/** More of one kind is dropped. A shrunk run has a few hundred. */
+/** The limit for each kind of entry; later ones are dropped. A shrunk run has a few hundred. */
 const entriesMax = 100_000;
 
 export class Trace {

@@ -1,15 +1,15 @@
 /**
- * A running hash of everything that happens in a simulated run, in order. Two runs with the same hash did the same; a
- * difference means that something outside the seed leaked in. Two lanes of 32-bit integer arithmetic (FNV-1a and a
- * multiply-rotate), because floating point functions differ between engines and a single lane collides too easily.
+ * A running hash of all events in a simulated run, in order. Runs with the same hash behaved the same; a difference
+ * for one seed means that nondeterminism leaked in. Uses two lanes of 32-bit integer arithmetic (FNV-1a and a
+ * multiply-rotate), because floating-point functions differ between engines and a single lane collides too easily.
  */
 
 export class TraceHash {
-  // Integers of 32 bits with a sign from the start: the engine would keep others as floating point for ever.
+  // Signed 32-bit integers from the start. Otherwise V8 would store these fields as doubles permanently.
   private a = 0x811c9dc5 | 0;
   private b = 0x9e3779b9 | 0;
 
-  /** Mixes a number in. Fractions count to 1/4096. */
+  /** Mixes in a number, with fractions to a resolution of 1/4096. */
   number(value: number): void {
     if ((value | 0) === value) {
       this.word(value);
@@ -20,7 +20,7 @@ export class TraceHash {
     this.word((value * 4096) | 0);
   }
 
-  /** Mixes a text in as one word, its own FNV-1a: most that is hashed is names. */
+  /** Mixes in a string as one word, its FNV-1a hash, since most hashed data is names. */
   text(value: string): void {
     let hash = ~value.length;
     for (let at = 0; at < value.length; at++) hash = Math.imul(hash ^ value.charCodeAt(at), 0x01000193);
@@ -28,8 +28,8 @@ export class TraceHash {
   }
 
   /**
-   * Mixes a JSON value in, by its shape and values in the order of its keys. Beyond `depth` levels only sizes count:
-   * messages are hashed for each delivery, and what lies deeper shows in what the receiver does with it.
+   * Mixes in a JSON value: its shape, and its values in key order. Below `depth` levels only sizes count: messages
+   * are hashed on every delivery, and deeper content shows up in the receiver's behaviour anyway.
    */
   value(value: unknown, depth: number): void {
     if (typeof value === 'number') this.number(value);
@@ -40,7 +40,7 @@ export class TraceHash {
     else this.fields(value, depth);
   }
 
-  /** The hash up to here, 16 hexadecimal digits. */
+  /** The current hash, as 16 hexadecimal digits. */
   digest(): string {
     return hex(finish(this.a)) + hex(finish(this.b ^ this.a));
   }
@@ -62,7 +62,7 @@ export class TraceHash {
   }
 }
 
-/** The avalanche at the end of murmur3. */
+/** The finalizer of murmur3. */
 function finish(word: number): number {
   let mixed = word ^ (word >>> 16);
   mixed = Math.imul(mixed, 0x85ebca6b);

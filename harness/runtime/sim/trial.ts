@@ -25,7 +25,7 @@ import type { ScheduleEntry } from '../../contract/schedule.ts';
 import type { Trace } from './trace.ts';
 import { settlingFor } from '../../run/sessions.ts';
 
-/** What all seeds of a campaign share. What is null or absent is decided by each seed. */
+/** The settings that all seeds of a campaign share. Each seed picks the values that are null or absent. */
 export interface Campaign<Model extends System = NodeModel> {
   readonly model: Model;
   /** For a user's program: the fields of config.json that identify it. */
@@ -39,11 +39,11 @@ export interface Campaign<Model extends System = NodeModel> {
   readonly timeLimitSeconds: number;
   readonly faults: readonly string[] | null;
   readonly faultIntervalSeconds: number | null;
-  /** Instead of drawing any. */
+  /** A fixed schedule instead of a random one. */
   readonly schedule?: readonly ScheduleEntry[] | null;
-  /** The options that were given; a seed may vary the others, where that changes no claim. */
+  /** The options that were given. A seed may vary the others, as long as the claim stays the same. */
   readonly options: OptionValues;
-  /** The name of a network, in place of what a seed draws. */
+  /** A named network instead of a random one. */
   readonly latency?: string;
   readonly guarantee: Guarantee | null;
   readonly bug: string | null;
@@ -54,20 +54,20 @@ export interface Campaign<Model extends System = NodeModel> {
 export interface Trial {
   readonly seed: number;
   readonly profile: string;
-  /** What failed: `crash`, an invariant, or the checker that found a violation; null when nothing did. */
+  /** `crash`, the name of an invariant, or the checker that found a violation; null if nothing failed. */
   readonly kind: string | null;
-  /** What was violated, in a sentence or two; empty when nothing was. */
+  /** A sentence or two about the violation; empty if there is none. */
   readonly explanation: string;
-  /** Why there is no verdict; null when there is one. */
+  /** Why there is no verdict; null if there is one. */
   readonly unknown: string | null;
-  /** Nothing could be judged: no operation of a kind ever succeeded. */
+  /** There was nothing to check: some kind of operation never succeeded. */
   readonly vacuous: boolean;
   readonly operations: number;
   readonly hash: string;
   readonly probes: Readonly<Record<string, number>>;
 }
 
-/** Search nodes that all checkers of a run may spend together: many times what a run takes. */
+/** The search budget that all checkers of a run share, many times what a typical run needs. */
 const searchNodesMax = 2_000_000;
 
 /** Shorter than in real runs, since no machine is overloaded here. With `--latency`, the real timeouts apply. */
@@ -79,7 +79,7 @@ const afterwardsMs = 60_000;
 /** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
 const quietAfterMs = 5_000;
 
-/** Everything that a seed decides. */
+/** Everything that a seed determines. */
 export interface Plan {
   readonly profile: SimProfile;
   readonly config: RunConfig;
@@ -107,7 +107,7 @@ export function planTrial(campaign: Campaign<System>, seed: number): Plan {
   const nodeCount = campaign.nodes ?? character.nodes;
   const options = drawOptions(campaign, nodeCount, prng.fork('options'));
   const survived = new Set(survivedBy(campaign.model, options));
-  // Faults that somebody chose are carried out, whether the model claims to survive them or not.
+  // Faults that the user chose are injected whether or not the model claims to survive them.
   const faults = campaign.faults ?? character.faults.filter((fault) => survived.has(fault));
   const faultIntervalSeconds = campaign.faultIntervalSeconds ?? character.faultIntervalSeconds;
   const { timeLimitSeconds } = campaign;
@@ -151,7 +151,7 @@ export function planTrial(campaign: Campaign<System>, seed: number): Plan {
   return { profile, config, personality: { ...personality, network }, workload, prng: prng.fork('world') };
 }
 
-/** Users' programs may rely on what real runs give them: without a fault, no loss, no duplicates and no clock skew. */
+/** Users' programs may rely on what real runs provide: no loss, duplicates or clock skew without a fault. */
 function forPrograms(personality: Personality): Personality {
   return {
     ...personality,
@@ -170,7 +170,7 @@ function scheduleOf(
     ...options,
     duplicates: campaign.program === undefined,
   });
-  // Faults that somebody chose are carried out as they are in a real run.
+  // Faults that the user chose are scheduled as in a real run, without tuning.
   const isTuned = campaign.faults === null && profile.tune !== undefined;
   const schedule = isTuned ? (profile.tune?.(drawn, prng.fork('tune'), options) ?? drawn) : drawn;
   return campaign.model.leaderless ? withoutLeader(schedule) : schedule;
@@ -197,7 +197,7 @@ export function trialOf(campaign: Campaign<System>, plan: Plan, simulated: Simul
     return { ...shared, kind: failure.kind, explanation, unknown: null, vacuous: false };
   }
   const verdict = verdictOf(judgePlan(campaign, plan, history));
-  // The beginning of a history can show a violation, but not that there is none.
+  // A prefix of a history can show a violation, but not the absence of one.
   const isUnknown = abandoned !== undefined && verdict.kind === null;
   return { ...shared, ...verdict, ...(isUnknown && { unknown: abandoned, vacuous: false }) };
 }
@@ -246,7 +246,7 @@ function verdictOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'unkn
   return { kind: null, explanation: '', unknown, vacuous };
 }
 
-/** Options that the model lets a simulation vary, unless they were given. */
+/** Picks random values for the options that the model allows to vary, unless they were given. */
 function drawOptions(
   { model, workload, options }: Campaign<System>,
   nodes: number,

@@ -1,4 +1,4 @@
-/** What a simulation needs from a cluster, and the fault actions that all simulated clusters share. */
+/** The interface that a simulation needs from a cluster, and the fault actions that all simulated clusters share. */
 import { assertNever } from '../../../nodes/kernel/assert.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
@@ -12,7 +12,7 @@ export interface VirtualCluster {
   readonly network: SimNetwork;
   /** Starts every node. The run begins when `ready` is called. */
   startAll(ready: () => void): void;
-  /** One attempt of a client. `done` is called once. */
+  /** One client attempt. `done` is called once. */
   ask(node: NodeId, request: WireRequest, timeoutMs: number, done: (outcome: WireOutcome) => void): void;
   /** `done` is called when all actions have taken effect, and `damaged` before that for each disk that lost data. */
   perform(
@@ -38,7 +38,7 @@ export interface VirtualNode {
 export interface ActionParts {
   readonly scheduler: Scheduler;
   readonly network: SimNetwork;
-  /** How long a node takes to start, and the stream that this is drawn from. */
+  /** How long a node takes to start, and the random stream for sampling it. */
   readonly start: Latency;
   readonly prng: Prng;
   readonly nodeOf: (id: NodeId) => VirtualNode;

@@ -13,7 +13,7 @@ export class SimWorld {
   private readonly cluster: VirtualCluster;
   private readonly scheduler: Scheduler;
   private readonly onRecord: (op: Op) => void;
-  /** When the run wants to be woken; null when it does not. */
+  /** The time of the run's requested wake-up; null if there is none. */
   private wakeUs: number | null = null;
   private plannedWakeUs: number | null = null;
   private finished = false;
@@ -27,7 +27,7 @@ export class SimWorld {
     this.onRecord = onRecord;
   }
 
-  /** The run is over: all is recorded, all is healed. */
+  /** The run is over: the history is complete and all faults are healed. */
   get isFinished(): boolean {
     return this.finished;
   }
@@ -102,7 +102,7 @@ export class SimWorld {
     if (gate !== null) report({ kind: 'breakpoint-set' });
   }
 
-  /** A later wake than the planned one costs nothing now: the planned one plans the next when it comes up. */
+  /** A wake-up later than the scheduled one needs no new event yet: the scheduled event reschedules itself. */
   private planWake(): void {
     const { wakeUs } = this;
     if (wakeUs === null || (this.plannedWakeUs !== null && this.plannedWakeUs <= wakeUs)) return;
