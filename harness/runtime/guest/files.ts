@@ -1,8 +1,10 @@
 /**
- * The file system of one simulated node. The program's own files show through from the real disk, which is never written.
+ * The file system of one simulated node: an overlay on the program's own files on the real disk, which is never
+ * written.
  *
- * A kill loses nothing, as on a real machine. A power loss returns each file to its content at its last fsync. Creating,
- * renaming and deleting are durable at once: POSIX does not promise that, but a program is not blamed for relying on it.
+ * A kill loses nothing, as on a real machine. A power loss reverts each file to its content at its last fsync.
+ * Creating, renaming and deleting are durable at once: POSIX does not promise that, but a program is not blamed for
+ * relying on it.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, sep } from 'node:path';
@@ -11,7 +13,10 @@ import { orElse } from '../../contract/orElse.ts';
 export class VirtualFile {
   size: number;
   private bytes: Buffer;
-  /** The durable content is the first `syncedSize` bytes, until one of them changes; then it is `overwritten`. */
+  /**
+   * The durable content is the first `syncedSize` bytes. Before any of them changes, they are copied to
+   * `overwritten`.
+   */
   private syncedSize: number;
   private overwritten: Buffer | null = null;
 
@@ -79,7 +84,10 @@ export class VirtualFiles {
     return this.entries.get(path) ?? null;
   }
 
-  /** Whether a real run would find a file here that does not show through. The scratch directories start empty in any case. */
+  /**
+   * Whether a real run would find a file here that the overlay does not expose. The scratch directories always start
+   * empty.
+   */
   hides(path: string): boolean {
     const isScratch = this.directories.some((directory) => path.startsWith(directory + sep));
     return !isScratch && !this.isOwn(path) && existsSync(path);

@@ -21,12 +21,12 @@ type Done = (result: HttpResult) => void;
 interface Server {
   readonly process: GuestProcess;
   readonly handlers: Map<number, HttpHandler>;
-  /** The requests that it has not responded to. */
+  /** Requests that await a response. */
   readonly open: Set<Done>;
   ready: ((problem: string | null) => void) | null;
 }
 
-/** What crosses a link. */
+/** A request or a response on a link. */
 class Packet {
   readonly request: HttpRequest;
   /** Null on the way to the server. */
@@ -39,7 +39,7 @@ class Packet {
     this.reset = reset;
   }
 
-  /** How it appears in a trace. */
+  /** Its representation in a trace. */
   toJSON(): Json {
     const { request, result } = this;
     const line = `${request.method} ${request.path}`;
@@ -60,7 +60,7 @@ export class HttpTransport implements Transport {
   readonly readiness = 'listen on its port';
   private readonly parts: TransportParts;
   private readonly endpoints: ReadonlyMap<NodeId, Endpoint>;
-  /** Who has listened on a port, also if it is down now. */
+  /** The node that last listened on each port, even if it is down now. */
   private readonly owners = new Map<number, NodeId>();
   private readonly servers = new Map<NodeId, Server>();
   private readonly clientPrng: Prng;
@@ -112,7 +112,7 @@ export class HttpTransport implements Transport {
     const failLater = (result: HttpResult) => (): void => scheduler.after(this.clientUs(), end, result);
     const to = this.nodeAt(from, host, port);
     if (to === undefined) return failLater(loopback.test(host) ? 'ECONNREFUSED' : 'ENOTFOUND')();
-    // No fault comes between a node and itself.
+    // Faults do not affect a node's requests to itself.
     if (to === from) return scheduler.after(this.clientUs(), () => this.serve(to, port, request, end));
     const reset = failLater('ECONNRESET');
     const respond: Done = (result) =>
@@ -156,7 +156,7 @@ export class HttpTransport implements Transport {
     server.process.schedule(0, () => handle(request, respond));
   }
 
-  /** In a step of its own, so that the run does not continue inside guest code. */
+  /** Reports readiness in a separate step, so that the run does not continue inside guest code. */
   private report(server: Server | undefined, problem: string | null): void {
     if (!server?.ready) return;
     this.parts.simulation.scheduler.after(0, server.ready, problem);

@@ -11,7 +11,7 @@ export interface Language {
 }
 
 export interface Launch {
-  /** Absolute. */
+  /** An absolute path. */
   readonly script: string;
   readonly args: readonly string[];
 }
@@ -19,7 +19,7 @@ export interface Launch {
 /** The simulator calls these only while the process is alive and not paused. */
 export interface Guest {
   run(): void;
-  /** One read from stdin. */
+  /** Delivers one chunk from stdin. */
   input(bytes: Buffer): void;
   /** Delivers SIGTERM. Returns whether the program handles it. */
   terminate(): boolean;
@@ -45,7 +45,7 @@ export interface Machine extends Launch {
   wallMs(): number;
   /** Runs guest code later. */
   schedule(delayUs: number, run: () => void): void;
-  /** False if what is written to the stream is discarded, so that it need not be formatted. */
+  /** False if the stream's output is discarded, so that it need not be formatted. */
   isRead(stream: OutputStream): boolean;
   write(stream: OutputStream, text: string): void;
   /** Null closes the port. */
@@ -65,7 +65,7 @@ export interface HttpMessage {
 
 export interface HttpRequest extends HttpMessage {
   readonly method: string;
-  /** With its query. */
+  /** Includes the query string. */
   readonly path: string;
 }
 

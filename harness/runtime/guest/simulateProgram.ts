@@ -14,8 +14,8 @@ import type { Watchdog } from './watchdog.ts';
 const languages: readonly Language[] = [javascript];
 
 /**
- * Per virtual second of the time limit: fifty times what a busy five-node cluster schedules. Steps would not bound a flood, because
- * one step reads every message that is waiting.
+ * The event limit per virtual second: fifty times what a busy five-node cluster schedules. A limit on steps would not
+ * bound a message flood, because one step reads every waiting message.
  */
 const eventsPerSecondMax = 50_000;
 
@@ -29,7 +29,7 @@ interface StartPlan {
 export class ProgramSimulator {
   private readonly program: VirtualProgram;
   private readonly watchdog: Watchdog | undefined;
-  /** By script. */
+  /** Keyed by script. */
   private readonly loaded = new Map<string, ReturnType<Language['load']>>();
 
   constructor(program: VirtualProgram, watchdog?: Watchdog) {

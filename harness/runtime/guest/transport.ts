@@ -1,4 +1,7 @@
-/** What a target provides so that its program can be simulated: the commands of its nodes, and how they are connected. */
+/**
+ * The interface that a target implements so that its program can be simulated: the commands of its nodes, and their
+ * transport.
+ */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { NodeProgram } from '../process/program.ts';
@@ -9,11 +12,11 @@ import type { HttpHandler, HttpRequest, HttpResult } from './machine.ts';
 export interface VirtualProgram {
   /** The working directory of its nodes. */
   readonly folder: string;
-  /** It learns the cluster size at start-up, so seeds and shrinking may vary it. */
+  /** The program learns the cluster size at start-up, so seeds and shrinking may vary it. */
   readonly isResizable: boolean;
   /** How long a node may take to become ready. */
   readonly readyMs: number;
-  /** What it needs besides its language, if that is not simulated. */
+  /** A feature that the program needs and that is not simulated, if any. */
   readonly unsupported?: string | undefined;
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */
   startWaves?(config: RunConfig): readonly (readonly NodeId[])[];
@@ -31,7 +34,7 @@ export interface GuestProcess {
   readonly node: NodeId;
   /** Writes to stdin. Returns false if the process is down. */
   input(text: string): boolean;
-  /** Runs guest code in a step of its own: after a pause if there is one, and never once this incarnation has ended. */
+  /** Runs guest code in a separate step: after any pause, and never once this incarnation has ended. */
   schedule(delayUs: number, run: () => void): void;
 }
 

@@ -38,7 +38,8 @@ export class Turns {
 
   /** Calls `step` until it returns false. Rejects if it throws, or if a guest uses something unsupported. */
   async run(step: () => boolean): Promise<void> {
-    // Node abandons its queues when a callback throws, and runs the next immediate first. That one must not be a step.
+    // When a callback throws, Node stops draining its queues and runs the next immediate first. That immediate must
+    // not run a step.
     let isInterrupted = false;
     const handlers = (['uncaughtException', 'unhandledRejection'] as const).map((origin) => {
       const handle = (error: unknown): void => {

@@ -1,4 +1,4 @@
-/** One node that runs a user's program: its incarnations, its clocks, its files, and what faults do to it. */
+/** One node that runs a user's program: its incarnations, clocks and files, and the effects of faults. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Damage } from '../../contract/world.ts';
@@ -22,10 +22,10 @@ export interface ProcessSetup extends Launch, Pick<Machine, 'env' | 'workingDire
   readonly trace: Trace | undefined;
 }
 
-/** From a start to the next exit. */
+/** The state of one incarnation, from a start to the next exit. */
 interface Life {
   guest?: Guest;
-  /** What came due during a pause, in order; null while the process runs. */
+  /** Callbacks that became due during a pause, in order; null while the process runs. */
   backlog: (() => void)[] | null;
   unread: string;
   isTerminating: boolean;

@@ -1,17 +1,24 @@
-/** Ends this process if a guest never returns or uses too much memory. A second thread watches, since the first is stuck then. */
+/**
+ * Kills this process if a guest never returns or uses too much memory. A second thread watches, since the main thread
+ * is blocked.
+ */
 import { Worker } from 'node:worker_threads';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { projectFile } from '../../build/projectFile.ts';
 
 /**
- * CPU time, so that a busy machine does not trigger it. The wall-clock limit is for a guest that blocks. Memory is the growth
- * during one run, so that a program is not blamed for the checkers or for the garbage of earlier seeds.
+ * Steps are limited by CPU time, so that a busy machine does not trigger the watchdog. The wall-clock limit is for a
+ * guest that blocks. Memory is the growth during one run, so that a program is not blamed for the checkers or for the
+ * garbage of earlier seeds.
  */
 export const guestLimits = {
   stepCpuMs: 3_000,
   stepWallMs: 60_000,
   memoryBytes: 2 ** 30,
-  /** An endless step that has kept this much is runaway memory. Which limit it reaches first depends on the machine's speed. */
+  /**
+   * An endless step that has retained this much counts as out of memory. Which limit it reaches first depends on the
+   * machine's speed.
+   */
   stepBytes: 2 ** 27,
 } as const;
 
@@ -45,7 +52,7 @@ export class Watchdog {
   }
 }
 
-/** Finds the watchdog's last words in the stderr of a dead process. */
+/** Finds the watchdog's report in the stderr of a dead process. */
 export function watchdogReportIn(stderr: string): WatchdogReport | undefined {
   const [, kind, node] = /^watchdog: (endless-loop|out-of-memory) (n\d+)$/m.exec(stderr) ?? [];
   if (kind === 'out-of-memory')

@@ -21,7 +21,7 @@ import { readyMs, type MaelstromOptions } from './start.ts';
 import { neighboursIn } from './topology.ts';
 
 interface VirtualOptions extends Pick<MaelstromOptions, 'dialect' | 'command' | 'topology'> {
-  /** Of a submission. */
+  /** Set for a submission. */
   readonly folder: string | undefined;
 }
 
@@ -86,7 +86,7 @@ class StdioTransport implements Transport {
       hash.text(line);
       this.switchboard.hear(node, line);
     };
-    // Each line is routed in a step of its own, outside guest code.
+    // Each line is routed in a separate step, outside guest code.
     this.readers.set(
       node,
       lineReader((line) => scheduler.after(0, hear, line)),

@@ -81,7 +81,9 @@ function builtIns(folder: string, rejected: string[]): Plugin {
   return { name: 'built-ins', setup };
 }
 
-/** Bundling erases which file is which, so each file is given its own path and told whether it is the entry point. */
+/**
+ * Bundling erases file identity, so each file gets constants for its own path and for whether it is the entry point.
+ */
 function fileIdentity(entry: string): Plugin {
   const setup = (build: PluginBuild): void =>
     build.onLoad({ filter: /./, namespace: 'file' }, async ({ path }) => {
@@ -102,7 +104,8 @@ function fileIdentity(entry: string): Plugin {
         'import.meta': JSON.stringify(meta),
         'require.main': path === entry ? 'module' : 'null',
       };
-      // Unlike a transform, a build reads tsconfig.json, which decides what class fields and decorators mean.
+      // Unlike a transform, a build reads tsconfig.json, which determines the semantics of class fields and
+      // decorators.
       const { outputFiles } = await build.esbuild.build({
         ...{ entryPoints: [path], outfile: `${path}.js`, loader: { [extname(path)]: loader }, define },
         ...{ write: false, sourcemap: 'inline', logLevel: 'silent' },

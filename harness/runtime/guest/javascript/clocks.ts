@@ -6,12 +6,16 @@ import { rejectMissing } from './unsupported.ts';
 
 type Callback = (...args: unknown[]) => void;
 
-/** A turn of the event loop. It is not free, so that a loop of immediates lets time pass. */
+/** The duration of an event loop turn. It is not zero, so that a loop of immediates lets time pass. */
 const immediateUs = 20;
-/** After this many reads at one instant, the program is waiting for the clock in a loop, and each further read advances it. */
+/**
+ * After this many reads at one instant, the program is busy-waiting on the clock, and each further read advances it.
+ */
 const spinningReads = 10_000;
 const spinUs = 10;
-/** A real read takes about this long, so two reads never return the same time. Programs make unique ids from that. */
+/**
+ * A real read takes about this long, so two reads never return the same time. Programs rely on that for unique ids.
+ */
 const readNs = 40;
 
 export class Clocks {

@@ -1,4 +1,4 @@
-/** Everything that one guest sees of Node: its globals, its `process` object and its built-in modules. */
+/** One guest's view of Node: its globals, its `process` object and its built-in modules. */
 import { EventEmitter } from 'node:events';
 import type { Machine } from '../machine.ts';
 import { Clocks } from './clocks.ts';

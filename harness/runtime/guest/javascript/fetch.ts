@@ -1,4 +1,7 @@
-/** `fetch` over the simulated network. Node's own `Response` takes longer to read than the rest of a simulated request. */
+/**
+ * `fetch` over the simulated network. Avoids Node's own `Response`, which takes longer to read than the rest of a
+ * simulated request.
+ */
 import { STATUS_CODES } from 'node:http';
 import type { HttpRequest, HttpResponse, Machine } from '../machine.ts';
 import { connectionError } from './httpClient.ts';

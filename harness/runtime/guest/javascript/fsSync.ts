@@ -258,7 +258,9 @@ export class SyncFs {
   }
 }
 
-/** Reads `offset, length, position`, or an object with these fields. A null position means the file's own. */
+/**
+ * Parses `offset, length, position`, or an object with these fields. A null position means the current file position.
+ */
 function rangeOf(
   view: NodeJS.ArrayBufferView,
   rest: readonly unknown[],

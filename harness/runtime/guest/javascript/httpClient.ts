@@ -41,7 +41,7 @@ class ClientRequest extends OutgoingMessage {
   #timer: unknown;
   /** Frees its connection, if it has one. */
   #disconnect: (() => void) | undefined;
-  /** Releases what waits for the response; null once there is one, or the request has failed. */
+  /** Removes the abort listener; null once the response has arrived or the request has failed. */
   #release: (() => void) | null;
 
   constructor(machine: Machine, clocks: Clocks, options: RequestOptions) {

@@ -137,7 +137,7 @@ export abstract class OutgoingMessage extends Stream {
     if (!this.headersSent) this._implicitHeader();
   }
 
-  /** Node's name for it, which middleware calls. */
+  /** Middleware calls this internal Node method by name. */
   _implicitHeader(): void {
     this.headersSent = true;
   }

@@ -70,7 +70,7 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
   zlib: () => pick('zlib', /Sync$|^crc32$/),
 };
 
-/** What web frameworks use of modules that programs themselves may not import. */
+/** The parts that web frameworks need from modules that programs may not import directly. */
 const forPackages: typeof simulated = {
   async_hooks: () => ({ AsyncResource }),
   // Publishing does nothing without a subscriber.

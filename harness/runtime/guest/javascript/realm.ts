@@ -1,6 +1,6 @@
 /**
- * The global object of one guest. It is the guest's own, so nodes share no variables, but Node's modules return objects of the
- * simulator's realm. This file hides that difference.
+ * The global object of one guest. Each guest has its own, so nodes share no variables, but Node's modules return
+ * objects from the simulator's realm. This file hides that difference.
  */
 import { constants, createContext } from 'node:vm';
 
@@ -27,7 +27,7 @@ type Constructor = abstract new () => object;
 export class Realm {
   /** An ordinary global object, which is 1.6 times as fast as a contextified one. */
   readonly global = createContext(constants.DONT_CONTEXTIFY) as Global;
-  /** From the simulator's prototypes to the guest's. */
+  /** Maps the simulator's prototypes to the guest's. */
   private readonly prototypes = new Map<unknown, object>();
 
   constructor() {
