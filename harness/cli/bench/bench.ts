@@ -23,7 +23,7 @@ import { assessmentLines, benchSummary } from './summary.ts';
 
 const epilogue = `
 Examples:
-  npm run bench                  every r and w, with one round and with ABD
+  npm run bench                  all quorum sizes, one-round and ABD
   npm run bench -- --sim --sweep n=3,5 --sweep r=1..n --sweep w=1..n
   npm run bench -- --model raft --sweep reads=read-index,lease --latency wan
   npm run bench -- --compare raft,leader-follower,quorum,eventual

@@ -64,7 +64,7 @@ export function simCommand(): Command {
     .option('--latency <network>', 'latency between nodes, such as 5ms or wan (default: random)')
     .optionsGroup('Output:')
     .option('--out <folder>', 'where to store the first failure (default: runs)')
-    .option('--no-shrink', 'do not shrink and store the first failure')
+    .option('--no-shrink', 'do not shrink or store the first failure')
     .option('--json', 'print the summary as JSON')
     .addHelpText('after', `\n${examples}`)
     .action(simulateCampaign);

@@ -36,7 +36,7 @@ export function campaignSummary(result: SimResult): string {
         `    ${failure.repro}`,
       ]),
     ...(failures.length > failuresShown ? [`  … and ${failures.length - failuresShown} more`] : []),
-    ...(firstUnknown === null ? [] : [`  seed ${firstUnknown.seed} is unknown: ${firstUnknown.reason}`]),
+    ...(firstUnknown === null ? [] : [`  seed ${firstUnknown.seed} has no verdict: ${firstUnknown.reason}`]),
   ];
   const counts = [
     plural(seeds, 'seed'),

@@ -20,7 +20,7 @@ export function parseCommand([first = '', ...rest]: readonly string[], folder: s
   const [shebang = ''] = /^#!.*/.exec(orElse(() => readFileSync(path, 'latin1'), '')) ?? [];
   const interpreters = shebang.split(/[\s/]+/);
   const other = interpreters.find((word) => word === 'deno' || word === 'bun');
-  if (other !== undefined) throw new Unsupported(`${other} (it provides only Node's API)`);
+  if (other !== undefined) throw new Unsupported(`${other} (only Node's API is simulated)`);
   const isOurs = scriptName.test(name) || interpreters.some((word) => runners.test(word));
   return isOurs ? launchOf(path, rest) : null;
 }
