@@ -5,6 +5,8 @@
  * events are lost if the harness is killed. That cannot cause a false violation. The file is always a prefix of the
  * history, and causes precede effects: a prefix that contains the read of a value also contains the invocation that
  * wrote it.
+ *
+ * The benefit is that a disk that is busy with the nodes' syncs delays clients at most fifty times a second.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { assert } from '../../nodes/kernel/assert.ts';

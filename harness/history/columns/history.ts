@@ -1,6 +1,10 @@
 /**
  * The columnar history that checkers read. Each event is a row of small integers, so millions of events fit in memory
  * and can be scanned at memory speed. `op(index)` returns an event as an object, for explanations.
+ *
+ * An event takes 29 bytes, an operation 33, and a distinct value about 30 plus its text. Objects would take ten times
+ * the memory and time. The meaning of nil reads and failed cas operations depends on the recorder, so it belongs to
+ * the history (`readAs`), not to a checker.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Op, Operation } from '../../contract/event.ts';
