@@ -1,4 +1,5 @@
 /** The worker process of a campaign with a user's program. The program runs here, never in the caller's process. */
+import { setFlagsFromString } from 'node:v8';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import { flagWords } from '../../contract/flags.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
@@ -13,6 +14,11 @@ import { planTrial, runSetupOf, type Plan } from '../../runtime/sim/trial.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { openProgram } from './programCampaign.ts';
 import { serveCampaign } from './serve.ts';
+
+// Every node of every seed leaves a dead context, which only full collections free. By default V8 lets the heap quadruple between
+// them and keeps each context for two more, so a worker would reach 1 GiB instead of staying near 250 MiB.
+setFlagsFromString('--heap-growing-percent=80');
+setFlagsFromString('--retain-maps-for-n-gc=0');
 
 /** Enough for every kind of operation to succeed once, even after a slow first election. */
 const firstRun = { rate: 4, timeLimitSeconds: 15, faults: [], schedule: [] } as const;
