@@ -79,7 +79,8 @@ function answerOutcome(
   const { status, body } = answer;
   const fields = fieldsOf(body);
   const { kind } = action;
-  const error = errorText(status, fields);
+  // A user's operations have no status; theirs is made up by the client.
+  const error = profile.name === 'operations' ? textOf(fields['error'] ?? status) : errorText(status, fields);
   const { ok, fail, info } = profile.operations[kind]?.statuses ?? {};
   if (info?.includes(status)) return unclear(error);
   if (fail?.includes(status)) return noEffect(error, false, fields);

@@ -12,6 +12,8 @@ import { causeOf, resultOfOperation } from './userResults.ts';
 
 type Operation<Connection, Node> = (connection: Connection, action: object, node: Node) => unknown;
 
+const refusal = /ECONNREFUSED|connection refused/i;
+
 /** Boxed, because a connection may be any value, including null or one that equals another. */
 interface Lease<Connection> {
   readonly connection: Connection;
@@ -96,7 +98,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     } catch (error) {
       const why = causeOf(error);
       this.errors.set(node, `connect threw: ${why}`);
-      return { kind: 'refused', ...(!/ECONNREFUSED|connection refused/i.test(why) && { why }) };
+      return { kind: 'refused', ...(!refusal.test(why) && { why }) };
     } finally {
       clearTimeout(timer);
     }
@@ -157,6 +159,8 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     const { applied, decided, leader } = (error ?? {}) as Partial<NotApplied & Rejected>;
     const why = causeOf(error);
     if (applied !== false) return { kind: 'broken', why };
+    // Drivers that connect on first use report an unreachable node here, not in `connect`.
+    if (decided !== true && leader === undefined && refusal.test(why)) return { kind: 'refused' };
     const known = this.nameOf(leader);
     const name = decided === true ? 'precondition-failed' : 'temporarily-unavailable';
     return { kind: 'answer', ...errorAnswer(name, why, known === null ? {} : { leader: known }) };

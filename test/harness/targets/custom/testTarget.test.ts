@@ -111,7 +111,7 @@ describe('a user’s test', () => {
     );
     assert.deepEqual(
       history.flatMap(({ type, error }) => (error === undefined ? [] : [`${type} ${error}`])).slice(0, 3),
-      ['fail 503 busy', 'info client error: reset', 'info client error: x is not defined'],
+      ['fail busy', 'info client error: reset', 'info client error: x is not defined'],
     );
     assert.deepEqual(warnings.filter((text) => text.includes('threw')).length, 1);
     assert.match(warnings.join(), /your operation take on n\d threw: x is not defined/);

@@ -92,7 +92,7 @@ describe('the client of etcd', () => {
     assert.equal(await endOf('transfer', { from: 'a', to: 'b', amount: 3 }, [found(2, 9)]), 409);
     assert.equal(await endOf('cas', { key: 'k', from: 1, to: 2 }, [{}]), 409);
     const unreached = await ask('write', { key: 'k', value: 1 }, addresses[1]);
-    assert.equal(unreached.kind === 'answer' && unreached.status, 503);
+    assert.deepEqual(unreached, { kind: 'refused' });
   });
 
   it('renews the lease of a lock until it requests the release', async () => {
