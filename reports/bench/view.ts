@@ -90,6 +90,6 @@ export function repeatedAnswer([first, second]: BenchResults['answers']): Recomm
   return first?.subject && first.subject === second?.subject ? second : undefined;
 }
 
-export const alsoFresh = 'It is also the best choice if reads may be up to 10 ms stale.';
+export const alsoFresh = 'It is also the best of those known to have 99.9 % fresh reads after 10 ms.';
 
 export const modeNames = { sim: 'in virtual time', real: 'on real processes' } as const;

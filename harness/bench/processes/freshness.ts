@@ -62,7 +62,7 @@ async function probe(
     const { probes } = await runLoad({ system, running, plan, seed: seed + pass, signal });
     for (const [at, count] of open.entries()) {
       count.reads += probes[at]?.reads ?? 0;
-      count.lateMs += probes[at]?.lateMs ?? 0;
+      count.lateMs = probes[at]?.lateMs ?? 0;
       count.fresh += probes[at]?.fresh ?? 0;
     }
     open = counts.filter((count) => standardError(count) >= errorMax);

@@ -8,6 +8,7 @@ import { RunTimes } from '../load/operationTimes.ts';
 import { LoadRun } from '../load/loadRun.ts';
 import type { Probed } from '../staleness/results.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
+import { median } from '../statistics/median.ts';
 import { MachineWatch, type MachineState } from '../../runtime/process/machineWatch.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
 import type { System } from '../system.ts';
@@ -36,11 +37,15 @@ export interface LoadOutcome {
 /** Time allowed beyond the warm-up and the measurement, for the preload and for pending operations to complete. */
 const graceMs = 60_000;
 
+function probedOf({ late, ...count }: Omit<Probed, 'reads'> & { readonly late: readonly number[] }): Probed {
+  return { ...count, reads: late.length, lateMs: late.length === 0 ? 0 : median(late) };
+}
+
 export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
   const { system, running, plan, seed, signal, observer } = load;
   const { target, model, workload, profile, config } = system;
   const [times, lag] = [new RunTimes(), new LatencyHistogram()];
-  const probes = (plan.probes?.afterMs ?? []).map((afterMs) => ({ afterMs, reads: 0, fresh: 0, lateMs: 0 }));
+  const probes = (plan.probes?.afterMs ?? []).map((afterMs) => ({ afterMs, fresh: 0, late: [] as number[] }));
   const watch = new MachineWatch();
   let machine: MachineState | null = null;
   const run = new LoadRun({
@@ -62,8 +67,7 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
       onProbe: ({ afterMs, lateMs, isFresh }) => {
         const count = probes.find((probe) => probe.afterMs === afterMs);
         if (count === undefined) return;
-        count.reads++;
-        count.lateMs += lateMs;
+        count.late.push(lateMs);
         if (isFresh) count.fresh++;
       },
       onFailure: (what, nowNs) => observer?.onFailure?.(what, nowNs),
@@ -84,5 +88,5 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
     isPunctual: true,
   });
   if (interrupted || machine === null) throw unfinished(signal, 'a load run');
-  return { times, lag, probes, machine, history };
+  return { times, lag, probes: probes.map(probedOf), machine, history };
 }

@@ -10,7 +10,7 @@ export interface Probed {
   readonly afterMs: number;
   readonly reads: number;
   readonly fresh: number;
-  /** The total time by which these reads started late, since real timers fire late. */
+  /** The median time by which these reads started late, since real timers fire late. */
   readonly lateMs?: number;
 }
 
@@ -38,7 +38,7 @@ export function freshnessFrom(
       reads,
       fresh: fresh / reads,
       ...wilson(fresh, reads),
-      predicted: prediction?.freshAt(afterMs + lateMs / reads) ?? null,
+      predicted: prediction?.freshAt(afterMs + lateMs) ?? null,
     })),
     freshAfterMs: {
       measured: freshFrom(points),

@@ -37,9 +37,10 @@ export function benchSummary(results: BenchResults): string {
     return styleText('yellow', 'stopped early, before anything was measured');
   return [
     ...(isPartial ? [styleText('yellow', 'stopped early: these results are partial')] : []),
-    ...answers.map((answer) =>
+    ...answers.flatMap((answer) => [
       styleText('bold', answer === repeatedAnswer(answers) ? alsoFresh : answer.sentence),
-    ),
+      ...(answer.subject === null ? answer.details.map((detail) => `  ${detail}`) : []),
+    ]),
     ...broken,
     ...silent,
     ...tableLines(views, 'sim'),
@@ -85,18 +86,26 @@ function disturbance(subjects: readonly SubjectResults[]): readonly string[] {
 }
 
 function tableLines(subjects: readonly SubjectView[], mode: 'sim' | 'real'): readonly string[] {
+  const loads = subjects.flatMap(({ results }) => results[mode]?.loads[0] ?? []);
+  // Short runs have too few samples for a p99.
+  const hasP99 = loads.some(({ read, write }) => (read.response.at.p99 ?? write.response.at.p99) !== null);
+  const tail = hasP99 ? 'p99' : 'p90';
   const rows = subjects.flatMap(({ name, results: { [mode]: measured } }) =>
-    measured ? [[name, ...cellsOf(measured)]] : [],
+    measured ? [[name, ...cellsOf(measured, tail)]] : [],
   );
   const head = ['', 'read ms', 'write ms', 'fresh', 'after 10 ms', 'one node down', 'linearizable'];
-  return table(`${modeNames[mode]}: p50/p99 latency, and reads that see the last write`, head, rows);
+  return table(`${modeNames[mode]}: p50/${tail} latency, and reads that see the last write`, head, rows);
 }
 
 function predictionLines(subjects: readonly SubjectView[]): readonly string[] {
   const rows = subjects.flatMap(({ name, results }) =>
     predictionRows(results).map((cells) => [name].concat(cells)),
   );
-  return table('real processes against the prediction from virtual time', ['', ...predictionColumns], rows);
+  return table(
+    'real processes compared with the prediction from virtual time',
+    ['', ...predictionColumns],
+    rows,
+  );
 }
 
 function table(
@@ -107,7 +116,7 @@ function table(
   return rows.length === 0 ? [] : ['', title, ...aligned([head, ...rows], '  ').map((line) => `  ${line}`)];
 }
 
-function cellsOf(measured: Measured): readonly string[] {
+function cellsOf(measured: Measured, tail: 'p90' | 'p99'): readonly string[] {
   const {
     loads: [load],
     staleness,
@@ -117,7 +126,7 @@ function cellsOf(measured: Measured): readonly string[] {
   const down = worstNodeDown(measured);
   const [stopped, alsoStopped] = down ? stoppedBy(down) : [];
   return [
-    ...[load.read, load.write].map(({ response: { at } }) => `${rounded(at.p50)}/${rounded(at.p99)}`),
+    ...[load.read, load.write].map(({ response: { at } }) => `${rounded(at.p50)}/${rounded(at[tail])}`),
     ...[0, 10].map((ms) => share(staleness?.fresh.find(({ afterMs }) => afterMs === ms)?.fresh)),
     !down ? '–' : alsoStopped ? 'both fail' : stopped ? `${stopped} fail` : 'survives',
     verdict.valid === false

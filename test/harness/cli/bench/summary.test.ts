@@ -25,6 +25,12 @@ describe('the summary of a benchmark', () => {
     ]);
   });
 
+  it('shows p90 if no configuration has enough samples for p99', () => {
+    const few = times({ p50: 1, p90: 2, p99: null });
+    const lines = linesOf(subject('raft', { real: measured({ loads: [load({ read: few, write: few })] }) }));
+    assert.match(lines.join('\n'), /p50\/p90 latency.*\n.*\n.* 1\.0\/2\.0 +1\.0\/2\.0 /);
+  });
+
   it('names a configuration once if both recommendations agree', () => {
     const answers = (['linearizable', 'fresh'] as const).map((question) => ({
       ...{ question, subject: 'raft', sentence: `raft is ${question}.`, details: [] },
@@ -32,7 +38,7 @@ describe('the summary of a benchmark', () => {
     const text = benchSummary({ ...results(subject('raft', { sim: measured() })), answers });
     assert.match(
       stripVTControlCharacters(text),
-      /^raft is linearizable\.\nIt is also the best choice if reads/,
+      /^raft is linearizable\.\nIt is also the best of those known/,
     );
   });
 
