@@ -43,7 +43,7 @@ const requirements: readonly Requirement[] = [
     name: 'fresh',
     is: 'configuration with 99.9 % fresh reads after 10 ms',
     none: () => 'has 99.9 % fresh reads after 10 ms',
-    open: 'Confirming 99.9 % takes about 4,000 reads with none stale, or a prediction or guarantee that supports it.',
+    open: 'Confirming 99.9 % needs about 4,000 fresh reads and no stale ones, unless a prediction or guarantee supports it.',
     decide: (results) => isFresh(results, freshAfterMs),
   },
 ];
@@ -128,7 +128,7 @@ function withoutAny(
 ): Pick<Recommendation, 'sentence' | 'details'> {
   if (candidates.length === 0)
     return {
-      sentence: `There are no measurements yet to find the best ${requirement.is}.`,
+      sentence: `Nothing has been measured yet, so the best ${requirement.is} is unknown.`,
       details: [],
     };
   if (open.length === 0)

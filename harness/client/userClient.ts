@@ -140,7 +140,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
   private async statusOf(connection: Connection, path: string, node: Node): Promise<WireOutcome> {
     const { isReady, leader, term } = (await this.definition.status?.(connection, node)) ?? { isReady: true };
     if (path === '/ready' && !isReady) {
-      this.errors.set(node, 'status reported that it is not ready');
+      this.errors.set(node, "the client's status function reported that the node is not ready");
       return {
         kind: 'answer',
         ...errorAnswer('temporarily-unavailable', 'the node has not joined the cluster yet'),

@@ -65,7 +65,7 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
     parse: (value) => (isRecord(value) ? JSON.stringify(value) : text.parse(value)),
   },
   concurrency: {
-    expected: `${clients.expected}, or a multiple of the nodes such as '2n'`,
+    expected: `${clients.expected}, or a multiple of the node count, such as '2n'`,
     parse: (value) => (isText(value) && perNodeConcurrency.test(value) ? value : clients.parse(value)),
   },
   nodes: wholeNumber(runLimits.nodes),

@@ -56,7 +56,7 @@ export function subjectsOf(asked: SubjectRequest): SubjectSelection {
   if (subjects.length === 0)
     throw new UsageError(
       first === undefined
-        ? 'the sweeps have no values, so there is nothing to compare'
+        ? '--sweep produces no configurations, so there is nothing to compare'
         : `${first.name}: ${first.why}`,
     );
   if (subjects.length > subjectsMax)

@@ -22,7 +22,7 @@ export interface SignFlips {
 export function signFlips(differences: readonly number[]): SignFlips {
   const count = differences.length;
   if (count < pairsMin || count > pairsMax)
-    throw new RangeError(`from ${pairsMin} to ${pairsMax} differences can be tested, not ${count}`);
+    throw new RangeError(`the significance test needs ${pairsMin} to ${pairsMax} differences, not ${count}`);
   const means = subsetMeans(differences).sort();
   const sum = differences.reduce((total, difference) => total + difference, 0);
   const opposite = means.filter((mean) => mean * sum <= 0).length;

@@ -63,6 +63,6 @@ function checkStock(history: History, stock: Stock, scope: 'replica' | 'global',
 
 function why(value: number, { least, most }: Bounds, place: string): string {
   return value < least
-    ? `but the counter was at least ${least}, counting increments acknowledged${place} before the read and all attempted decrements`
-    : `but the counter was at most ${most}, counting decrements acknowledged${place} before the read and all attempted increments`;
+    ? `but the counter was at least ${least}, given the increments acknowledged${place} before the read, even if every attempted decrement took effect`
+    : `but the counter was at most ${most}, given the decrements acknowledged${place} before the read, even if every attempted increment took effect`;
 }

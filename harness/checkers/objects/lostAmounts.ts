@@ -47,7 +47,7 @@ function judgeStock(history: History, stock: Stock, findings: Findings, silence:
       const range = least === most ? `${least}` : `between ${least} and ${most}`;
       const why = isIn(row, [least, most])
         ? 'no subset of the updates with unknown outcomes gives that total'
-        : `the updates add up to ${range}${least === most ? '' : ', depending on those with unknown outcomes'}`;
+        : `the updates add up to ${range}${least === most ? '' : ', depending on which of those with unknown outcomes took effect'}`;
       return `after the last update, ${read} returned ${seenAt.get(row) ?? 0}, but ${why}`;
     });
   const marked = markedFinal(history, finalReads);

@@ -18,7 +18,7 @@ export function explainRefuted({ problem, longest }: Search): Anomaly {
   const far =
     longest.length === 0
       ? 'No operation can come first'
-      : `At most ${longest.length} of ${problem.length} operations fit a total order that respects each process’s order, after which no process can continue`;
+      : `At most ${longest.length} of ${problem.length} operations fit a total order that respects each process’s order, and then every process is stuck`;
   const obstacles = next.slice(0, describedMax).map((id) => end.obstacleOf(id));
   const key =
     keyCount === 1 && first !== none ? history.operation(end.rowOf(first)).invocation.key : undefined;

@@ -55,7 +55,7 @@ export function benchCommand(): Command {
     .option('--set <option=value>', 'set a model option; repeatable (see npm run jepsen -- list)', repeated)
     .option(
       '--sweep <option=values>',
-      'try each value of an option, a,b or a..b; repeat to try all combinations',
+      'try several values, such as r=1,3 or r=1..3; repeat for all combinations',
       repeated,
     )
     .optionsGroup('How to measure:')
@@ -67,7 +67,7 @@ export function benchCommand(): Command {
     )
     .option('--mix <name>', `share of reads: ${namesOf(mixes)} (default: half)`)
     .option('--keys <name>', `key distribution: ${namesOf(keyChoices)} (default: uniform)`)
-    .option('--full', 'the long form, with all mixes and key distributions and 12 rounds')
+    .option('--full', 'the long benchmark: all mixes, all key distributions and 12 rounds')
     .option('--seed <n>', 'random seed (default: random)', wholeNumber(...benchLimits.seed))
     .option('--jobs <n>', 'simulator processes (default: one per core)', wholeNumber(...benchLimits.jobs))
     .optionsGroup('Pass or fail:')

@@ -203,7 +203,7 @@ export function benchSimCommand(): Command {
     '--seeds 100 --rounds 5',
     '--seeds 200 -- --submission test/submissions/maelstrom-counter',
   )
-    .argument('[flags...]', 'after --: flags that select a program; compares its simulated and real runs')
+    .argument('[flags...]', 'after --: flags that select a program, to compare its simulated and real speed')
     .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
     .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
     .action(async (flags: readonly string[], { json, seeds, rounds }: Counts<'seeds' | 'rounds'>) => {
@@ -216,7 +216,7 @@ export function benchSimCommand(): Command {
       const target =
         real === undefined
           ? `the target is ${seedsPerMinuteAim} per minute on an idle core`
-          : `${Math.round(seedsPerMinute / real)} times the ${real.toFixed(1)} real runs per minute; the target is ${speedUpAim} times`;
+          : `${Math.round(seedsPerMinute / real)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpAim} times`;
       print(json, summary, [
         describe(summary),
         `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${target}`,

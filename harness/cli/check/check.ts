@@ -39,7 +39,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     )
     .option(
       '--guarantee <level>',
-      "such as sequential, or strongest to find all that hold (default: the run's claim, or the spec's strongest)",
+      "the guarantee to check, or 'strongest' to find all that hold (default: the run's claim, or the spec's strongest)",
     )
     .option(
       '--initial <value>',
@@ -48,7 +48,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .option('--budget <seconds>', 'time limit per file', seconds(86_400), defaultBudgetSeconds)
     .optionsGroup('How to read the files:')
     .option('--format <name>', 'file format, such as jsonl, csv or edn', 'auto')
-    .option('--mapping <file>', 'override how a table is read: JSON, or a file with it', parseMapping)
+    .option('--mapping <file>', 'override how a table is read, with inline JSON or a JSON file', parseMapping)
     .option('--columns <role=name,…>', 'name the columns of a table, such as start=t0,end=t1', parseColumns)
     .option('--merge', 'check per-client files as one history, in order of time')
     .addOption(oneOf('--sort', ['file', 'time'], 'order events as in the file (default) or by timestamp'))
@@ -56,7 +56,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
       oneOf(
         '--nil-read',
         ['unknown', 'value'],
-        'ignore null reads, or treat null as a value (default: by format)',
+        'ignore null reads, or treat null as a value (default: depends on the format)',
       ),
     )
     .addOption(

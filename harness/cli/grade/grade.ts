@@ -53,7 +53,7 @@ export function gradeCommand(): Command {
     .addOption(jobsOption('submissions to grade in parallel'))
     .option(
       '--budget <time>',
-      'drop random runs, equally for all submissions, to finish in this time (90m, 2h)',
+      'finish in this time (90m, 2h) by giving every submission fewer random runs',
       duration,
     )
     .option('--deadline <time>', 'withhold the items that are unfinished after this time', duration)
@@ -139,7 +139,7 @@ function initCommand(): Command {
 
 function exportCommand(): Command {
   const gradescope = new Command('gradescope')
-    .description('Build a Gradescope autograder that contains the rubric and this release')
+    .description('Build a Gradescope autograder that contains the rubric and this Ordeal version')
     .option('--rubric <file>', "rubric to grade by (default: the one for each submission's model)")
     .addOption(languageOption())
     .option('--timeout <time>', 'the timeout that is set in Gradescope (default: 10m)', duration)
@@ -148,7 +148,7 @@ function exportCommand(): Command {
       const { file, excessSeconds } = await exportAutograder(flags);
       if (excessSeconds !== undefined)
         process.stderr.write(
-          `A submission takes about ${lasting(excessSeconds)}, so its last items would be withheld. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
+          `Grading a submission takes about ${lasting(excessSeconds)}, so its last rubric items would not be graded in time. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
         );
       process.stdout.write(`${file}\n`);
     });

@@ -109,7 +109,7 @@ async function syncLatency(folder: string): Promise<Finding> {
     const value = Math.round(ms * 100) / 100;
     const isSlow = value > slowSyncMs;
     const so = isSlow
-      ? 'a slow disk: writes will be slow, and it will dominate benchmarks'
+      ? 'the disk is slow: its latency will dominate writes and benchmarks'
       : 'the minimum latency of a durable write';
     return { name, value, state: isSlow ? 'note' : 'good', so };
   } catch (error) {

@@ -53,7 +53,7 @@ export function simCommand(): Command {
     .optionsGroup('Faults and network:')
     .option(
       '--faults <names>',
-      'comma-separated list, none, or all that the model tolerates (default: random)',
+      "comma-separated faults, 'none', or 'all' that the model tolerates (default: random)",
     )
     .option(
       '--fault-interval <seconds>',

@@ -39,7 +39,7 @@ export const anyStoreTests: readonly DirectedTest[] = [
   },
   {
     name: 'written-after-restart',
-    mistake: 'orders writes made after a restart before earlier ones',
+    mistake: 'treats a write made after a restart as older than earlier writes',
     models: ['quorum', 'eventual', 'causal'],
     nodesMin: 2,
     workload: 'register',

@@ -73,7 +73,7 @@ export const electionTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-confirmations',
-    mistake: 'confirms leadership for a read with acknowledgements that predate it',
+    mistake: 'confirms its leadership for a read using acknowledgements sent before that read',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',

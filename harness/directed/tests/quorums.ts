@@ -77,7 +77,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'level-all',
-    mistake: 'acknowledges a write that a node missed at consistency level ALL',
+    mistake: 'acknowledges a write at consistency level ALL although a node missed it',
     models: ['quorum'],
     options: { level: 'ALL' },
     workload: 'register',

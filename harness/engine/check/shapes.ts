@@ -43,7 +43,7 @@ export function distinct(
 /** Why the inferred spec is unreliable for this history, if it is. */
 export function misfit(history: History, spec: SequentialSpec, initial: Json = null): string | undefined {
   if (spec.name === 'write-order')
-    return 'values are written one at a time but read as lists, which could be either all writes or only the conflicting ones';
+    return 'values are written one at a time but read as lists, and a list could hold either all writes or only the conflicting ones';
   if (spec.name === 'lock') return unmatchedOwners(history);
   const flow = flows.get(spec.name);
   if (flow === undefined) return undefined;

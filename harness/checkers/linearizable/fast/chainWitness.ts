@@ -107,7 +107,7 @@ export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluste
   const shown = acknowledged[0] ?? factOf(cells, read);
   return new Refusal(() => {
     const values = made.map((fact) => valueIn(fact.history, fact.left));
-    const only = `${listed(values, 'and')} can each only result from a cas on another of them: ${listed(made.map(describeFact), 'and')}`;
+    const only = `${listed(values, 'and')} can only result from each other, through a cycle of cas operations: ${listed(made.map(describeFact), 'and')}`;
     return {
       rows: rowsOf([...made, shown]),
       sentence: `${describeOutcome(operationOf(shown))}, but ${only}.`,

@@ -87,7 +87,7 @@ function decided(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budg
 
 /** By the definition of Bailis et al., a superseded version is not read. A list, however, still shows its element. */
 const buried =
-  'a transaction saw only some of another transaction’s appends, but the one that it saw was not the last in its list; ' +
+  'a transaction saw only some of another transaction’s appends, but the append that it saw was not the last element of the list; ' +
   'definitions of read atomic disagree on this case';
 
 interface VisibilityCheck {

@@ -115,7 +115,7 @@ function suspectValues({ history, spec }: CheckInput): Map<number, string> {
     else if (id > trueId && echoed.has(id))
       suspects.set(
         id,
-        'a write returned it, so if it is the written value, record it in the invocation of that write',
+        'a write returned this value; if the write also stored it, record it in that write’s invocation',
       );
   return suspects;
 }
