@@ -43,7 +43,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
   {
     name: 'causally-closed',
     source: 'Lloyd et al. 2011, §3.1; Bailis et al. 2013, §3.1 (causal cut)',
-    meaning: 'a node applies a write only after its dependencies and all earlier writes of its origin',
+    meaning: "a node applies a write only after its dependencies and its origin node's earlier writes",
     observer: () => {
       const dependencies = new Map<string, Vector>();
       const shown = new Map<NodeId, Vector>();

@@ -32,7 +32,7 @@ export const causal: NodeModel<CausalProtocol> = {
   workloads: ['register', 'session'],
   unsuited: {
     deletion: 'a deleted key looks like one that was never written, which hides causal order',
-    inventory: 'stock levels test convergence, not causality',
+    inventory: 'it tests the convergence of stock levels, not causal order',
   },
   api: 'key-value',
   survives: () => ['partitions', 'crashes', 'pauses', 'poor-links', 'clocks', 'disks'],

@@ -34,7 +34,7 @@ export const optionSpecs = [
     default: 1000,
     vary: [1, 30],
     meaning:
-      'writes kept per origin for lagging nodes; a node further behind gets the whole state. Also the journal compaction threshold',
+      "how many of each node's writes are kept for lagging peers; a peer further behind gets the whole state. Also the journal compaction threshold",
   },
 ] as const satisfies readonly OptionSpec[];
 

@@ -166,7 +166,7 @@ export const routes: readonly Route<CrdtProtocol>[] = [
     method: 'POST',
     path: '/register/:key',
     schema: members({ value: anyJson }, { context: vectorSchema }),
-    meaning: 'writes a register; `context` comes from an earlier response',
+    meaning: 'writes a register; pass the `context` of an earlier response to overwrite what it returned',
     example: { path: '/register/k1', body: { value: 1 } },
     toRequest: ({ params, body: given }) => writeRequest(keyOf(params), fields(given)),
   },

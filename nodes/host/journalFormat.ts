@@ -85,7 +85,7 @@ export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined)
   }
   if (records.length < header.records) {
     throw new JournalCorrupt(
-      `${damageAt(bytes, at)}, inside the base records, which were durable when the file was created`,
+      `${damageAt(bytes, at)}, in records that were synced to disk when the file was created`,
     );
   }
   if (publishedBytes !== undefined && publishedBytes > at) {
@@ -125,7 +125,7 @@ function mustBeTail(bytes: Buffer, at: number, isKnown: boolean): void {
     intactAt ??= next;
     if (found.frame.durableBytes > at) {
       throw new JournalCorrupt(
-        `${damageAt(bytes, at)}, which was durable when the frame at byte ${next} was written`,
+        `${damageAt(bytes, at)}, in data that was synced to disk before the frame at byte ${next} was written`,
       );
     }
     next = found.endBytes;

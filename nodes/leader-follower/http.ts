@@ -39,7 +39,7 @@ const courseRoutes: readonly Route<LeaderFollowerProtocol>[] = [
     method: 'POST',
     path: '/replicar',
     schema: keysWithValues,
-    meaning: 'replicates keys from a leader that has no epochs; 403 on the leader',
+    meaning: 'receives writes from a third-party leader that does not use epochs; 403 on the leader',
     example: { path: '/replicar', body: { k1: 1 } },
     toRequest: ({ body }) => ({ type: 'replicate', values: valuesOf(body) }),
   },

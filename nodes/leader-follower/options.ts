@@ -17,7 +17,7 @@ export const optionSpecs = [
     type: 'choice',
     choices: ['none', ...confirmations, 'majority', 'all'],
     default: 'majority',
-    meaning: 'followers that must confirm a write before it is acknowledged; majority counts the leader too',
+    meaning: 'how many followers must confirm a write before it is acknowledged; a majority includes the leader',
   },
   {
     name: 'failover',

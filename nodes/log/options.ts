@@ -32,7 +32,7 @@ export const snapshotEntriesOption = {
   max: 10_000_000,
   default: 1000,
   vary: [4, 20, 100],
-  meaning: 'entries between snapshots; half as many stay in the log for lagging followers',
+  meaning: 'number of log entries between snapshots; half that number are kept for lagging followers',
 } as const satisfies OptionSpec;
 
 export const sessionLimitOption = {
@@ -43,5 +43,5 @@ export const sessionLimitOption = {
   min: 1000,
   max: 1_000_000,
   default: 4096,
-  meaning: 'clients in the deduplication table; the least recently used is evicted',
+  meaning: 'maximum number of clients in the deduplication table; the least recently used is evicted',
 } as const satisfies OptionSpec;

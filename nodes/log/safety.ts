@@ -58,7 +58,7 @@ export function leaderAppendsOnly<E extends LogEntry>(words: Wording<E>): Observ
     if (!isSameLeader) return null;
     const changed = now.log.firstChangeSince(before.log);
     if (changed > before.log.lastIndex) return null;
-    return `${now.node}, leader of ${words.term} ${now.term}, changed its log at ${changed}`;
+    return `${now.node}, leader of ${words.term} ${now.term}, overwrote or deleted its log entry at index ${changed}`;
   });
 }
 
@@ -110,7 +110,7 @@ export function logMatching<E extends LogEntry>(words: Wording<E>): Observe<Show
       let prefix = seen.get(key);
       if (prefix === undefined) seen.set(key, (prefix = { entry, before }));
       else if (prefix.before !== before || !isSame(prefix.entry, entry))
-        return `${node} and another node both have ${words.entry(entry)}, but their logs differ up to it`;
+        return `${node} and another node both have ${words.entry(entry)}, but their logs differ at or before that entry`;
       prefixes[index] = prefix;
     }
     return null;

@@ -83,7 +83,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
     method: 'POST',
     path: '/put',
     schema: members({ key, value: anyJson }, { timestamp }),
-    meaning: 'writes a key on this node only; the newer timestamp wins, and the default is the newest',
+    meaning: 'writes a key on this node only; the newer timestamp wins, and an omitted one is generated',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => {
       const { key, value, timestamp } = fields(body);

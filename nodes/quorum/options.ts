@@ -69,7 +69,7 @@ export const optionSpecs = [
     type: 'choice',
     choices: ['logical', 'wall'],
     default: 'logical',
-    meaning: "logical: a counter above those of a read quorum; wall: the coordinator's wall clock",
+    meaning: "how writes are timestamped: above the highest counter in a read quorum (logical), or by the coordinator's clock (wall)",
   },
   {
     name: 'antiEntropyInterval',

@@ -66,7 +66,7 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
         const { commitIndex, log } = status;
         const wentBack = compare(released);
         if (wentBack !== null || commitIndex <= log.lastIndex) return wentBack;
-        return `${node} has committed ${commitIndex}, but its log ends at ${log.lastIndex}`;
+        return `${node} has commit index ${commitIndex}, but its log ends at index ${log.lastIndex}`;
       };
     },
   },

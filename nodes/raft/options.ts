@@ -15,7 +15,7 @@ export const optionSpecs = [
     choices: ['read-index', 'lease', 'leader', 'follower'],
     default: 'read-index',
     meaning:
-      'read-index: confirm leadership with a heartbeat round; lease: rely on a leader lease; leader, follower: read local state at the leader, or at any node',
+      "read-index: confirm leadership with a heartbeat round; lease: rely on a leader lease; leader: read the leader's local state; follower: read any node's local state",
   },
   {
     name: 'checkQuorum',

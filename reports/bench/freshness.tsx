@@ -65,7 +65,7 @@ function summaryOf(points: readonly Point[]): string {
   const dots = 'Dots are measurements, with 95 % confidence intervals.';
   if (!first) return `${dots} Lines connect them.`;
   const joined =
-    compared.length < points.length ? ' Where there is no prediction, they connect the dots.' : '';
+    compared.length < points.length ? ' Where there is no prediction, a line simply joins the dots.' : '';
   const widest = others.reduce((a, b) => (b.apart > a.apart ? b : a), first);
   const lines = `${dots} Lines are predictions from the network latencies.${joined}`;
   if (widest.apart < 0.0005) return `${lines} Measurements and predictions agree.`;

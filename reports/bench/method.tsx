@@ -11,7 +11,7 @@ import { modeNames, type BenchView } from './view.ts';
 const sentences: readonly (readonly [what: string, how: string])[] = [
   [
     'Best',
-    'The lowest mean latency under the first load. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % are a tie, which goes to the smaller cluster and then to the linearizable configuration.',
+    'The lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % are a tie, which goes to the smaller cluster and then to the linearizable configuration.',
   ],
   [
     'Latency',
@@ -19,7 +19,7 @@ const sentences: readonly (readonly [what: string, how: string])[] = [
   ],
   [
     'Throughput',
-    'Each client sends its next request as soon as it gets a response. On real processes, the number of clients doubles until throughput stops growing. If there is a leader, it receives all requests, even reads that followers could serve. The gRPC client and database drivers use more CPU than the HTTP client, so they are not comparable with it. Virtual time always uses 16 clients, because computation is free there and throughput would grow without limit.',
+    'Each client sends its next request as soon as it gets a response. On real processes, the number of clients doubles until throughput stops growing. If there is a leader, it receives all requests, even reads that followers could serve. The gRPC client and database drivers use more CPU than the HTTP client, so they are not comparable with it. Simulated runs always use 16 clients, because computation takes no virtual time and throughput would grow without limit.',
   ],
   [
     'Fresh',
@@ -31,7 +31,7 @@ const sentences: readonly (readonly [what: string, how: string])[] = [
   ],
   [
     'One node down',
-    'The share of operations that succeeded during an outage of up to three seconds, or eight for a database’s leader. For systems with a leader, it is the worse of losing the leader and losing a follower.',
+    'The share of operations that succeeded during an outage of up to three seconds (eight seconds for a database’s leader). For systems with a leader, the lower of two results is shown: with the leader down, and with a follower down.',
   ],
   [
     'p99',

@@ -33,7 +33,7 @@ export function Recommendations({
       <p class="note">
         {unbroken(comparedOf(view))}
         {isUnfair(view) &&
-          ' Each client runs next to the node it contacts, so all clients of a leader are in its region. Clients in other regions would see an extra round trip.'}
+          ' Each client runs next to the node it contacts, so a leader’s clients are all in the leader’s region. Clients in other regions would see an extra round trip.'}
       </p>
       {isPartial && (
         <p class="warning">

@@ -24,7 +24,7 @@ const entries: readonly (readonly [term: string, meaning: string, section?: stri
     'process',
     'A client that performs one operation at a time. In diagrams, the name after an operation is the node that received it.',
   ],
-  ['ops 12–15', "The indices in the history of an operation's invocation and completion."],
+  ['ops 12–15', 'One operation, invoked at index 12 of the history and completed at index 15.'],
   [
     'linearization',
     'An order of the operations on a key that respects real time and explains every result, drawn as a line of green points. If there is none, the longest partial one ends at the operation that cannot come next.',

@@ -181,12 +181,12 @@ const manifest: Catalog = [
     '{a} tiene un marcador desconocido {b}; se esperaba uno de {c}',
   ],
   [
-    '{a} lists {1} {b}, but the cluster has {2} nodes and {3} proxies',
-    '{a} tiene {1} elementos ({b}), pero el clúster tiene {2} nodos y {3} proxies',
+    '{a} has length {1}, but the cluster has {2} nodes and {3} proxies',
+    '{a} tiene longitud {1}, pero el clúster tiene {2} nodos y {3} proxies',
   ],
   [
-    '{a} lists {1} {b}, but the cluster has {2} nodes',
-    '{a} tiene {1} elementos ({b}), pero el clúster tiene {2} nodos',
+    '{a} has length {1}, but the cluster has {2} nodes',
+    '{a} tiene longitud {1}, pero el clúster tiene {2} nodos',
   ],
   [
     'env.{a} cannot be set: Ordeal uses it to find its processes',

@@ -146,7 +146,7 @@ function validateFaults(manifest: Manifest, faults: readonly string[], network: 
   const impossible = faults.filter((fault) => !possible.includes(fault));
   if (impossible.length === 0) return requireFaketime(faults, manifest.name);
   const why = isCuttable(manifest, network)
-    ? 'only reference models support that'
+    ? 'only reference models support such faults'
     : 'its command has no peer placeholder ({peerPorts}, {peerUrls}, {peers}), so the links between its nodes cannot be controlled' +
       (manifest.ports === undefined ? '' : '. Use --network netns instead');
   throw new UsageError(

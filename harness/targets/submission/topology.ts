@@ -41,14 +41,14 @@ export function topologyProblems(manifest: Manifest): readonly string[] {
     ...Object.entries({ ports, hosts }).flatMap(([name, list]) =>
       list === undefined || list.length === needed
         ? []
-        : [`${name} lists ${list.length} ${name}, but the cluster has ${whose}`],
+        : [`${name} has length ${list.length}, but the cluster has ${whose}`],
     ),
     ...(hosts !== undefined && ports === undefined
       ? ['hosts needs "ports", with one port for each host']
       : []),
     ...(hosts ?? [])
       .filter((host) => /^[\d.]+$/.test(host) && (!isIPv4(host) || reserved.test(host)))
-      .map((host) => `hosts: ${host} cannot be a node's address`),
+      .map((host) => `hosts: ${host} is an invalid or reserved IPv4 address`),
     ...(startOrder.includes('proxy') && proxy === undefined
       ? ['startOrder includes "proxy", but no proxy is defined']
       : []),

@@ -166,8 +166,8 @@ describe('the report of a benchmark', () => {
       const failures = first ? [{ ...first, failure: 'leader-killed' as const }] : [];
       return { ...subject, ...(subject.sim && { sim: { ...subject.sim, failures } }) };
     });
-    assert.match(textOf(renderBench({ ...far, subjects }, environment)), /all clients of a leader/);
-    assert.doesNotMatch(textOf(renderBench(far, environment)), /all clients of a leader/);
+    assert.match(textOf(renderBench({ ...far, subjects }, environment)), /clients are all in the leader/);
+    assert.doesNotMatch(textOf(renderBench(far, environment)), /clients are all in the leader/);
   });
 
   it('shows what was not measured as a dash with its reason, never as 0', () => {

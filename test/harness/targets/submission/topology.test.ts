@@ -50,10 +50,10 @@ describe('the topology of a submission', () => {
     assert.deepEqual(
       topologyProblems({ ...base, hosts: ['10.77.0.1', '300.1.1.1'], startOrder: ['proxy'] }),
       [
-        'hosts lists 2 hosts, but the cluster has 3 nodes',
+        'hosts has length 2, but the cluster has 3 nodes',
         'hosts needs "ports", with one port for each host',
-        "hosts: 10.77.0.1 cannot be a node's address",
-        "hosts: 300.1.1.1 cannot be a node's address",
+        'hosts: 10.77.0.1 is an invalid or reserved IPv4 address',
+        'hosts: 300.1.1.1 is an invalid or reserved IPv4 address',
         'startOrder includes "proxy", but no proxy is defined',
       ],
     );
