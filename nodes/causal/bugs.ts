@@ -8,7 +8,7 @@ import { correctRules, type Rules } from './rules.ts';
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'dependencies-ignored',
-    mistake: 'applies writes in the order of their origin, without waiting for their dependencies',
+    mistake: "a node applies each peer's writes in order, but does not wait for their dependencies",
     revealedBy: 'causally-closed and ccv, when messages from different nodes are reordered',
     // With frequent anti-entropy, another node may deliver the dependency first.
     options: { syncInterval: 2000 },
@@ -18,7 +18,7 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'own-writes-only-as-dependencies',
-    mistake: 'a write depends only on earlier writes of its own node, not on what was read there',
+    mistake: "a write's dependencies include its own node's earlier writes, but not those from other nodes",
     revealedBy: 'writes-know-their-past and ccv, when messages from different nodes are reordered',
     // With frequent anti-entropy, another node may deliver the dependency first.
     options: { syncInterval: 2000 },
@@ -27,14 +27,14 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'context-ignored',
     mistake: 'a node responds before it has applied what the session has seen',
-    revealedBy: 'ccv with sessions=roaming, when a session moves to a lagging node',
+    revealedBy: 'ccv, when a session moves to a lagging node (sessions=roaming)',
     options: { sessions: 'roaming' },
     rules: { mayAnswer: () => true },
   },
   {
     name: 'lamport-not-advanced-on-receive',
     mistake: 'the Lamport clock advances on local writes only',
-    revealedBy: 'writes-know-their-past and ccv: a write loses to a value that its client had read',
+    revealedBy: 'writes-know-their-past and ccv, when a write loses to a value that its client had read',
     rules: { lamportAfter: (lamport) => lamport },
   },
   {
@@ -46,7 +46,7 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'gap-skipped',
-    mistake: 'applies a write although earlier writes of its origin are missing, and never applies those',
+    mistake: "a node applies a peer's write although earlier ones are missing, and never fills the gap",
     revealedBy: 'causally-closed, ccv and convergence, when messages are lost',
     options: { syncInterval: 2000 },
     rules: {

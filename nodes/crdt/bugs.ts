@@ -94,14 +94,14 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'merge-adds',
     mistake: 'merging counters sums their entries instead of taking the maximum',
-    revealedBy: 'merges-invent-nothing and counter bounds, as soon as a state is merged twice',
+    revealedBy: 'merges-invent-nothing and replica-counter-bounds, as soon as a state is merged twice',
     rules: { merge: mergedByAdding },
   },
   {
     name: 'decrements-in-same-map',
     mistake: "a decrement lowers the replica's entry in a map that is merged by maximum",
     revealedBy:
-      'states-inflate and no-lost-writes, with type=pn-counter: the next merge undoes the decrement',
+      'states-inflate and no-lost-writes, when a merge undoes a decrement (type=pn-counter)',
     options: { type: 'pn-counter' },
     rules: {
       apply: (type, state, self, operation) =>
@@ -117,7 +117,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'remove-unseen',
     mistake: 'a remove deletes the element without recording the dots that it observed',
-    revealedBy: 'states-inflate and set-full, with type=or-set: peers bring the element back',
+    revealedBy: 'states-inflate and set-full, when peers bring a removed element back (type=or-set)',
     options: { type: 'or-set' },
     rules: {
       apply: (type, state, self, operation) =>
@@ -126,15 +126,15 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'dot-reused-after-restart',
-    mistake: 'a restarted replica numbers dots from its highest surviving one, so it reuses dots',
-    revealedBy: 'states-inflate, stamps-are-unique and set-full, with type=or-set, when nodes are killed',
+    mistake: 'a restarted replica continues from the highest dot still in its set, so it reuses dots',
+    revealedBy: 'states-inflate, stamps-are-unique and set-full, when nodes are killed (type=or-set)',
     options: { type: 'or-set' },
     rules: { recovered: withOwnDotsForgotten },
   },
   {
     name: 'lww-by-arrival',
     mistake: 'an incoming value replaces the local one regardless of timestamps',
-    revealedBy: 'states-inflate and convergence, with type=lww-register',
+    revealedBy: 'states-inflate and convergence (type=lww-register)',
     options: { type: 'lww-register' },
     rules: {
       merge: (type, local, remote) =>
@@ -144,21 +144,21 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'mv-keeps-dominated',
     mistake: 'a merge keeps values that one side has already overwritten',
-    revealedBy: 'states-inflate and only-concurrent, with type=mv-register',
+    revealedBy: 'states-inflate and only-concurrent (type=mv-register)',
     options: { type: 'mv-register' },
     rules: { merge: mergedKeepingAll },
   },
   {
     name: 'escrow-without-transfer-record',
     mistake: 'a replica transfers rights without deducting them from its own',
-    revealedBy: 'never-below-zero, merges-invent-nothing and never-oversold, with type=bounded-counter',
+    revealedBy: 'never-below-zero, merges-invent-nothing and never-oversold (type=bounded-counter)',
     options: { type: 'bounded-counter' },
     rules: { recordsGifts: false },
   },
   {
     name: 'delta-dropped-on-loss',
     mistake: 'a delta is discarded once it is sent, without waiting for an acknowledgement',
-    revealedBy: 'kept-is-there and convergence, with sync=delta, when messages are lost',
+    revealedBy: 'kept-is-there and convergence, when messages are lost (sync=delta)',
     options: { sync: 'delta' },
     rules: { keptAfter: (kept, { through }) => Math.max(kept ?? 0, through) },
   },

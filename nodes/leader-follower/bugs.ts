@@ -10,7 +10,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'no-fencing',
     mistake: "a new leader reuses the old leader's epoch, so both keep leading",
     revealedBy:
-      'one-leader-per-epoch, the leader workload and lost writes, when a leader is partitioned (failover=highest-log)',
+      'one-leader-per-epoch, leader-terms and linearizable, when a leader is partitioned (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: {
       nextEpoch: (epoch) => epoch,
@@ -27,8 +27,8 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'ack-before-replication',
-    mistake: 'the leader acknowledges a write as soon as it has appended it, ignoring ack',
-    revealedBy: 'linearizable (lost writes), when a leader is partitioned or killed (failover=highest-log)',
+    mistake: 'the leader acknowledges a write as soon as it has appended it, ignoring the ack option',
+    revealedBy: 'linearizable, when a leader is partitioned or killed (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { copies: (copies) => ({ ...copies, toAnswer: 1, toShow: 1 }) },
   },
@@ -36,14 +36,14 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'counts-same-follower-twice',
     mistake: "the leader counts a follower's acknowledgement twice",
     revealedBy:
-      'safe-entries-survive and lost writes, when a leader is partitioned with one of four followers (failover=highest-log)',
+      'safe-entries-survive and linearizable, when a leader can reach only one of four followers (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { copiesThatCount: (own, matches) => [own, ...matches, ...matches] },
   },
   {
     name: 'ack-received-not-persisted',
     mistake: 'a follower acknowledges entries without writing them to disk',
-    revealedBy: 'durable-log, safe-entries-stay and unrecoverable journals, when followers are killed',
+    revealedBy: 'durable-log and safe-entries-stay, when followers are killed (journal recovery may also fail)',
     options: { failover: 'highest-log' },
     rules: {
       entriesRecord: (entries, role) => (role === 'leader' ? { type: 'entries', entries } : null),
@@ -63,7 +63,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'promotes-any-follower',
     mistake: 'the first node to start a failover becomes leader, without comparing logs',
     revealedBy:
-      'safe-entries-survive and lost writes, when a lagging follower takes over (failover=highest-log)',
+      'safe-entries-survive and linearizable, when a lagging follower takes over (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { mostAdvanced: (_ends, self) => self },
   },
@@ -82,14 +82,14 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'snapshot-without-sessions',
     mistake: 'snapshots omit the deduplication table',
-    revealedBy: 'linearizable (append), when a request is retried after a restart or a snapshot installation',
+    revealedBy: 'linearizable, when a request is retried after a restart or snapshot transfer (append workload)',
     options: { snapshotEntries: 4 },
     rules: { snapshotSessions: () => [] },
   },
   {
     name: 'statements-split',
     mistake: 'each statement of a request runs in its own transaction (machine=sql)',
-    revealedBy: 'snapshot-isolation (bank), as soon as a transfer fails halfway',
+    revealedBy: 'snapshot-isolation, as soon as a transfer fails halfway (bank workload)',
     options: { machine: 'sql' },
     rules: { appliesWhole: false },
   },

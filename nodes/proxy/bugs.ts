@@ -10,21 +10,21 @@ function withoutId({ method, path, body }: WireRequest): WireRequest {
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'retries-unsafe',
-    mistake: 'retries a write with an unknown outcome without its Request-Id (proxy=on)',
-    revealedBy: 'linearizable (append), when a response is lost and the write is applied twice',
+    mistake: 'a proxy drops the Request-Id when it retries a write whose outcome is unknown (proxy=on)',
+    revealedBy: 'linearizable, when a response is lost and the write is applied twice (append workload)',
     options: { proxy: 'on' },
     rules: { passedOn: withoutId, mayResend: () => true },
   },
   {
     name: 'definite-error-after-send',
-    mistake: 'reports a write that timed out as failed, although it may take effect (proxy=on)',
+    mistake: 'a proxy reports a write that timed out as failed, although it may take effect (proxy=on)',
     revealedBy: 'linearizable, when a leader is partitioned or dies with the write in its log',
     options: { proxy: 'on' },
     rules: { mayResend: () => false, errorOfWrite: () => 'temporarily-unavailable' },
   },
   {
     name: 'stale-leader-cached',
-    mistake: 'keeps using the first leader it found after another one is elected (proxy=on)',
+    mistake: 'a proxy keeps using the first leader it found after another one is elected (proxy=on)',
     revealedBy: 'latest-leader, when leaders change',
     options: { proxy: 'on' },
     rules: { isNews: (_said, known) => known === null },

@@ -43,7 +43,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'no-write-back',
     mistake: 'a read returns before its write-back completes',
-    revealedBy: 'promise-kept and linearizable, on slow links: one read sees a write and the next does not',
+    revealedBy: 'promise-kept and linearizable, when links are slow (one read sees a write, the next does not)',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: { awaitsRepair: false },
@@ -52,7 +52,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'no-timestamp-query',
     mistake: "a coordinator picks a write's timestamp from local state, without querying a quorum",
     revealedBy:
-      'linearizable, when a coordinator was partitioned or down: its acknowledged write is never read',
+      'linearizable, when a coordinator was partitioned or down (its acknowledged write is never read)',
     rules: { asksHighest: false },
   },
   {
@@ -66,7 +66,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'definite-error-after-write',
     mistake: 'a write that missed its quorum is reported as failed, although some replicas may have it',
-    revealedBy: 'linearizable and only-written, during partitions: a read returns the failed write',
+    revealedBy: 'linearizable and only-written, during partitions (a read returns the failed write)',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: { outcomeOfIssued: 'temporarily-unavailable' },

@@ -21,13 +21,13 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'log-not-persisted',
     mistake: 'entries are acknowledged but never written to the journal',
-    revealedBy: 'durable-log, leader-completeness and lost writes, when a majority crashes',
+    revealedBy: 'durable-log, leader-completeness and linearizable, when a majority crashes',
     rules: { entriesRecord: () => null },
   },
   {
     name: 'old-term-committed-by-count',
     mistake:
-      'a leader commits entries of earlier terms by counting replicas (Figure 3.7), and appends no no-op',
+      'a leader commits entries of earlier terms by counting replicas (Figure 3.7), and skips its initial no-op',
     revealedBy:
       'leader-completeness and state-machine-safety, when successive leaders crash or are partitioned',
     rules: { commitsByCount: () => true, appendsNoOp: false },
@@ -47,7 +47,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'no-election-restriction',
     mistake: "a node grants a vote without checking that the candidate's log is up to date",
-    revealedBy: 'leader-completeness and lost writes, when a lagging node is elected',
+    revealedBy: 'leader-completeness and linearizable, when a lagging node is elected',
     rules: { isUpToDate: () => true },
   },
   {
@@ -80,7 +80,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'truncates-always',
     mistake: 'a follower truncates its log after every AppendEntries, even a stale one',
-    revealedBy: 'lost writes and state-machine-safety, when messages are delayed or duplicated',
+    revealedBy: 'state-machine-safety and linearizable, when messages are delayed or duplicated',
     rules: {
       firstNewEntry: (log, entries) => entries.find(({ index }) => index > log.baseIndex) ?? null,
     },
@@ -94,7 +94,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'match-from-last',
     mistake: 'the leader treats an acknowledgement as covering its whole log, not only the entries it sent',
-    revealedBy: 'leader-completeness and lost writes, when a leader fails under load',
+    revealedBy: 'leader-completeness and linearizable, when a leader fails under load',
     rules: { matchOfAcknowledgement: (_matchIndex, leaderLastIndex) => leaderLastIndex },
   },
   {
@@ -112,27 +112,27 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'statements-split',
     mistake: 'each statement of a request runs in its own transaction (machine=sql)',
-    revealedBy: 'snapshot-isolation (bank), as soon as a transfer fails halfway',
+    revealedBy: 'snapshot-isolation, as soon as a transfer fails halfway (bank workload)',
     options: { machine: 'sql' },
     rules: { appliesWhole: false },
   },
   {
     name: 'no-request-dedup',
     mistake: 'a retried request is applied again',
-    revealedBy: 'linearizable (append), when responses are lost',
+    revealedBy: 'linearizable, when responses are lost (append workload)',
     rules: { deduplicates: false },
   },
   {
     name: 'sessions-not-in-snapshot',
     mistake: 'snapshots omit the deduplication table',
-    revealedBy: 'linearizable (append), when a request is retried after a restart or a snapshot installation',
+    revealedBy: 'linearizable, when a request is retried after a restart or snapshot transfer (append workload)',
     options: { snapshotEntries: 4 },
     rules: { snapshotSessions: () => [] },
   },
   {
     name: 'installs-older-snapshot',
     mistake: 'a follower installs a snapshot that is older than its own state',
-    revealedBy: 'monotonic-commit, when chunks arrive late or twice',
+    revealedBy: 'monotonic-commit, when snapshot chunks arrive late or twice',
     rules: { installsSnapshot: () => true },
   },
   {
@@ -165,7 +165,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'quorum-read-of-commit-index',
     mistake: 'a quorum read collects commit indexes instead of last log indexes (proxyReads=quorum)',
-    revealedBy: 'linearizable, because followers learn of a commit after the client does',
+    revealedBy: 'linearizable, when followers learn of a commit after the client does',
     options: { proxy: 'on', proxyReads: 'quorum' },
     rules: { endForReads: (_lastIndex, commitIndex) => commitIndex },
   },
@@ -208,7 +208,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'two-changes-at-once',
     mistake: 'a membership change starts before the previous one is committed',
     revealedBy:
-      'leader-completeness and election-safety, with partitions during membership changes (npm run sim with --profile members)',
+      'leader-completeness and election-safety, when partitions overlap membership changes (sim --profile members)',
     rules: { mayChangeMembers: ({ term, committedTerm }) => committedTerm === term },
   },
   {
