@@ -97,7 +97,7 @@ function clusterSize(target: SystemUnderTest, requested: number | undefined, opt
   const required = target.requiredNodes?.(options);
   if (required !== undefined && requested !== undefined && requested !== required)
     throw new UsageError(
-      `${target.model.name} has ${required} nodes with these options, not ${requested}: omit --nodes`,
+      `with these options, ${target.model.name} needs a cluster size of ${required}, not ${requested}: omit --nodes`,
     );
   const nodes = requested ?? required ?? target.model.nodesDefault;
   target.validateSize?.(nodes);

@@ -18,7 +18,8 @@ export const rejoinEmpty: Fault = {
     if ('unavailable' in found) return found;
     const { target, node, membership } = found;
     const { fresh, mayLose } = membership;
-    if (!mayLose) return { unavailable: 'erasing another disk could lose the majority', isWorthAWait: true };
+    if (!mayLose)
+      return { unavailable: 'erasing a disk now could leave the cluster without a quorum', isWorthAWait: true };
     if (fresh === null) return noNameLeft;
     return {
       members: { leaves: node, joins: fresh, isLasting: true, isLost: true },

@@ -25,7 +25,7 @@ export function resolveTarget(
       return [prng.pick(nodes)];
     case 'minority': {
       const most = nodes.length - majority;
-      if (most < 1) return { unavailable: `${nodes.length} nodes have no minority` };
+      if (most < 1) return { unavailable: `a ${nodes.length}-node cluster is too small to have a minority` };
       return someOf(nodes, prng.int(1, most + 1), prng);
     }
     case 'majority':

@@ -261,7 +261,7 @@ function invocationProblems(invocation: Invocation, context: GeneratorContext): 
   const problems: string[] = [];
   if (typeof f !== 'string' || f === '') problems.push('f must be the name of an operation');
   if (key !== undefined && typeof key !== 'string') problems.push('key must be a string');
-  if (value === undefined) problems.push('value is missing (null is a value)');
+  if (value === undefined) problems.push('value is missing (use null if there is none)');
   if (thread !== undefined && !context.free.includes(thread))
     problems.push(
       context.threads.includes(thread) ? `thread ${thread} is busy` : `there is no thread ${thread}`,

@@ -108,7 +108,7 @@ function sessionsOf(operations: readonly OperationInput[]): number[] {
 function validated(element: unknown, at: number): OperationInput {
   const problem = isOperation(element)
     ? problemOf(element)
-    : 'expected an object with f and call, and no type';
+    : 'expected an object with the fields "f" and "call", and no "type" field';
   if (problem !== undefined) throw new MalformedHistory(at, `operation ${at}: ${problem}`);
   return element as OperationInput;
 }

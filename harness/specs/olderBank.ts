@@ -74,7 +74,7 @@ function nameOf({ known, moved, less, least }: OlderBankState): string {
   const bounds = (of: BankState, word: string): string =>
     [...of]
       .sort()
-      .map(([account, bound]) => `, ${account} ${word} ${bound}`)
+      .map(([account, bound]) => `, ${account} initially ${word} ${bound}`)
       .join('');
   return `the unknown initial balances plus ${nameOfBalances(moved)}${bounds(less, 'below')}${bounds(least, 'at least')}`;
 }

@@ -89,7 +89,7 @@ export const ownerLock: SequentialSpec<OwnerLockState> = {
       f: 'acquire',
       invoked: 'anything',
       answered:
-        '{client} or {owner}, with the fencing token as fence or token if there is one; false if the lock was already held',
+        '{client} or {owner}, with an optional fencing token in a "fence" or "token" field; false if the lock was already held',
     },
     {
       f: 'release',

@@ -132,7 +132,7 @@ export const versionedRegister: SequentialSpec<VersionedState> = {
     {
       f: 'write',
       invoked: 'the new value, or [null, value]',
-      answered: '[version, value], {value, version} or {version}, or the same value',
+      answered: '[version, value], {value, version} or {version}; just the value if no version is reported',
     },
     {
       f: 'cas',

@@ -99,8 +99,8 @@ const starting: Catalog = [
     'el programa nunca recibe su puerto: añade {port} a "run", "env" o "stdin"',
   ],
   [
-    'port {a} is free, so the conflict is on another port. Check whether every node binds the same extra port',
-    'el puerto {a} está libre, así que el conflicto está en otro puerto. Comprueba si todos los nodos abren el mismo puerto adicional',
+    'the node reported an address in use, but its own port {a} is free. Check whether all nodes try to bind the same additional port',
+    'el nodo informó de una dirección en uso, pero su puerto {a} está libre. Comprueba si todos los nodos intentan abrir el mismo puerto adicional',
   ],
   [
     "port {a} is blocked by the node's own old connections (TIME_WAIT, up to a minute).",

@@ -56,6 +56,6 @@ function chooseColumn(
   const problem =
     chosen === undefined
       ? 'the roster has several assignments'
-      : `--column ${chosen} does not name one column of the roster`;
+      : `--column ${chosen} does not match exactly one assignment in the roster`;
   throw new UsageError(`${problem}. Choose one with --column: ${candidates.join('; ')}`);
 }

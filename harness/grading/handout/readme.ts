@@ -21,14 +21,14 @@ together as one system.`,
   routes: ['Request', 'Response'],
   failures:
     'A node that cannot complete a request responds with 503, which means that a write may or may not take effect.',
-  leaders: `A follower may forward a request to the leader, or reject it with 421 and \`{"leader": "n2"}\`, which promises that it had no
-effect. \`GET /leader\` is optional: with \`{"leader": 2, "term": 5}\`, or a null leader during an election, tests can aim faults at the leader.`,
+  leaders: `A follower may forward a request to the leader, or reject it with 421 and \`{"leader": "n2"}\`, which guarantees that the request had no
+effect. \`GET /leader\` is optional and lets tests target the leader with faults. It returns \`{"leader": 2, "term": 5}\`, with a null leader during an election.`,
   faults: `The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
 nodes. A killed node restarts in the same folder, so its files survive.`,
   test: 'Test your node',
   steps: [
     'run a single node',
-    'once; your instructor provides this file',
+    'install Ordeal once; your instructor provides this file',
     'test a cluster under faults',
     'compute your score',
   ],
@@ -51,14 +51,14 @@ como un solo sistema.`,
   routes: ['Solicitud', 'Respuesta'],
   failures:
     'Un nodo que no puede completar una solicitud responde con 503, que significa que una escritura puede tener efecto o no.',
-  leaders: `Un seguidor puede reenviar una solicitud al líder, o rechazarla con 421 y \`{"leader": "n2"}\`, que promete que no tuvo efecto.
-\`GET /leader\` es opcional: con \`{"leader": 2, "term": 5}\`, o un líder nulo durante una elección, las pruebas pueden dirigir los fallos al líder.`,
+  leaders: `Un seguidor puede reenviar una solicitud al líder, o rechazarla con 421 y \`{"leader": "n2"}\`, lo que garantiza que la solicitud no tuvo efecto.
+\`GET /leader\` es opcional y permite que las pruebas dirijan los fallos al líder. Devuelve \`{"leader": 2, "term": 5}\`, con un líder nulo durante una elección.`,
   faults: `Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
 caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus archivos.`,
   test: 'Prueba tu nodo',
   steps: [
     'ejecutar un solo nodo',
-    'una vez; tu docente proporciona este archivo',
+    'instalar Ordeal una sola vez; tu docente proporciona este archivo',
     'probar un clúster con fallos',
     'calcular tu nota',
   ],

@@ -38,8 +38,8 @@ export function withWorkloadConventions(file: string, given: HistoryRead): Histo
 const eventualClaim: HistoryRead['claim'] = {
   levels: ['no-lost-writes'],
   reason:
-    'this workload is eventually consistent, so stale reads are allowed before the final ones, as in Maelstrom; ' +
-    'pass --guarantee linearizable to forbid them',
+    'this workload is eventually consistent, so only the final reads must be up to date, as in Maelstrom; ' +
+    'pass --guarantee linearizable to forbid all stale reads',
 };
 
 function claimOf(models: readonly string[]): HistoryRead['claim'] {

@@ -37,7 +37,7 @@ export function appendEvent(builder: HistoryBuilder, found: unknown, refuse: Ref
   const beside = op.type === 'ok' && op.value === null && isObserver(op.f) ? answerBeside(found) : undefined;
   if (beside !== undefined)
     refuse(
-      `value is null but the field '${beside}' holds a result; keep only the field with the response; found ${shown}`,
+      `value is null but the field '${beside}' holds a result; put the result in value, or remove '${beside}' if it is not the result; found ${shown}`,
     );
   const { key } = fieldsOf(found);
   if (op.key !== undefined && typeof key !== 'string') builder.countOtherKey(op.key);

@@ -59,7 +59,7 @@ function isOfClients({ fNames, f, type, value, values }: Events): boolean {
 
 /** The warning for a history that was split. */
 export const takenApart =
-  'operations were split into sends and polls of single logs, so event numbers differ from those in the file';
+  'operations were split into individual sends and polls, each on one log, so event numbers differ from those in the file';
 
 /**
  * The same history as operations on single logs; undefined for other workloads. `rewinds` are the events marked

@@ -71,7 +71,7 @@ function rejectIncomparable({ table, mapping: { columns } }: MappedTable, hasHea
   const { names } = table;
   for (let row = 0; row < table.length; row++) {
     if (columns.event !== undefined && times.read(table.cell(columns.time, row)) === undefined)
-      table.reject(row, 'merging needs a time on every event; name its column with --columns time=NAME');
+      table.reject(row, 'merging needs a time on every event; name the time column with --columns time=NAME');
     const missing = hasHeader ? names.find((name) => !table.has(name, row)) : undefined;
     if (missing !== undefined)
       table.reject(row, `merged tables need the same columns, but this one has no '${missing}'`);

@@ -79,7 +79,7 @@ export function statusOf(
 
 export const unknownStatus = (status: Json, column = 'status'): string =>
   `expected ok, fail or info in ${column}, found ${JSON.stringify(status)}; ` +
-  'say what it means under "statuses" in --mapping';
+  'map it to one of these under "statuses" in --mapping';
 
 /** An event type in any letter case, with or without a colon. */
 export function typeOf(cell: unknown): OpType | undefined {

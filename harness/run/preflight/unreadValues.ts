@@ -64,7 +64,7 @@ export function unreadWarnings(
   const suspect =
     isTranslated === true
       ? "the adapter's read"
-      : `the route (${method} ${path.split('?', 1)[0]}), its "result" and the body of writes`;
+      : `the read route (${method} ${path.split('?', 1)[0]}), its "result" setting and the body of write requests`;
   return [`no read at any node ever returned a value. Check ${suspect} before looking for a replication bug`];
 }
 
@@ -101,7 +101,7 @@ export function keyNotSent(
     kind: 'api',
     explanation: [
       `${manifest.name} acknowledged ${values.acknowledged} writes, but every read returned nothing`,
-      `  reads request ${path}, but the source code takes the key from the query parameter '${route.keyParameter}'`,
+      `  reads are sent to ${path}, but the source code takes the key from the query parameter '${route.keyParameter}'`,
       ...suggestionLines(suggestion),
     ].join('\n'),
     suggestion,

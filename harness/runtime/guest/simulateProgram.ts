@@ -62,7 +62,7 @@ export class ProgramSimulator {
     });
     const result = { ...simulation.result(), warnings: transport?.problems?.() ?? [] };
     if (simulation.isOver) return result;
-    const abandoned = `stopped after ${eventsMax} events. Check whether nodes respond to responses, forward what they have already seen, or retry without a delay`;
+    const abandoned = `stopped after ${eventsMax} events. Look for a message loop: nodes that reply to replies, forward messages that they have already seen, or retry without a delay`;
     return { ...result, abandoned };
   }
 

@@ -107,7 +107,7 @@ const verbs: Readonly<Record<string, Verb>> = {
   resume: { usage: 'resume NODE', meaning: 'send SIGCONT', parse: onNode('resume') },
   cut: {
     usage: 'cut NODES NODES [hold|drop|reset|refuse] [oneway]',
-    meaning: 'partition two groups (cut 1 2,3); oneway blocks only the first to the second',
+    meaning: 'partition two groups (cut 1 2,3); oneway blocks only traffic from the first to the second',
     parse: parseCut,
   },
   heal: { usage: 'heal', meaning: 'remove all partitions', parse: alone('heal') },

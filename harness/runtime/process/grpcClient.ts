@@ -232,10 +232,10 @@ function framed(message: Buffer): Buffer {
 
 /** Extracts the single message of a response. */
 function unframed(bytes: Buffer): Buffer {
-  if (bytes.length < prefixBytes) throw new BadFrame('OK without a message');
-  if (bytes[0] !== 0) throw new BadFrame('a compressed message, although none was requested');
+  if (bytes.length < prefixBytes) throw new BadFrame('the server returned OK without a message');
+  if (bytes[0] !== 0) throw new BadFrame('the response is compressed, but no compression was requested');
   if (bytes.readUInt32BE(1) !== bytes.length - prefixBytes)
-    throw new BadFrame('a wrong length prefix, or more than one message');
+    throw new BadFrame('the response has a wrong length prefix or more than one message');
   return bytes.subarray(prefixBytes);
 }
 

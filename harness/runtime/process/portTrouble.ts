@@ -68,7 +68,7 @@ export function portHint(trouble: PortTrouble, port: number): string | null {
     case 'old-connections':
       return `port ${port} ${reuseAddress}`;
     case 'another-port':
-      return `port ${port} is free, so the conflict is on another port. Check whether every node binds the same extra port`;
+      return `the node reported an address in use, but its own port ${port} is free. Check whether all nodes try to bind the same additional port`;
   }
 }
 

@@ -134,7 +134,7 @@ class ProcessDriver {
     const graceMs = this.options.interruptGraceMs ?? interruptGraceDefaultMs;
     setTimeout(
       () =>
-        this.fail(new HarnessError(`the run (${why}) did not end within ${graceMs} ms of its interruption`)),
+        this.fail(new HarnessError(`the run was cancelled (${why}), but was still running ${graceMs} ms later`)),
       graceMs,
     ).unref();
     this.report({ kind: 'interrupt' });

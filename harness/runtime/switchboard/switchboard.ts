@@ -212,7 +212,7 @@ export class Switchboard {
     const request = this.requests.get(letter.to);
     if (Number(id) === request?.id) return request.end?.(body);
     const isLate = request !== undefined && Number(id) < request.id;
-    if (!isLate) this.complain('a response went to a client that sent no request with this msg_id', example);
+    if (!isLate) this.complain('the "in_reply_to" of a response matches no request from that client', example);
   }
 
   /** Returns whether the message was written or queued. */

@@ -50,7 +50,7 @@ function databaseRole(name: string, { system, count, set = {} }: DatabaseRole): 
   const required = database.nodesWith?.(options);
   if (required !== undefined && count !== undefined && count !== required)
     throw new UsageError(
-      `${system} has ${required} nodes with these options, not ${count}: omit nodes.${name}.count`,
+      `with these options, ${system} needs a cluster size of ${required}, not ${count}: omit nodes.${name}.count`,
     );
   const size = count ?? required ?? database.nodesDefault;
   return { name, database, count: size, options: sizedFor(model, options, size) };

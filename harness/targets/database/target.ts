@@ -18,10 +18,10 @@ import { startRoles } from './start.ts';
 const excluded = {
   model: 'test one system at a time',
   submission: 'test one system at a time',
-  test: 'directed tests are written for models',
+  test: 'directed tests do not support databases',
   bug: 'only reference models have planted bugs',
   sandbox: 'databases cannot run in the sandbox',
-  latency: 'delays are added by link proxies, which databases do not use',
+  latency: 'database nodes connect directly, so Ordeal cannot delay their traffic',
 } as const;
 
 export function rejectConflicts(settings: RunSettings): void {

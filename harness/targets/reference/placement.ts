@@ -115,7 +115,7 @@ function peersOf({
   const isProxy = isProxyModel(model);
   if (isProxy && id <= peers.length) {
     throw new UsageError(
-      `--id ${id} is already used by a node: a ${model} for ${peers.length} nodes needs a higher id`,
+      `--id ${id} is already used by a node: the nodes behind this ${model} have ids up to ${peers.length}, so choose a higher one`,
     );
   }
   if (!isProxy && id > peers.length + 1) {

@@ -169,7 +169,7 @@ export function submissionWarnings(
       : []),
     ...(manifest.durable === false && killed.length > 0
       ? [
-          `${manifest.name} declares that it loses its data in a crash (durable: false), but ${killed.join(', ')} was injected`,
+          `${manifest.name} declares that it loses its data in a crash (durable: false), but the faults of this run include ${killed.join(', ')}`,
         ]
       : []),
   ];

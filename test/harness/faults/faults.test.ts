@@ -141,7 +141,7 @@ describe('kill, stop and pause', () => {
 
   it('a cluster of two has no minority', () => {
     const effect = fault('kill').effect({ target: 'minority' }, cluster(2), createPrng(1));
-    assert.deepEqual(effect, { unavailable: '2 nodes have no minority' });
+    assert.deepEqual(effect, { unavailable: 'a 2-node cluster is too small to have a minority' });
   });
 });
 

@@ -88,7 +88,7 @@ describe('operations with call and return times', () => {
       [{ call: 'now' }, /^operation 1: call must be a number or a BigInt, not now$/],
       [{ ouput: 1 }, /^operation 1: unknown field 'ouput'; did you mean output\?/],
       [{ output: new Date(0) }, /^operation 1: the value contains a Date/],
-      [{ type: 'ok' }, /^operation 1: expected an object with f and call/],
+      [{ type: 'ok' }, /^operation 1: expected an object with the fields "f" and "call"/],
     ] as const)
       assert.throws(() => validity(write(1, 2), { ...read(3, 4), ...wrong } as OperationInput), { message });
   });

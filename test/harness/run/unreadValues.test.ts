@@ -55,7 +55,7 @@ describe('reads that are mapped wrongly', () => {
     assert.equal(keyNotSent(manifest, profile, reading(null), routesIn("@app.route('/get/<key>')")), null);
     assert.match(
       unreadWarnings(historyOf(null), profile).join(),
-      /ever returned a value\. Check the route \(GET \/get\/\{key\}\)/,
+      /ever returned a value\. Check the read route \(GET \/get\/\{key\}\)/,
     );
     assert.deepEqual(unreadWarnings(historyOf(null, 5), profile), []);
   });

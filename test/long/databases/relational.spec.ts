@@ -54,7 +54,7 @@ describe('relational databases under test', () => {
     needsDatabase(this, 'postgresql');
     const { code, stderr } = await runCommand(['jepsen', '--system', 'postgresql', '--nodes', '3']);
     assert.equal(code, 254);
-    assert.match(stderr, /postgresql has 1 nodes with these options, not 3/);
+    assert.match(stderr, /with these options, postgresql needs a cluster size of 1, not 3/);
   });
 
   it('PostgreSQL promotes a standby that lacks writes', async function () {

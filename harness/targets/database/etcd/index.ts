@@ -45,7 +45,7 @@ export const etcd: Database<Connection> = {
       : {
           guarantees: ['sequential', 'ccv', 'strong-session-serializable', 'no-lost-writes'],
           because:
-            'its documentation says that such reads “may access stale data with respect to quorum”, and that “a client reads the same events in the same order”',
+            'its documentation says that serializable reads “may access stale data with respect to quorum”, and that “a client reads the same events in the same order”',
           sessions: 'one-node',
         };
   },

@@ -51,7 +51,7 @@ export const postgresql: Database<Connection> = {
       type: 'choice',
       choices: ['none', 'asynchronous', 'synchronous'],
       default: 'none',
-      meaning: 'add a standby server; with synchronous, commits wait for it',
+      meaning: 'add a standby server; commits wait for it if it is synchronous',
     },
   ],
   workloads: ['list-append', 'rw-register', 'bank', 'register'],

@@ -68,7 +68,7 @@ describe('clients of logs', () => {
       ['poll', '2', 5, []],
     ]);
     assert.equal(lineOf(0), 3);
-    assert.match(warnings.join(), /split into sends and polls of single logs/);
+    assert.match(warnings.join(), /split into individual sends and polls, each on one log/);
   });
 
   for (const [kind, ...operations] of [

@@ -162,7 +162,7 @@ describe('the process driver', () => {
     const run = new ScriptedRun({ start: [{ kind: 'wake', atNs: 60e9 }] });
     await assert.rejects(drive(run, { deadlineMs: 30, interruptGraceMs: 30 }), (error: unknown) => {
       assert.ok(error instanceof HarnessError);
-      assert.match(error.message, /not finished after 30 ms\) did not end within 30 ms of its interruption/);
+      assert.match(error.message, /not finished after 30 ms\), but was still running 30 ms later/);
       return true;
     });
     assert.deepEqual(run.kinds(), ['start', 'interrupt']);

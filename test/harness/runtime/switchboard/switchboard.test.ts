@@ -127,7 +127,7 @@ describe('the switchboard', () => {
     ]);
     assert.match(
       Object.keys(board.report().problems).join(),
-      /^a response went to a client that sent no request/,
+      /^the "in_reply_to" of a response matches no request/,
     );
   });
 
