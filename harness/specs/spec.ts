@@ -1,6 +1,9 @@
 /**
  * A sequential specification: the state machine that a checker steps through. States are immutable JSON-like values,
  * and `step` is pure.
+ *
+ * With an unknown output, `step` must reach the same state as with a real one, or a state that allows at least as
+ * much. Counterexample minimisation relies on this. `footprint`, `pathOf` and `values` must never change a verdict.
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 

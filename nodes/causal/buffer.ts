@@ -1,6 +1,7 @@
 /**
  * Buffers writes that arrive before their dependencies. The buffer is bounded per origin, so that a node that is far
- * behind does not fill its memory with writes it cannot apply yet. Anti-entropy redelivers any that are dropped.
+ * behind does not fill its memory with writes it cannot apply yet. Anti-entropy redelivers any that are dropped,
+ * so the buffer need not be durable.
  */
 import { counterOf, type Vector } from '../kernel/vector.ts';
 import type { Write } from './messages.ts';

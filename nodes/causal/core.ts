@@ -6,6 +6,10 @@
  *     client ── put ──▶ applied locally, journaled ──▶ acknowledged, and pushed to all peers
  *                                             push ──▶ buffered until its dependencies are applied ──▶ applied
  *     every interval: `have` to all peers ──▶ a peer that has more sends the missing writes, or its whole state
+ *
+ * Writes are totally ordered by Lamport timestamp and node, which gives causal convergence (Bouajjani et al. 2017).
+ * Like a read, a write waits until the node has applied all that its session has seen, or it would depend on writes
+ * that the node lacks. Tombstones are kept, because no node knows when all others have seen a delete.
  */
 import { assertNever } from '../kernel/assert.ts';
 import { GossipCore } from '../kernel/gossip.ts';

@@ -35,7 +35,7 @@ export type Message =
   | { readonly type: 'writes'; readonly writes: readonly Write[] }
   /** The sender's applied vector. A receiver that has more responds with the difference. */
   | { readonly type: 'have'; readonly applied: Vector }
-  /** A state transfer, for a peer that lacks writes which the sender no longer keeps. */
+  /** The whole state, for a peer that lacks writes no longer kept. Never split: a part is not causally closed. */
   | { readonly type: 'state'; readonly state: State };
 
 export type Request =

@@ -2,6 +2,9 @@
  * Vector timestamps. A node's applied writes, a write's dependencies and a session's history each contain a prefix of
  * every node's writes, so one count per node describes them (Ladin et al. 1992, §3; Ahamad et al. 1995, §3). Entries
  * are keyed by node number, and a missing entry is 0.
+ *
+ * A vector may cause unnecessary waiting, but it stays short. COPS's lists of nearest dependencies pay off only with
+ * many clients and partitioned data.
  */
 import { joined, type Vector } from '../kernel/vector.ts';
 

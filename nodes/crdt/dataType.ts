@@ -2,6 +2,9 @@
  * The interface of a delta-state CRDT (Shapiro et al. 2011, §2.2–2.3; Almeida et al. 2018, §4): a join semilattice
  * with a bottom element, inflationary operations, and a query for the value. An operation returns a small state, its
  * delta, which is joined with the current state. Each type is pure and has its own file.
+ *
+ * Counts, dots and timestamps derive from journaled state, never from a clock or the PRNG. A merge that adds nothing
+ * returns the same object, which tells the core that there is nothing to journal.
  */
 import type { ErrorName } from '../kernel/errors.ts';
 import type { JsonSchema } from '../kernel/model.ts';

@@ -1,4 +1,4 @@
-/** The registry of data types. */
+/** The registry of data types. To add one, write a file like gSet.ts and list it here. */
 import { boundedCounter, type BoundedCounterState } from './boundedCounter.ts';
 import type { DataType } from './dataType.ts';
 import { gCounter, type GCounterState } from './gCounter.ts';

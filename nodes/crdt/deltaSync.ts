@@ -8,6 +8,9 @@
  * Deltas are retained until they are acknowledged, so a lost message is repeated in the next round. The whole state
  * is sent after a restart, when the interval has been discarded, and always to external programs, which never confirm
  * that they have stored a delta durably.
+ *
+ * An acknowledged delta is never resent, so a node acknowledges it only once it is durable. Received deltas are
+ * forwarded, which routes around cut links. Unlike in the paper, delta numbers are not journaled.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Entries } from './messages.ts';

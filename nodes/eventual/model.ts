@@ -1,5 +1,8 @@
 /**
  * The eventual model definition: its claims for each set of options, the faults it tolerates, and its constructor.
+ *
+ * A client that stays on one node reads its own writes. This is not claimed, because runs would then pin clients to
+ * nodes.
  */
 import { gossipSettling } from '../kernel/gossip.ts';
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';

@@ -1,6 +1,8 @@
 /**
  * A replica's data: the versions of each key, a hash per key, and a hash per bucket of keys for comparing replicas
  * cheaply (a one-level Merkle tree). Each change updates the hashes in O(versions of the key).
+ *
+ * One level suits thousands of keys, and saves the round trips of a deeper tree.
  */
 import { hashOf, hexOf, noHash, toggled, type Hash } from '../kernel/hash.ts';
 import type { Entries } from './messages.ts';

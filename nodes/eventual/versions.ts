@@ -8,7 +8,8 @@
  *
  * One version obsoletes another if its writer had seen the other. This is a partial order, and replicas keep the
  * maximal versions (siblings). Merging is therefore a semilattice join: replicas that have received the same versions
- * keep the same siblings, regardless of order, batching or duplication.
+ * keep the same siblings, regardless of order, batching or duplication. `resolve=lww` only chooses which sibling a
+ * read returns.
  */
 import { counterOf, covers, joined, sumOf } from '../kernel/vector.ts';
 import type { Json } from '../kernel/wire.ts';

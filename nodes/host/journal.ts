@@ -6,6 +6,8 @@
  * A second file, `journal.synced`, publishes the durable length. It is written after every sync and never synced
  * itself, so it is never ahead: data missing below that length was lost, not torn. Disk fault injection also reads
  * it, to avoid damaging durable data.
+ *
+ * Each incarnation is journaled before its core starts, so no two incarnations share a random stream.
  */
 import type { OptionValues } from '../kernel/model.ts';
 import type { Disk, DiskFile } from './disk.ts';

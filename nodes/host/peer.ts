@@ -7,6 +7,8 @@
  * without a response, the next request is sent anyway, so that a link that drops or delays only responses does not
  * block the other direction. After `timeoutMs` (longer for a large batch), the request is abandoned and its
  * connection closed.
+ *
+ * Batching and piggybacking save CPU time. More requests in flight did not lower latency.
  */
 import type { NodeId } from '../kernel/ids.ts';
 import { parse } from './clientApi.ts';

@@ -1,7 +1,7 @@
 /**
  * A persistent connection to a peer, with one request at a time, sent in a single write. This minimal HTTP client
  * supports only the server in http.ts, whose responses always have a Content-Length. The overhead of `node:http`
- * would take a large share of a busy leader's CPU time (README.md).
+ * would take a large share of a busy leader's CPU time.
  */
 import { connect, type Socket } from 'node:net';
 

@@ -3,6 +3,9 @@
  * `reads` option routes reads. A rejected attempt is retried on another node. An attempt with an unknown outcome is
  * retried only if that is safe: always for reads, and for writes only with a Request-Id that the nodes deduplicate
  * (Ongaro §6.3). Every request eventually gets a response.
+ *
+ * Requests are forwarded as messages, so proxies run in the simulator, their links can be cut, and nodes need not
+ * know about them.
  */
 import { assert, assertNever } from '../kernel/assert.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';

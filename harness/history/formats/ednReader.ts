@@ -2,6 +2,9 @@
  * A streaming EDN reader that produces JSON values. Keywords, symbols and characters become strings, lists and
  * vectors become arrays, sets become sorted arrays, and maps become objects. Tags, comments and discarded forms are
  * skipped. Source: the EDN specification (github.com/edn-format/edn).
+ *
+ * It is hand-written because EDN packages parse whole strings into objects. This reader streams a million operations
+ * into about 100 MB, and knows the line of every error.
  */
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../../nodes/kernel/wire.ts';

@@ -4,7 +4,7 @@
  *   {"index":7,"timeNs":205941,"process":2,"type":"ok","f":"read","key":"k0","value":[1,2],"error":"…","node":"n3"}
  *
  * A line that differs by even a space is left, without side effects, to the slow path, which parses it or reports the
- * error.
+ * error. Only the slow path rejects input, so there is one set of rules. A fuzz test checks that both paths agree.
  */
 import { isUtf8 } from 'node:buffer';
 import { failType, infoType, invokeType, okType } from '../columns/events.ts';

@@ -1,6 +1,9 @@
 /**
  * Writes a history as Jepsen's `history.edn`, with one map per line. Each key appears both in `:key` and in a
  * jepsen.independent tuple in `:value`, so that both Jepsen's tools and ours (independentKeys.ts) can read it.
+ *
+ * Reading the file back gives the same history, except for what EDN cannot distinguish: values that all look like
+ * `[key value]`, and lists of micro-operations in operations that are not transactions.
  */
 import type { History } from '../columns/history.ts';
 import type { Op } from '../../contract/event.ts';

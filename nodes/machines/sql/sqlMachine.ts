@@ -2,6 +2,9 @@
  * The SQL machine: a SQLite database that runs each request as one transaction. Statements come from the log, so all
  * nodes execute the same ones in the same order. Anything that could make their databases diverge is rejected, in
  * most cases before it reaches the log.
+ *
+ * Results may depend only on the database file, so that they are the same after a restart or a snapshot. Unordered
+ * rows and floating point are allowed: the same code on the same file gives the same result.
  */
 import { assert } from '../../kernel/assert.ts';
 import type { ErrorName } from '../../kernel/errors.ts';

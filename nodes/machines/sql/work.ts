@@ -7,7 +7,8 @@
  * nested, so their sizes are multiplied. A loop over a sorter or an ephemeral table visits rows that a counted loop
  * produced, except for literal rows, each of which has its own instruction. A duplicated ephemeral cursor (OpenDup:
  * the same view used twice) may be scanned once per row, so it multiplies by all tables again. Recursion is rejected
- * earlier (text.ts). Sequential loops are multiplied too, which is a safe overestimate.
+ * earlier (text.ts). Sequential loops are multiplied too, which is a safe overestimate. For example, a join of three
+ * tables with 200 rows each is rejected.
  *
  * Lengths. Every value originates in the file, the parameters or the text. An instruction that combines values
  * produces at most a known multiple of its longest argument, so the product of these factors bounds every value, in

@@ -72,7 +72,7 @@ const history: fc.Arbitrary<Op[]> = fc
     return ops;
   });
 
-/** What an EDN history cannot tell apart from something else: see the README of the formats. */
+/** Whether EDN cannot represent this history unambiguously (see harness/history/formats/toEdn.ts). */
 function isAmbiguous(ops: readonly Op[]): boolean {
   const isTuple = (each: Json): boolean => Array.isArray(each) && each.length === 2;
   const invoked = ops.filter((op) => op.type === 'invoke');
