@@ -1,4 +1,5 @@
 /** Groups reads of collections by response, so that each distinct list is examined only once. */
+import { canonicalText } from '../../history/columns/canonical.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -57,4 +58,21 @@ const lengthMax = 80;
 export function described(value: Json): string {
   const text = describeValue(value);
   return text.length <= lengthMax ? text : `${text.slice(0, lengthMax)}…`;
+}
+
+/** Formats two different values. Truncating long lists could hide the difference, so those are described by it. */
+export function contrasted(one: Json, other: Json): readonly [string, string] {
+  const whole = [described(one), described(other)] as const;
+  const [left, right] = [listAnswered(one), listAnswered(other)];
+  if (left === undefined || right === undefined || !whole.some((text) => text.endsWith('…'))) return whole;
+  const onlyIn = (list: readonly Json[], rest: readonly Json[]): Json | undefined => {
+    const known = new Set(rest.map((element) => canonicalText(element)));
+    return list.find((element) => !known.has(canonicalText(element)));
+  };
+  const [extra, missing] = [onlyIn(left, right), onlyIn(right, left)];
+  const element = extra === undefined ? missing : extra;
+  if (element === undefined) return whole;
+  const summary = (list: readonly Json[], hasIt: boolean): string =>
+    `${list.length} element${list.length === 1 ? '' : 's'} ${hasIt ? 'including' : 'without'} ${described(element)}`;
+  return [summary(left, extra !== undefined), summary(right, extra === undefined)];
 }

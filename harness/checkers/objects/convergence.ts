@@ -18,7 +18,7 @@ import { listed } from '../describe.ts';
 import { appendTo } from '../graph/groups.ts';
 import { budgetUsedUp } from '../undecided.ts';
 import { AnswerNames } from './answerNames.ts';
-import { described } from './answers.ts';
+import { contrasted } from './answers.ts';
 import { compareBehindProxy, hasSingleProxy, type Alternating } from './behindProxy.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
@@ -170,7 +170,7 @@ function undecidedReason(
   rounds: number,
   { openUpdates }: Setting,
 ): string {
-  const [one, other] = reads.map((row) => described(names.answer(row)));
+  const [one, other] = contrasted(names.answer(reads[0]), names.answer(reads[1]));
   const what = `${placeOf(history, reads)}: the final reads returned ${one} and ${other}`;
   if (rounds >= roundsDefault && rounds <= openUpdates)
     return `${what}, which ${openUpdates} updates with unknown outcomes could still explain`;
@@ -186,7 +186,8 @@ function report(
 ): void {
   const { reads } = outcome;
   findings.add('diverged', reads, (one, other) => {
-    const [a, b] = reads.map((row) => described(history.operation(row).completion?.value ?? null));
+    const [first = null, second = null] = reads.map((row) => history.operation(row).completion?.value);
+    const [a, b] = contrasted(first, second);
     const proof =
       outcome.kind === 'alternating'
         ? `the proxy's response changed ${outcome.changes} times after the replicas had had time to converge`

@@ -42,7 +42,7 @@ export function calibrationTables({ rubric, model, items, bugs, missed }: Calibr
     `| \`${model}\` | ${directly} | ${randomly} | ${shareOf(failures, runs)} |`,
     ...missed.map(
       ({ name, revealedBy }, at) =>
-        `${at === 0 ? '\n' : ''}No item catches ${name}. To expose it: ${revealedBy}`,
+        `${at === 0 ? '\n' : ''}No item catches ${name}. Checks that it should fail: ${revealedBy}`,
     ),
     '',
   ].join('\n');
