@@ -102,7 +102,10 @@ export class Script implements Lead {
     const steps = sweeping.nextRound(`x${this.sweptKeys + 1}`, this.run.port.nowNs);
     if (steps === null) {
       const { swept, total } = sweeping.coverage;
-      if (swept < total) this.warnings.push(`faults were injected at only ${swept} of the ${total} planned points within an operation`);
+      if (swept < total)
+        this.warnings.push(
+          `faults were injected at only ${swept} of the ${total} planned points within an operation`,
+        );
       this.sweeping = null;
       return;
     }

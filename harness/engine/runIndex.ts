@@ -38,7 +38,9 @@ function summaryOf(out: string, name: string): RunSummary | undefined {
 export function writeRunIndex(out: string, runs: readonly RunSummary[]): string {
   const file = join(out, 'index.html');
   if (existsSync(file) && !readFileSync(file, 'utf8').includes(`<title>${indexTitle}</title>`))
-    throw new UsageError(`${file} is not an index of runs and would be overwritten: move it, or move the runs to another folder`);
+    throw new UsageError(
+      `${file} is not an index of runs and would be overwritten: move it, or move the runs to another folder`,
+    );
   writeWhole(file, renderRunIndex(runs));
   return file;
 }

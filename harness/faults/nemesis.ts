@@ -3,9 +3,8 @@
  * state becomes actions. The nemesis is pure: it takes times and reports, and returns actions and history events. One
  * batch of actions is in flight at a time, and its events are emitted once it has taken effect.
  *
- * Events: `start-FAULT` and `stop-FAULT`, with the entry's id and resolved target; `unavailable-FAULT` if the target
- * did not exist; `members-changed` when the cluster confirms a membership change; `disk-damaged` when a power loss
- * damaged unsynced data; `node-exited`; and `heal`. (Recovery emits `no-answer`.)
+ * Events: `start-FAULT`, `stop-FAULT`, `unavailable-FAULT` (no such target), `members-changed` (once confirmed),
+ * `disk-damaged` (a power loss hit unsynced data), `node-exited` and `heal`. Recovery emits `no-answer`.
  */
 import { assert } from '../../nodes/kernel/assert.ts';
 import type { NodeId } from '../../nodes/kernel/ids.ts';

@@ -19,7 +19,10 @@ export const rejoinEmpty: Fault = {
     const { target, node, membership } = found;
     const { fresh, mayLose } = membership;
     if (!mayLose)
-      return { unavailable: 'erasing a disk now could leave the cluster without a quorum', isWorthAWait: true };
+      return {
+        unavailable: 'erasing a disk now could leave the cluster without a quorum',
+        isWorthAWait: true,
+      };
     if (fresh === null) return noNameLeft;
     return {
       members: { leaves: node, joins: fresh, isLasting: true, isLost: true },

@@ -38,7 +38,9 @@ export function unitsRead(answer: Json): number | undefined {
 
 function known<T>(found: T | undefined, value: Json): T {
   if (found === undefined)
-    throw new TypeError(`an inventory quantity must be a number or {"cantidad": N}, not ${JSON.stringify(value)}`);
+    throw new TypeError(
+      `an inventory quantity must be a number or {"cantidad": N}, not ${JSON.stringify(value)}`,
+    );
   return found;
 }
 

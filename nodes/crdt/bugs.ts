@@ -100,8 +100,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'decrements-in-same-map',
     mistake: "a decrement lowers the replica's entry in a map that is merged by maximum",
-    revealedBy:
-      'states-inflate and no-lost-writes, when a merge undoes a decrement (type=pn-counter)',
+    revealedBy: 'states-inflate and no-lost-writes, when a merge undoes a decrement (type=pn-counter)',
     options: { type: 'pn-counter' },
     rules: {
       apply: (type, state, self, operation) =>

@@ -79,7 +79,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'counter-not-durable',
     mistake: "a node's own clock entries are kept in memory only",
-    revealedBy: 'nothing-forgotten and counters-grow, when nodes crash (their new writes look old and are lost)',
+    revealedBy:
+      'nothing-forgotten and counters-grow, when nodes crash (their new writes look old and are lost)',
     rules: { journal: (versions, self) => versions.map((version) => withoutOwnEntry(version, self)) },
   },
   {
@@ -97,7 +98,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'put-ignores-context',
     mistake: "a write's clock omits the context that the client sent",
-    revealedBy: 'clock-covers-context and, with resolve=siblings, only-concurrent (overwritten values remain)',
+    revealedBy:
+      'clock-covers-context and, with resolve=siblings, only-concurrent (overwritten values remain)',
     options: { resolve: 'siblings' },
     rules: {
       contextOfWrite: (_client, local, resolve) => (resolve === 'lww' ? clockOf(local) : {}),

@@ -43,7 +43,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'ack-received-not-persisted',
     mistake: 'a follower acknowledges entries without writing them to disk',
-    revealedBy: 'durable-log and safe-entries-stay, when followers are killed (journal recovery may also fail)',
+    revealedBy:
+      'durable-log and safe-entries-stay, when followers are killed (journal recovery may also fail)',
     options: { failover: 'highest-log' },
     rules: {
       entriesRecord: (entries, role) => (role === 'leader' ? { type: 'entries', entries } : null),
@@ -82,7 +83,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'snapshot-without-sessions',
     mistake: 'snapshots omit the deduplication table',
-    revealedBy: 'linearizable, when a request is retried after a restart or snapshot transfer (append workload)',
+    revealedBy:
+      'linearizable, when a request is retried after a restart or snapshot transfer (append workload)',
     options: { snapshotEntries: 4 },
     rules: { snapshotSessions: () => [] },
   },

@@ -17,7 +17,8 @@ export const optionSpecs = [
     type: 'choice',
     choices: ['none', ...confirmations, 'majority', 'all'],
     default: 'majority',
-    meaning: 'how many followers must confirm a write before it is acknowledged; a majority includes the leader',
+    meaning:
+      'how many followers must confirm a write before it is acknowledged; a majority includes the leader',
   },
   {
     name: 'failover',

@@ -43,7 +43,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'no-write-back',
     mistake: 'a read returns before its write-back completes',
-    revealedBy: 'promise-kept and linearizable, when links are slow (one read sees a write, the next does not)',
+    revealedBy:
+      'promise-kept and linearizable, when links are slow (one read sees a write, the next does not)',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: { awaitsRepair: false },

@@ -69,7 +69,8 @@ export const optionSpecs = [
     type: 'choice',
     choices: ['logical', 'wall'],
     default: 'logical',
-    meaning: "how writes are timestamped: above the highest counter in a read quorum (logical), or by the coordinator's clock (wall)",
+    meaning:
+      "how writes are timestamped: above the highest counter in a read quorum (logical), or by the coordinator's clock (wall)",
   },
   {
     name: 'antiEntropyInterval',

@@ -125,7 +125,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'sessions-not-in-snapshot',
     mistake: 'snapshots omit the deduplication table',
-    revealedBy: 'linearizable, when a request is retried after a restart or snapshot transfer (append workload)',
+    revealedBy:
+      'linearizable, when a request is retried after a restart or snapshot transfer (append workload)',
     options: { snapshotEntries: 4 },
     rules: { snapshotSessions: () => [] },
   },

@@ -18,7 +18,7 @@ const entries: readonly (readonly [term: string, meaning: string, section?: stri
   ],
   [
     'info',
-    'The outcome is unknown, for example after a timeout. The operation may take effect at any later time, or never, so the client continues as a new process.',
+    'The outcome is unknown, for example after a timeout. The operation may take effect at any later time, or never, so the client continues under a new process number.',
   ],
   [
     'process',

@@ -1,6 +1,5 @@
 /**
- * A depth-first search for an order that a sequential spec allows and that keeps every operation within its interval.
- * This is just-in-time linearization (Wing & Gong 1993; Lowe 2017) over the window of in-flight operations.
+ * Depth-first search for a linearization, just in time, over the in-flight operations (Wing & Gong 1993; Lowe 2017).
  *
  *     process 0   |-- write(1) --|      |-- read() → 2 --|
  *     process 1           |----- write(2) -----|                    order: write(1), write(2), read() → 2

@@ -192,7 +192,7 @@ function report(
       outcome.kind === 'alternating'
         ? `the proxy's response changed ${outcome.changes} times after the replicas had had time to converge`
         : outcome.rounds === 1
-          ? 'both reads are marked as final'
+          ? 'the history marks both as final reads'
           : `no node changed its value in ${outcome.rounds} rounds of reads`;
     return `after the last update, ${one} returned ${a} but ${other} returned ${b}, and ${proof}`;
   });

@@ -165,7 +165,7 @@ function reportOverlaps(history: History, holds: readonly Hold[], findings: Find
 }
 
 function report(history: History, findings: Findings, { row: first, to }: Hold, { row: second }: Hold): void {
-  const until = to === Infinity ? 'it was never released' : `no release was invoked before op ${to}`;
+  const until = to === Infinity ? 'it was never released' : `no release was invoked before event ${to}`;
   if (first === noRow)
     findings.add(
       'two-holders',

@@ -94,7 +94,11 @@ function tableLines(subjects: readonly SubjectView[], mode: 'sim' | 'real'): rea
     measured ? [[name, ...cellsOf(measured, tail)]] : [],
   );
   const head = ['', 'read ms', 'write ms', 'fresh', 'after 10 ms', 'one node down', 'linearizable'];
-  return table(`${modeNames[mode]}: p50/${tail} latency, and the share of reads that see the last write`, head, rows);
+  return table(
+    `${modeNames[mode]}: p50/${tail} latency, and the share of reads that see the last write`,
+    head,
+    rows,
+  );
 }
 
 function predictionLines(subjects: readonly SubjectView[]): readonly string[] {

@@ -41,7 +41,11 @@ export function addRunFlags(command: Command): Command {
     .option('--workload <name>', 'the operations that clients run')
     .option('--test <name>', "run a directed test; 'all' runs all that apply")
     .option('--guarantee <level>', 'check this guarantee instead of the claimed one')
-    .option('--concurrency <n>', `number of clients; 2n means two per node (default: ${concurrency})`, clients)
+    .option(
+      '--concurrency <n>',
+      `number of clients; 2n means two per node (default: ${concurrency})`,
+      clients,
+    )
     .option(
       '--rate <n>',
       `operations per second; 0 is unlimited (default: ${rate})`,
@@ -52,7 +56,11 @@ export function addRunFlags(command: Command): Command {
       `test duration (default: ${timeLimitSeconds})`,
       seconds(runLimits.timeLimit),
     )
-    .option('--seed <n>', "random seed, to repeat a run's operations and faults", wholeNumber(...runLimits.seed))
+    .option(
+      '--seed <n>',
+      "random seed, to repeat a run's operations and faults",
+      wholeNumber(...runLimits.seed),
+    )
     .option('--repeat <n>', 'try n seeds, and stop at the first violation', wholeNumber(...runLimits.repeat))
     .optionsGroup('Faults and network:')
     .option('--faults <names>', `a list, all or none (default: ${faultsDefault.join(',')})`)

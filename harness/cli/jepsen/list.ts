@@ -81,7 +81,7 @@ function asText(): string {
     ...named(workloads),
     'what each workload checks, for each model with its default options',
     ...workloadLines(workloadTable(models)),
-    `faults (default: those of ${faultsDefault.join(', ')} that the system claims to survive)`,
+    `faults (default: ${faultsDefault.join(', ')}, except any that the system does not claim to survive)`,
     ...named(faults),
     'directed tests (--test): each catches a program that …',
     ...directedTests.map(({ name, mistake, models }) => `  ${name}: ${mistake} (${models.join(', ')})`),

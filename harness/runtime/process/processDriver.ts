@@ -134,7 +134,9 @@ class ProcessDriver {
     const graceMs = this.options.interruptGraceMs ?? interruptGraceDefaultMs;
     setTimeout(
       () =>
-        this.fail(new HarnessError(`the run was cancelled (${why}), but was still running ${graceMs} ms later`)),
+        this.fail(
+          new HarnessError(`the run was cancelled (${why}), but was still running ${graceMs} ms later`),
+        ),
       graceMs,
     ).unref();
     this.report({ kind: 'interrupt' });

@@ -212,7 +212,8 @@ export class Switchboard {
     const request = this.requests.get(letter.to);
     if (Number(id) === request?.id) return request.end?.(body);
     const isLate = request !== undefined && Number(id) < request.id;
-    if (!isLate) this.complain('the "in_reply_to" of a response matches no request from that client', example);
+    if (!isLate)
+      this.complain('the "in_reply_to" of a response matches no request from that client', example);
   }
 
   /** Returns whether the message was written or queued. */

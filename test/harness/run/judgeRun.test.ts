@@ -119,12 +119,17 @@ describe('the judge', () => {
     const results = judge(input({}));
     assert.equal(results.valid, 'unknown');
     assert.deepEqual(results.guarantee.undecided, ['linearizable']);
-    assert.deepEqual(results.reasons, ['linearizable: the workload register has no checker for this guarantee']);
+    assert.deepEqual(results.reasons, [
+      'linearizable: the workload register has no checker for this guarantee',
+    ]);
   });
 
   it('names the levels that the workload can judge instead', () => {
     const results = judge(input({ sequential: good }, { claims: ['ccv'] }));
-    assert.match(results.reasons.join(), /no checker for this guarantee; use --guarantee to choose one that it can check: sequential$/);
+    assert.match(
+      results.reasons.join(),
+      /no checker for this guarantee; use --guarantee to choose one that it can check: sequential$/,
+    );
   });
 
   it('judges the strongest levels that follow from the claim where it has no checker of its own', () => {
