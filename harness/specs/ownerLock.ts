@@ -42,7 +42,7 @@ function acquire(
   const owner = ownerOf(output);
   if (owner === undefined)
     throw new TypeError(
-      `acquire must return the owner as {client} or {owner}, not ${JSON.stringify(output.value)}`,
+      `acquire must return an object that names the owner, {"client": …} or {"owner": …}, not ${JSON.stringify(output.value)}`,
     );
   if (by !== null && by !== owner) return 'inconsistent';
   // Some systems return 0 to mean no token.

@@ -44,9 +44,9 @@ function OneRound({ plane }: { readonly plane: Plane }): JSX.Element {
       {readOne?.load && balanced?.load && majority < n && (
         <>
           <b>r=1 w={n} buys</b> fresh reads in {median(readOne, 'read')}, against {median(balanced, 'read')}{' '}
-          with majorities. <b>It costs</b> writes of {median(readOne, 'write')}, against{' '}
+          with majorities. <b>The cost:</b> writes take {median(readOne, 'write')} instead of{' '}
           {median(balanced, 'write')}
-          {stopped(readOne).includes('writes') && ', which fail when one node is down'}.
+          {stopped(readOne).includes('writes') && ', and fail when one node is down'}.
         </>
       )}
     </p>

@@ -37,7 +37,7 @@ export function answerOfHost(
 ): ((status: unknown) => WireAnswer) | null {
   if (request.method !== 'GET' || request.path !== '/leader') return null;
   return (status) => {
-    if (status === null) return errorAnswer('temporarily-unavailable', 'nothing is released yet');
+    if (status === null) return errorAnswer('temporarily-unavailable', 'the node is still starting');
     const leader = model.leader(status);
     if (leader === null) return errorAnswer('not-supported', 'this model has no leader');
     return { status: 200, body: { leader: leader.leader, term: leader.term } };
