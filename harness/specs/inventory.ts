@@ -77,7 +77,7 @@ function init(initial: Json = null): InventoryState {
   );
 }
 
-const lot = '{producto_id, cantidad, region}, or a quantity if the key names the product';
+const lot = `{"producto_id": ID, "cantidad": UNITS, "region": NAME}, or just UNITS if the operation's key is the product`;
 
 export const inventory: SequentialSpec<InventoryState> = {
   name: 'inventory',

@@ -58,7 +58,7 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
   {
     name: 'safe-entries-agree',
     source: 'Ongaro 2014, §3.2 (state machine safety)',
-    meaning: 'no two nodes consider different entries safe at the same index',
+    meaning: 'no two nodes consider different entries safe (committed) at the same index',
     observer: () => ofLog(safety.committedAgree(words)),
   },
   {
