@@ -28,7 +28,7 @@ export function initCommand(): Command {
   return new Command('init')
     .description('Write a submission.json for your program, and try it')
     .argument('[dir]', "the program's folder", '.')
-    .option('--model <name>', 'the model whose API and guarantees it implements')
+    .option('--model <name>', 'the reference model that your program implements')
     .option('--run <command>', 'command that starts one node')
     .option('--build <command>', 'command to run once, before the nodes start')
     .option('--nodes <n>', 'cluster size', wholeNumber(...runLimits.nodes))

@@ -54,7 +54,9 @@ export function forSingleCopy(checker: Checker): Checker {
       const verdict = checker.check(history, budget);
       const { lost, stillServed, reordered, neverWritten } = verdict.stats;
       if (verdict.valid === true && reordered !== undefined)
-        return undecided('an acknowledged write was overwritten by an older one');
+        return undecided(
+          'an acknowledged write was overwritten by an older one, which may be reordering rather than data loss',
+        );
       if (verdict.valid === false && stillServed === lost && neverWritten === 0)
         return undecided('a final read missed an acknowledged write, but another node may still have it');
       return verdict;

@@ -52,7 +52,10 @@ function noticeOf(event: GradingProgress): readonly string[] {
         `Maximum scores differ (${event.maxima.join(', ')}), so the scores are not comparable. Grade with one --rubric to give everyone the same items.`,
       ];
     case 'provisional':
-      return list('No grade entered in grades.csv until withheld items are resolved', event.names);
+      return list(
+        'These submissions have withheld rubric items, so they have no grade in grades.csv yet',
+        event.names,
+      );
     case 'budget':
       return budgetNotice(event);
     case 'grading':

@@ -132,7 +132,7 @@ function medianSyncMs(folder: string): number {
 async function ports(): Promise<Finding> {
   try {
     const value = await freePort();
-    return { name: 'free port', value, state: 'good', so: 'nodes and links can listen on 127.0.0.1' };
+    return { name: 'free port', value, state: 'good', so: 'nodes and the harness can listen on 127.0.0.1' };
   } catch (error) {
     return { name: 'free port', value: null, state: 'bad', so: (error as Error).message };
   }

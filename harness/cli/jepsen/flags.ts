@@ -32,7 +32,7 @@ export function addRunFlags(command: Command): Command {
   const { concurrency, rate, timeLimitSeconds, faultIntervalSeconds } = runDefaults;
   addModelFlags(command.optionsGroup('System under test:'))
     .option('--submission <dir>', 'your program (default: the nearest submission.json)')
-    .option('--manifest <file>', 'use this file instead of its submission.json')
+    .option('--manifest <file>', 'use this file instead of the submission.json')
     .option('--rules <json>', 'override fields of submission.json')
     .option('--system <name>', 'a database, or a file with your own test')
     .option('--maelstrom <program>', 'a Maelstrom program; its arguments follow --')

@@ -2,7 +2,7 @@
 import type { AnyOf, Ask, DirectedTest, Step } from '../directedTest.ts';
 
 const isMajority = 'a majority of nodes was up and connected';
-const isMinority = 'it was partitioned from the majority';
+const isMinority = 'the node that received it was partitioned from the majority';
 
 /** Majority reads and writes, expressed in each model's own options. */
 export const majority = { r: 0, w: 0, level: 'QUORUM', ack: 'majority' } as const;

@@ -109,7 +109,7 @@ function unlistedAccount({ operations, events }: History): Mismatch | undefined 
     if (unlisted === undefined) continue;
     const problem =
       `bank: account ${unlisted} is not among accounts 0 to ${accounts.length - 1}, which the read at event ` +
-      `${completion[listed]} returned; record balances by account name, such as {a: 10, b: 0}`;
+      `${completion[listed]} returned as a list; record each read as a map from account name to balance`;
     return { index: start[row] ?? 0, problem };
   }
   return undefined;

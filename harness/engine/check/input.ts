@@ -73,7 +73,8 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   const isDefaulted = recording.isTimeless && (options.guarantee ?? 'strongest') === 'strongest';
   const notes = [
     given !== undefined && shapeMismatch(history, spec, initial),
-    history !== answered && 'reads return rows; only the field that holds the added element was checked',
+    history !== answered &&
+      'reads of the set return whole database rows; only the field that holds the added element was checked',
     final
       ? finalReadsNote
       : options.guarantee === undefined && !recording.isTimeless && recording.claim?.reason,

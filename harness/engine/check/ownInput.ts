@@ -35,7 +35,9 @@ export function ownInputOf(recording: Recording, options: InputOptions): OwnInpu
     return { ...common, spec: anySpec(), plan: { ...noChecks, nothing } };
   }
   if (mapping.initial !== undefined)
-    throw new UsageError(`${path}: --initial does not apply to a spec from a file; change its init instead`);
+    throw new UsageError(
+      `${path}: --initial does not apply to a spec from a file; set the initial state in the spec's init instead`,
+    );
   if (recording.isTimeless && guarantee !== 'sequential')
     throw new UsageError(
       `${path} has no invocation times, so a spec from a file needs --guarantee sequential`,

@@ -43,7 +43,7 @@ export function distinct(
 /** Why the inferred spec is unreliable for this history, if it is. */
 export function misfit(history: History, spec: SequentialSpec, initial: Json = null): string | undefined {
   if (spec.name === 'write-order')
-    return 'values are written one at a time but read as lists, and a list could hold either all writes or only the conflicting ones';
+    return 'values are written one at a time but read as lists, and it is unclear whether a read lists all writes so far or only concurrent ones (siblings)';
   if (spec.name === 'lock') return unmatchedOwners(history);
   const flow = flows.get(spec.name);
   if (flow === undefined) return undefined;
@@ -139,5 +139,5 @@ export function shapeMismatch(
     [typeof one, typeof other].sort().join() === 'number,string'
       ? 'record both as numbers or both as strings; '
       : '';
-  return `${get} returned ${describeValue(other)}${problem}; ${advice}if it is the initial value, pass --initial`;
+  return `${get} returned ${describeValue(other)}${problem}; ${advice}if the returned value is the initial value, pass it with --initial`;
 }

@@ -176,8 +176,8 @@ export function* clockSkew(input: CheckInput, valid: boolean): Iterable<Alternat
   yield {
     choice:
       `${describeWithAnswer(history.operation(early))} before any write of that value started. If the clients' ` +
-      'clocks differ, pass --guarantee sequential, which ignores real time. If it was the initial value, pass ' +
-      `--initial. To check the history as it is, pass --spec ${spec.name}`,
+      'clocks differ, pass --guarantee sequential, which ignores real time. If the key started with that value, pass ' +
+      `--initial. If neither applies, pass --spec ${spec.name}: with an explicit spec, the timestamps are trusted`,
     apply: () => ({
       ...input,
       plan: untimedPlan({ spec, ...(initial !== undefined && { initial }) }, ['sequential']),

@@ -58,7 +58,7 @@ export function* relatedSpecs(input: CheckInput, valid: boolean): Iterable<Alter
     distinct(history, 'release', 'input', isDenied).includes(nullId)
   )
     yield {
-      choice: `release returned false while the lock was held; if only the holder may release it, pass --columns value=${client}`,
+      choice: `release returned false while the lock was held; if only the holder may release the lock, pass --columns value=${client} to use each client as the owner`,
       apply: remapped(input, { columns: { value: client } }),
     };
   for (const { of, spec: other, isPlausible = () => !valid } of relatives) {
