@@ -31,7 +31,7 @@ function partitionOf(history: History, spec: SequentialSpec, index: number): str
   try {
     const name: unknown = spec.partition?.({ f, value, ...(key !== undefined && { key }) });
     if (typeof name === 'string' || typeof name === 'number') return String(name);
-    throw new TypeError(`it must return a string or a number, not ${JSON.stringify(name)}`);
+    throw new TypeError(`the function must return a string or a number, not ${JSON.stringify(name)}`);
   } catch (error) {
     throw new MalformedHistory(index, `event ${index}: partition failed: ${messageOf(error)}`);
   }

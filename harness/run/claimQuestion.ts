@@ -65,6 +65,8 @@ export function requiringFaults(plan: CheckPlan, history: History): CheckPlan {
 function whyNot({ name, checker }: JudgingWorkload): string {
   const judgeable = guarantees.filter((level) => checker(level) !== null);
   const instead =
-    judgeable.length > 0 ? `; use --guarantee to choose one that it can check: ${judgeable.join(', ')}` : '';
+    judgeable.length > 0
+      ? `; use --guarantee to choose one that the workload supports: ${judgeable.join(', ')}`
+      : '';
   return `the workload ${name} has no checker for this guarantee${instead}`;
 }

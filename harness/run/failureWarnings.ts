@@ -72,7 +72,7 @@ export function failureWarnings(
           );
     const hint =
       profile.name === 'operations' && first[0] === 'timeout'
-        ? '. If it needs more time, raise timeoutMs'
+        ? '. If the operation needs more time, raise timeoutMs'
         : '';
     return [
       `no ${route === f || route === 'call' ? f : `${f} (${route})`} ever succeeded; ${details.join('; ')}${hint}`,

@@ -67,7 +67,7 @@ const reasons: Readonly<Record<FigureName, (inputs: FigureInputs) => string>> = 
     const unread = unreadIn(history, spec);
     if (unread.keys.length > 0) return unreadReason(unread);
     return hasFinalRead(history, spec?.observers)
-      ? 'this workload does not count them'
+      ? 'this workload does not count lost writes'
       : 'nothing was read after the last fault';
   },
   staleReads: ({ spec, checkers }) => {

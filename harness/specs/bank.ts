@@ -20,7 +20,9 @@ interface Transfer {
 export function transferOf(value: Json): Transfer {
   const { from, to, amount } = fieldsOf(value);
   if (!isName(from) || !isName(to) || typeof amount !== 'number')
-    throw new TypeError(`a transfer must be {from, to, amount}, not ${JSON.stringify(value)}`);
+    throw new TypeError(
+      `a transfer must be an object such as {"from": "a", "to": "b", "amount": 5}, not ${JSON.stringify(value)}`,
+    );
   return { from: String(from), to: String(to), amount };
 }
 
@@ -32,7 +34,7 @@ export function balancesOf(value: Json): BankState {
   const isList = Array.isArray(value);
   if (value !== null && !isObject(value) && !isList)
     throw new TypeError(
-      `balances must be {account: number} or a list of numbers, not ${JSON.stringify(value)}`,
+      `balances must be an object such as {"a": 10, "b": 0} or a list of numbers, not ${JSON.stringify(value)}`,
     );
   return new Map(
     Object.entries(isList ? (value as readonly Json[]) : fieldsOf(value)).map(([account, balance]) => {
@@ -94,7 +96,7 @@ const open = {
 };
 const transferring = {
   f: 'transfer',
-  invoked: '{from, to, amount}',
+  invoked: '{"from": A, "to": B, "amount": N}',
   answered: 'anything; false if funds are insufficient',
 };
 const read = {

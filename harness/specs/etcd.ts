@@ -118,7 +118,7 @@ export const etcd: SequentialSpec<Store> = {
   operations: [
     {
       f: 'range',
-      invoked: '{key, end, limit, revision}; only key is required',
+      invoked: 'an object with key; optionally end, limit, revision',
       answered: '{kvs: [[key, value, revision]…], count, revision}',
     },
     {
@@ -127,8 +127,8 @@ export const etcd: SequentialSpec<Store> = {
         '{when: [{key, revision}…], success, failure}: lists of {get}, {put: {key, value, lease}} or {delete}',
       answered: '{succeeded, results, revision}',
     },
-    { f: 'grant', invoked: 'the id of a lease', answered: '{revision}' },
-    { f: 'revoke', invoked: 'the id of a lease', answered: '{revision}' },
+    { f: 'grant', invoked: 'the id of a lease', answered: '{"revision": N}' },
+    { f: 'revoke', invoked: 'the id of a lease', answered: '{"revision": N}' },
   ],
   init: () => ({ revision: 1, entries: [], leases: [] }),
   startsEmpty: true,

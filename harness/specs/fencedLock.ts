@@ -39,7 +39,7 @@ export const fencedLock: SequentialSpec<FencedLockState> = {
     {
       f: 'acquire',
       invoked: 'anything',
-      answered: 'the token as a number, {token} or {fence}; false if the lock is held',
+      answered: 'the token: N, {"token": N} or {"fence": N}; false if the lock is held',
     },
     { f: 'release', invoked: 'anything', answered: 'anything' },
   ],

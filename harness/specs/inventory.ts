@@ -81,7 +81,7 @@ const lot = `{"producto_id": ID, "cantidad": UNITS, "region": NAME}, or just UNI
 
 export const inventory: SequentialSpec<InventoryState> = {
   name: 'inventory',
-  meaning: 'product stock shared by several regions; a sale cannot exceed it',
+  meaning: 'product stock shared by several regions; overselling is an error',
   operations: [
     { f: 'restock', invoked: lot, answered: 'anything' },
     { f: 'sell', invoked: lot, answered: 'anything; false if stock is insufficient' },

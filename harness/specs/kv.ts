@@ -136,7 +136,7 @@ export const kv: SequentialSpec<Cell> = {
     {
       f: 'cas',
       invoked: '[from, to]; from = null creates the key',
-      answered: '[from, to]; false when it did not match',
+      answered: '[from, to]; false if the comparison fails',
     },
   ],
   init: (initial = null) => cell(initial),

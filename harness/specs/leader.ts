@@ -36,7 +36,9 @@ function step(state: LeaderState, { f }: Input, output: Output): LeaderState | '
 export const leader: SequentialSpec<LeaderState> = {
   name: 'leader',
   meaning: 'leader election: at most one leader per term',
-  operations: [{ f: 'leader', invoked: 'null', answered: '{leader, term}; leader is null if none is known' }],
+  operations: [
+    { f: 'leader', invoked: 'null', answered: '{"leader": ID, "term": N}; ID is null if unknown' },
+  ],
   init: () => new Map(),
   startsEmpty: true,
   step,

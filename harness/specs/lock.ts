@@ -49,7 +49,7 @@ export const lock: SequentialSpec<LockState> = {
     },
     {
       f: 'release',
-      invoked: 'the same name',
+      invoked: 'the owner name',
       answered: 'the same name; false if that owner did not hold the lock',
     },
   ],

@@ -89,12 +89,12 @@ export const ownerLock: SequentialSpec<OwnerLockState> = {
       f: 'acquire',
       invoked: 'anything',
       answered:
-        '{client} or {owner}, with an optional fencing token in a "fence" or "token" field; false if the lock was already held',
+        '{"client": ID} or {"owner": ID}, with an optional fencing token in "fence" or "token"; false if the lock was held',
     },
     {
       f: 'release',
       invoked: 'anything',
-      answered: '{client} or {owner}; false if that owner did not hold the lock',
+      answered: '{"client": ID} or {"owner": ID}; false if ID was not the holder',
     },
   ],
   init: () => ({ held: 0, by: null, fence: 0 }),

@@ -118,7 +118,7 @@ export const casRegister: SequentialSpec<Cell> = {
     {
       f: 'cas',
       invoked: '[from, to]; from = null creates the key',
-      answered: '[from, to] when it matched; false when it did not',
+      answered: '[from, to]; false if the comparison fails',
     },
   ],
   describe: (input, output) =>

@@ -83,7 +83,7 @@ function read(state: VersionedState, output: Output): VersionedState | 'inconsis
   const seen = output.value === null ? { value: null, version: null } : versionedOf(output.value);
   if (!seen)
     throw new TypeError(
-      `a read must return [version, value] or {value, version}, not ${JSON.stringify(output.value)}`,
+      `a read must return [version, value] or {"value": …, "version": …}, not ${JSON.stringify(output.value)}`,
     );
   const { value, version } = seen;
   if (!sameValue(value, state.value)) return 'inconsistent';
@@ -128,16 +128,20 @@ export const versionedRegister: SequentialSpec<VersionedState> = {
   name: 'versioned-register',
   meaning: 'a register that gives each write a higher version',
   operations: [
-    { f: 'read', invoked: 'null, or [null, null]', answered: '[version, value] or {value, version}' },
+    {
+      f: 'read',
+      invoked: 'null, or [null, null]',
+      answered: '[version, value] or {"value": V, "version": N}',
+    },
     {
       f: 'write',
       invoked: 'the new value, or [null, value]',
-      answered: '[version, value], {value, version} or {version}; just the value if no version is reported',
+      answered: 'the same forms as read, or {"version": N}; just the value if no version is reported',
     },
     {
       f: 'cas',
       invoked: '[from, to], or [null, [from, to]]',
-      answered: '[version, [from, to]] when it matched; false when it did not',
+      answered: '[version, [from, to]]; false if the comparison fails',
     },
   ],
   init: (initial = null) => {

@@ -20,8 +20,8 @@ const api: Catalog = [
     'api.{a} necesita "result": el campo de la respuesta que contiene el resultado, como "value", o "" para todo el cuerpo',
   ],
   [
-    'api.{a} applies only to HTTP. Over gRPC you can remove an operation (null), or set "proto" to use your own service',
-    'api.{a} solo se aplica a HTTP. Con gRPC puedes quitar una operación (null), o indicar "proto" para usar tu propio servicio',
+    'api.{a} applies only to HTTP. Over gRPC you can set an operation to null to remove it, or set "proto" to use your own service',
+    'api.{a} solo se aplica a HTTP. Con gRPC puedes poner una operación a null para quitarla, o indicar "proto" para usar tu propio servicio',
   ],
   ['api.leader applies only to HTTP; remove it', 'api.leader solo se aplica a HTTP; quítalo'],
   [
@@ -118,8 +118,8 @@ const manifest: Catalog = [
   ],
   ['{a} cannot be read: {b}', 'no se puede leer {a}: {b}'],
   [
-    '{a}: Maelstrom programs cannot be graded or benchmarked. To test it, run: {b}',
-    '{a}: los programas de Maelstrom no se pueden calificar ni medir. Para probarlo, ejecuta: {b}',
+    '{a}: Maelstrom programs cannot be graded or benchmarked. To test this program, run: {b}',
+    '{a}: los programas de Maelstrom no se pueden calificar ni medir. Para probar este programa, ejecuta: {b}',
   ],
   ['if you meant {a}, rename it to {b}', 'si te refieres a {a}, cámbiale el nombre a {b}'],
   [

@@ -87,12 +87,12 @@ const starting: Catalog = [
     'comprueba que el intérprete de su línea #! está instalado',
   ],
   [
-    'port {1} of {a} is taken by another program; stop it, or choose other ports',
-    'el puerto {1} de {a} está ocupado por otro programa; detenlo o elige otros puertos',
+    'port {1} of {a} is taken by another program; stop that program, or choose other ports',
+    'el puerto {1} de {a} está ocupado por otro programa; detén ese programa o elige otros puertos',
   ],
   [
-    'port {a} is taken by another program; stop it, or choose other ports',
-    'el puerto {a} está ocupado por otro programa; detenlo o elige otros puertos',
+    'port {a} is taken by another program; stop that program, or choose other ports',
+    'el puerto {a} está ocupado por otro programa; detén ese programa o elige otros puertos',
   ],
   [
     'the program is never given its port: add {port} to "run", "env" or "stdin"',
@@ -178,8 +178,8 @@ const responses: Catalog = [
   ],
   ['{a} does not handle <b> as submission.json describes', '{a} no atiende <b> como indica submission.json'],
   [
-    'to reproduce, start a node on that port and run: {a}',
-    'para reproducirlo, arranca un nodo en ese puerto y ejecuta: {a}',
+    'to reproduce, start a node on the port in this command, then run: {a}',
+    'para reproducirlo, arranca un nodo en el puerto de este comando y ejecuta: {a}',
   ],
   ['{a} returned nothing: <b>', '{a} no respondió: <b>'],
   ['{a} returned {1}', '{a} respondió {1}'],
@@ -227,8 +227,8 @@ const responses: Catalog = [
     'no se encontró otra ruta para <a>; su código nombra {b}. Si el programa la tiene, indícala en submission.json:',
   ],
   [
-    'otherwise add one, or write a client adapter ("client")',
-    'si no, añádela o escribe un adaptador de cliente ("client")',
+    'otherwise add the route to the program, or write a client adapter and set "client" to its file',
+    'si no, añade la ruta al programa, o escribe un adaptador de cliente e indica su archivo en "client"',
   ],
   [
     '{a} acknowledged {1} writes, but every read returned nothing',

@@ -15,9 +15,9 @@ const english = {
 together as one system.`,
   ownManifest: 'You may use any language: `submission.json` tells Ordeal how to start a node.',
   fixedManifest:
-    '`submission.json` shows how your program is started. Hand in only your code: grading uses this file, not your copy.',
+    '`submission.json` shows how your program is started. Hand in only your code: grading ignores your changes to this file.',
   adapter: (file: string) =>
-    `\`${file}\` shows the requests that your program must serve. Grading uses this file, not your copy.`,
+    `\`${file}\` shows the requests that your program must serve. Grading ignores your changes to this file.`,
   routes: ['Request', 'Response'],
   failures:
     'A node that cannot complete a request responds with 503, which means that a write may or may not take effect.',
@@ -45,9 +45,9 @@ const spanish: typeof english = {
 como un solo sistema.`,
   ownManifest: 'Puedes usar cualquier lenguaje: `submission.json` le indica a Ordeal cómo iniciar un nodo.',
   fixedManifest:
-    '`submission.json` muestra cómo se inicia tu programa. Entrega solo tu código: la evaluación usa este archivo, no tu copia.',
+    '`submission.json` muestra cómo se inicia tu programa. Entrega solo tu código: la evaluación ignora tus cambios en este archivo.',
   adapter: (file) =>
-    `\`${file}\` muestra las solicitudes que debe atender tu programa. La evaluación usa este archivo, no tu copia.`,
+    `\`${file}\` muestra las solicitudes que debe atender tu programa. La evaluación ignora tus cambios en este archivo.`,
   routes: ['Solicitud', 'Respuesta'],
   failures:
     'Un nodo que no puede completar una solicitud responde con 503, que significa que una escritura puede tener efecto o no.',

@@ -94,7 +94,8 @@ function ruleProblems(rules: ProgramRules): readonly Problem[] {
   const manifest = { name: 'x', model: 'x', run: ['x'], ...rules };
   const form = formProblems(manifest as unknown as Json);
   if (form.length > 0 || rules.run === undefined) return form;
-  if (rules.model === undefined) return ['run needs a model, because it replaces submission.json'];
+  if (rules.model === undefined)
+    return ['run needs a model, because submission.json is ignored when the rubric sets run'];
   return models.some(({ name }) => name === rules.model) ? manifestProblems(manifest, models) : [];
 }
 

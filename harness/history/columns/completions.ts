@@ -15,7 +15,7 @@ export function refuseOtherCompletions({ operations, events }: History): void {
   if (events.twoKeys !== undefined)
     throw new MalformedHistory(
       0,
-      `key ${events.twoKeys} is a string in some events and not in others; use one type for it`,
+      `key ${events.twoKeys} is a string in some events and not in others; use the same type in all events`,
     );
   refuseUnaskedKeys(operations, events);
   const transaction = events.fNames.find('txn');

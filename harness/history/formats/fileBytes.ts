@@ -94,7 +94,7 @@ function gunzipped(file: string, bytes: Buffer, finishFlush?: number): Buffer {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE')
       throw new UsageError(
-        `${file} decompresses to more than ${megabytes} MB, the limit for a gzip file of its size; if it is a history, run gunzip on it first`,
+        `${file} decompresses to more than ${megabytes} MB, which is suspiciously large for its compressed size; if you trust the file, run gunzip on it first`,
       );
     throw new UsageError(`${file} is a corrupt gzip file: ${messageOf(error)}`);
   }

@@ -89,7 +89,7 @@ function split(events: Events): Events {
       if ((kinds[id] ??= isString) !== isString)
         throw new MalformedHistory(
           index,
-          `key ${keyNames.get(id)} is a string in some events and not in others; use one type for it`,
+          `key ${keyNames.get(id)} is a string in some events and not in others; use the same type in all events`,
         );
     }
     value[index] = values.idOf(tuple ? tuple[1] : given);

@@ -48,8 +48,8 @@ function claimOf(models: readonly string[]): HistoryRead['claim'] {
   const levels = guarantees.filter((level) => names.includes(level));
   const option = `the run was started with --consistency-models ${models.join(',')}`;
   return levels.length === new Set(names).size
-    ? { levels, reason: `${option}, so that is the default guarantee` }
-    : { levels: [], reason: `${option}, which cannot be checked; choose a guarantee with --guarantee` };
+    ? { levels, reason: `${option}, so Ordeal checks the same guarantees by default` }
+    : { levels: [], reason: `${option}, which Ordeal cannot check; choose a guarantee with --guarantee` };
 }
 
 /** Maelstrom records the whole `echo_ok` message, whose `echo` field is the response. */

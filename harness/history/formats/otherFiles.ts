@@ -16,12 +16,12 @@ const others: readonly OtherFile[] = [
   {
     looksSo: /^\s*(?:\{\s*"\w+":\s*)?\[\s*\{(?=[^{}]*"fault":)(?=[^{}]*"atMs":)/,
     is: 'a fault schedule',
-    instead: 'use it with jepsen --schedule FILE',
+    instead: 'use it with ordeal jepsen --schedule FILE',
   },
   {
     looksSo: /^\s*\{(?=[^]*"model":\s*")(?=[^]*"run":\s*\[\s*")/,
     is: 'a submission manifest',
-    instead: 'run the program with jepsen --submission DIR',
+    instead: 'run the program with ordeal jepsen --submission DIR',
   },
 ];
 

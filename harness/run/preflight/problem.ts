@@ -118,7 +118,9 @@ function exchangeLines({ operation, node, request, answer, why, curl }: Exchange
     `  ${operation}: ${request}`,
     `    ${node} returned ${answer}`,
     `    ${why}`,
-    ...(curl === undefined ? [] : [`    to reproduce, start a node on that port and run: ${curl}`]),
+    ...(curl === undefined
+      ? []
+      : [`    to reproduce, start a node on the port in this command, then run: ${curl}`]),
   ];
 }
 
@@ -135,7 +137,7 @@ function routeLines(kind: string, routes: readonly Route[]): readonly string[] {
   return [
     `no other route for ${kind} was found${named}. If the program has one, set it in submission.json:`,
     `  "api": { "operations": { "${kind}": { "path": "/…" } } }`,
-    'otherwise add one, or write a client adapter ("client")',
+    'otherwise add the route to the program, or write a client adapter and set "client" to its file',
   ];
 }
 

@@ -233,7 +233,7 @@ export class NodeSlot {
   private portTaken(): HarnessError {
     const { node, port } = this.place;
     return new HarnessError(
-      `port ${port} of ${node} is taken by another program; stop it, or choose other ports`,
+      `port ${port} of ${node} is taken by another program; stop that program, or choose other ports`,
     );
   }
 

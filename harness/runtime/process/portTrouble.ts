@@ -64,7 +64,7 @@ export function portHint(trouble: PortTrouble, port: number): string | null {
     case 'none':
       return null;
     case 'taken':
-      return `port ${port} is taken by another program; stop it, or choose other ports`;
+      return `port ${port} is taken by another program; stop that program, or choose other ports`;
     case 'old-connections':
       return `port ${port} ${reuseAddress}`;
     case 'another-port':

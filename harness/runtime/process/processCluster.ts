@@ -319,8 +319,8 @@ export class ProcessCluster implements DrivenCluster {
     if (this.options.wiring !== undefined || (await isPortFree(port))) return port;
     const choice =
       this.options.ports === undefined
-        ? 'stop it, choose another --base-port, or omit --base-port to use free ports'
-        : 'stop it; the ports of these nodes are fixed';
+        ? 'stop that program, choose another --base-port, or omit --base-port to use free ports'
+        : 'stop that program, because the ports of these nodes are fixed';
     throw new HarnessError(`port ${port} of ${node} is taken by another program; ${choice}`);
   }
 

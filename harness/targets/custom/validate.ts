@@ -102,11 +102,13 @@ export function validateTest(definition: Fields): Findings {
   if (problems.length > 0) return findings;
   if (workload !== undefined) checkBuiltInOperations(definition, findings);
   else if (spec === undefined && Object.keys(checkers as Fields).length === 0)
-    problems.push('it checks nothing: add a spec or checkers');
+    problems.push('the test checks nothing: add a spec or checkers');
   checkFunctions(operations as Fields, 'operations.', findings);
   if (!Array.isArray(checkers)) checkFunctions(checkers as Fields, 'checkers.', findings);
   else if (!checkers.every((one) => isObject(one) && one['name'] && typeof one['check'] === 'function'))
-    problems.push('checkers must be an object of functions, or an array of objects with a name and a check');
+    problems.push(
+      'checkers must be an object of functions, or an array of objects that each have a name and a check function',
+    );
   for (const [name, values] of Object.entries(options as Fields))
     if (!Array.isArray(values) || values.length === 0 || values.some((value) => typeof value !== 'string'))
       problems.push(`options.${name} must be an array of strings; the first is the default`);

@@ -120,7 +120,7 @@ async function awaitFormed<Node extends NamedNode>(
   if (isFormed) return;
   const errors = left.map((node) => `  ${node.name}: ${client.lastError(node)}`);
   const hint = errors.some((error) => error.includes(' took more than '))
-    ? 'If that is normal, raise timeoutMs'
+    ? 'If the nodes normally take this long to respond, raise timeoutMs'
     : 'See the logs under nodes/ in the run folder';
   const names = left.map((node) => node.name).join(', ');
   throw new NotStarted(

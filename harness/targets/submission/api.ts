@@ -154,7 +154,7 @@ function grpcProblems({
     .filter(([, part]) => part !== undefined && part !== null)
     .map(
       ([name]) =>
-        `api.${name} applies only to HTTP. Over gRPC you can remove an operation (null), or set "proto" to use your own service`,
+        `api.${name} applies only to HTTP. Over gRPC you can set an operation to null to remove it, or set "proto" to use your own service`,
     );
 }
 

@@ -29,7 +29,7 @@ export function readSubmission(
   const { value, mistakes } = readHandwritten(readManifest(file));
   if (isForMaelstrom(value))
     throw new UsageError(
-      `${file}: Maelstrom programs cannot be graded or benchmarked. To test it, run: npm run jepsen -- --submission ${folder}`,
+      `${file}: Maelstrom programs cannot be graded or benchmarked. To test this program, run: npm run jepsen -- --submission ${folder}`,
     );
   const problems = [
     ...mistakes,

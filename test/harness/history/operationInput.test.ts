@@ -130,7 +130,7 @@ describe('a spec with hooks', () => {
     const { valid, anomalies } = check(loading(2), { spec: defineSpec({ ...definition, describeState }) });
     assert.deepEqual([valid, anomalies[0]?.prefix?.[0]?.state], [false, '(cannot be described: no words)']);
     assert.throws(() => check([{ f: 'load', input: [], call: 0 }], { spec }), {
-      message: 'event 0: partition failed: it must return a string or a number, not undefined',
+      message: 'event 0: partition failed: the function must return a string or a number, not undefined',
     });
     assert.throws(() => defineSpec({ ...definition, byKey: false }), /`byKey` cannot be false/);
   });

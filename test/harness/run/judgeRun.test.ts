@@ -128,7 +128,7 @@ describe('the judge', () => {
     const results = judge(input({ sequential: good }, { claims: ['ccv'] }));
     assert.match(
       results.reasons.join(),
-      /no checker for this guarantee; use --guarantee to choose one that it can check: sequential$/,
+      /no checker for this guarantee; use --guarantee to choose one that the workload supports: sequential$/,
     );
   });
 

@@ -20,7 +20,7 @@ const levels = {
   'read-committed': ['read-committed', 'a query “sees only data committed before the query began”'],
   'repeatable-read': [
     'snapshot-isolation',
-    'it “prevents all of the phenomena … except for serialization anomalies”',
+    'repeatable read “prevents all of the phenomena … except for serialization anomalies”',
   ],
   serializable: [
     'serializable',
@@ -51,7 +51,7 @@ export const postgresql: Database<Connection> = {
       type: 'choice',
       choices: ['none', 'asynchronous', 'synchronous'],
       default: 'none',
-      meaning: 'add a standby server; commits wait for it if it is synchronous',
+      meaning: 'add a standby server; commits wait for a synchronous standby',
     },
   ],
   workloads: ['list-append', 'rw-register', 'bank', 'register'],

@@ -105,7 +105,7 @@ describe('check on the workloads of Maelstrom and Jepsen', () => {
     assert.deepEqual(run('read-committed').guarantee.judged, ['read-committed']);
     assert.equal(run('read-committed').valid, true);
     assert.equal(run('read-committed', { guarantee: 'strict-serializable' }).valid, false);
-    assert.match(run('cursor-stability').warnings.join(), /cursor-stability, which cannot be checked/);
+    assert.match(run('cursor-stability').warnings.join(), /cursor-stability, which Ordeal cannot check/);
   });
 
   describe('kafka', () => {

@@ -176,7 +176,7 @@ describe('a user’s test', () => {
     const { warnings } = await run({ ...slow, operations, timeoutMs: 20 });
     assert.match(
       warnings.join(),
-      /no add ever succeeded; .*timeout\. If it needs more time, raise timeoutMs/,
+      /no add ever succeeded; .*timeout\. If the operation needs more time, raise timeoutMs/,
     );
     const { target, config } = plan({ ...slow, operations, timeoutMs: 5000 });
     assert.equal(target.runnerOptions?.(config).timings?.attemptTimeoutMs, 5000);
@@ -232,7 +232,7 @@ describe('a user’s test', () => {
     const cases: readonly (readonly [object, RegExp])[] = [
       [{ connect: undefined }, /missing fields: connect/],
       [{ timeoutMs: '1s' }, /timeoutMs must be a positive number/],
-      [{ spec: undefined }, /it checks nothing/],
+      [{ spec: undefined }, /the test checks nothing/],
       [{ spec: { init: 0 } }, /`step` must be a function/],
       [{ guarantee: 'linearisable' }, /linearizable/],
       [{ guarantee: 'convergence' }, /cannot be checked for convergence/],
