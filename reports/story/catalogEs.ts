@@ -92,7 +92,7 @@ const grading: Catalog = [
   ['the run timed out', 'la prueba superó el tiempo límite'],
   ['no operation succeeded', 'ninguna operación tuvo éxito'],
   [
-    'grading does not load an adapter that a submission names ({a}), because it would run inside the grader. Only the rubric can supply "client"',
+    'grading does not load an adapter supplied by the submission ({a}), because that code would run inside the grader. Only the rubric can supply "client"',
     'la evaluación no carga un adaptador indicado por la entrega ({a}), porque se ejecutaría dentro del evaluador. Solo la rúbrica puede definir "client"',
   ],
   [
@@ -139,8 +139,8 @@ const grading: Catalog = [
     'su comando no recibe los otros nodos ({a}), así que no se pueden controlar los enlaces entre ellos',
   ],
   [
-    '--nodes {1} cannot be used with {a}: its submission.json fixes the ports of {2} nodes',
-    '{a} no admite --nodes {1}: su submission.json fija los puertos de {2} nodos',
+    '--nodes {1} cannot be used with {a}: its submission.json lists ports for exactly {2} nodes',
+    '{a} no admite --nodes {1}: su submission.json indica puertos para exactamente {2} nodos',
   ],
   [
     'the workload {a} needs {b}, which {c} does not support',

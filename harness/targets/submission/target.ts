@@ -68,7 +68,7 @@ export function submissionTarget(
     validateSize(nodes) {
       if (manifest.ports === undefined || nodes === model.nodesDefault) return;
       throw new UsageError(
-        `--nodes ${nodes} cannot be used with ${manifest.name}: its submission.json fixes the ports of ${model.nodesDefault} nodes`,
+        `--nodes ${nodes} cannot be used with ${manifest.name}: its submission.json lists ports for exactly ${model.nodesDefault} nodes`,
       );
     },
     describe: () => ({ submission }),

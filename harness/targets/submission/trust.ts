@@ -17,7 +17,7 @@ function isSelfDeclared({ manifest, manifestFile, rules = {} }: Submission, fiel
 export function requireSandboxable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
     throw new UsageError(
-      `--sandbox does not load an adapter that a submission names (${submission.manifest.client}), because it would run outside the sandbox. Pass a manifest that you trust with --manifest FILE`,
+      `--sandbox does not load an adapter supplied by the submission (${submission.manifest.client}), because that code would run outside the sandbox. Pass a manifest that you trust with --manifest FILE`,
     );
 }
 
@@ -27,7 +27,7 @@ export function requireSandboxable(submission: Submission): void {
 export function requireGradable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
     throw new UsageError(
-      `grading does not load an adapter that a submission names (${submission.manifest.client}), because it would run inside the grader. Only the rubric can supply "client"`,
+      `grading does not load an adapter supplied by the submission (${submission.manifest.client}), because that code would run inside the grader. Only the rubric can supply "client"`,
     );
   if (isSelfDeclared(submission, 'sharedFolder'))
     throw new UsageError(

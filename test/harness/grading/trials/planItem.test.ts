@@ -171,7 +171,7 @@ describe('the plan of an item', () => {
     submit({ model: 'raft', client: 'adapter.mjs' });
     await assert.rejects(
       planOf({ title: 'R', items }, 'a'),
-      /does not load an adapter that a submission names/,
+      /does not load an adapter supplied by the submission/,
     );
     const { program, studentOptions } = await planOf({ title: 'R', client: 'adapter.mjs', items }, 'a');
     assert.equal(program.rules, JSON.stringify({ client: join(folder(), 'adapter.mjs') }));
