@@ -141,7 +141,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
   {
     name: 'kept-is-there',
     source: 'Almeida et al. 2018, §6, algorithm 2 (acknowledgements)',
-    meaning: 'a replica discards a delta only if its peer has it',
+    meaning: 'a replica discards a delta only after the peer has received that delta',
     observer: () => {
       const held = new Map<NodeId, Map<string, State>>();
       const changeLogs = new Map<NodeId, ChangeLog>();

@@ -60,7 +60,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
   {
     name: 'counters-grow',
     source: 'Parker et al. 1983, §3; Preguiça et al. 2012, §4 (dots are unique)',
-    meaning: 'a node never reuses a counter for a key, and only its own writes increment it',
+    meaning: "a node's entry in a key's clock grows only when that node writes, and never repeats a value",
     observer: () => {
       const given = new Map<string, number>();
       return ({ node, status: { write, changed, isFirst } }) => {
@@ -70,7 +70,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
           const last = given.get(name) ?? 0;
           const wrote = write?.key === key ? counterOf(write.clock, self) : null;
           if (wrote !== null && wrote <= last)
-            return `${node} wrote ${key} with counter ${wrote}, but had already used ${last}`;
+            return `${node} wrote ${key} with counter ${wrote}, but had already used counter ${last}`;
           const own = versions.find(({ by }) => by === self);
           const held = own === undefined ? 0 : counterOf(own.clock, self);
           // After a crash, a write that was journaled but not yet released may or may not be present.

@@ -121,7 +121,9 @@ function onClock(view: HostView<Protocol>, { body }: Incoming): Refusal {
   if (given === undefined) return malformed([bodyProblem(body)]);
   const offsetMs: unknown = (given as { offsetMs?: unknown } | null)?.offsetMs;
   if (!isClockOffset(offsetMs))
-    return malformed(['the body must have the form {"offsetMs": 2500}, with an integer within ±30 years']);
+    return malformed([
+      'the body must have the form {"offsetMs": 2500}, where offsetMs is a whole number of milliseconds within ±30 years',
+    ]);
   view.setClock(offsetMs);
   return { answer: { status: 200, body: { offsetMs } } };
 }

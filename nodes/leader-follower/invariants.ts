@@ -52,7 +52,7 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
   {
     name: 'safe-entries-survive',
     source: 'Ongaro 2014, §3.2, §3.6.3 (leader completeness)',
-    meaning: 'an entry that is safe in an epoch is in the log of every leader of a later one',
+    meaning: 'an entry that is safe (committed) in an epoch is in the log of every leader of a later epoch',
     observer: () => ofLog(safety.leaderHasCommitted(words)),
   },
   {
@@ -64,19 +64,19 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
   {
     name: 'safe-entries-stay',
     source: 'safe entries are permanent',
-    meaning: "a node's log keeps every entry that is safe or visible to reads",
+    meaning: "a node's log keeps every entry that is safe (committed) or visible to reads",
     observer: () => {
       const compare = safety.sinceBefore<Released<Status>>(({ node, status: now }, { status: before }) => {
         const { safeIndex } = before;
         const isKept =
           safeIndex <= now.log.baseIndex || now.log.termAt(safeIndex) === before.log.termAt(safeIndex);
-        return isKept ? null : `${node} lost entry ${safeIndex}, which it knew to be safe`;
+        return isKept ? null : `${node} lost entry ${safeIndex}, which it knew to be safe (committed)`;
       });
       return (released) => {
         const { node, status } = released;
         const lost = compare(released);
         if (lost !== null || status.shownIndex <= status.log.lastIndex) return lost;
-        return `${node} serves reads from entry ${status.shownIndex}, but its log ends at ${status.log.lastIndex}`;
+        return `${node} serves reads that reflect entries up to index ${status.shownIndex}, but its log ends at index ${status.log.lastIndex}`;
       };
     },
   },

@@ -18,7 +18,7 @@ export const optionSpecs = [
     choices: ['none', ...confirmations, 'majority', 'all'],
     default: 'majority',
     meaning:
-      'how many followers must confirm a write before it is acknowledged; a majority includes the leader',
+      'how many followers must confirm a write before it is acknowledged; the leader counts towards a majority',
   },
   {
     name: 'failover',

@@ -32,7 +32,8 @@ export const snapshotEntriesOption = {
   max: 10_000_000,
   default: 1000,
   vary: [4, 20, 100],
-  meaning: 'number of log entries between snapshots; half that number are kept for lagging followers',
+  meaning:
+    'number of log entries between snapshots; after a snapshot, half as many are kept for lagging followers',
 } as const satisfies OptionSpec;
 
 export const sessionLimitOption = {

@@ -104,7 +104,7 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
     name: 'promise-kept',
     source: 'ABD 1995, §3: an operation ends when its timestamp is at a quorum',
     meaning:
-      'a version returned to a client is durable on a write quorum (not with sloppy quorums; for reads, only with readRepair=sync)',
+      'a version returned to a client is durable on a write quorum (sloppy quorums are exempt, as are reads unless readRepair=sync)',
     observer: () => {
       const held = new Map<NodeId, Map<string, Timestamp>>();
       const incarnations = new Map<NodeId, number>();

@@ -27,7 +27,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'old-term-committed-by-count',
     mistake:
-      'a leader commits entries of earlier terms by counting replicas (Figure 3.7), and skips its initial no-op',
+      'a leader commits entries of earlier terms by counting replicas (Ongaro, Figure 3.7), and skips its initial no-op',
     revealedBy:
       'leader-completeness and state-machine-safety, when successive leaders crash or are partitioned',
     rules: { commitsByCount: () => true, appendsNoOp: false },
@@ -193,7 +193,8 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'restart-votes-at-once',
-    mistake: 'a restarted node votes immediately, although a lease may depend on it (reads=lease)',
+    mistake:
+      "a restarted node votes immediately, although the leader's lease may still be valid (reads=lease)",
     revealedBy: 'linearizable, when followers restart and the leader is partitioned',
     options: { reads: 'lease' },
     rules: { restartWithholdsVotes: false },

@@ -51,7 +51,7 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     name: 'monotonic-commit',
     source: 'Ongaro §3.5, §3.6',
     meaning:
-      'the commit index stays within the log and never decreases, except to its journaled value on restart',
+      'the commit index stays within the log and never decreases, except that a restart may reset it to its journaled value',
     observer: () => {
       const compare = safety.sinceBefore<Released<Status>>((current, previous) => {
         const [now, before] = [current.status, previous.status];
