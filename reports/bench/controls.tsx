@@ -119,7 +119,7 @@ function Result({
             <b>{best.name}</b> is the best choice, with a mean latency of {milliseconds(best.meanMs)}.
           </>
         ) : (
-          'No configuration was shown to meet these requirements.'
+          'No configuration is known to meet these requirements.'
         )}
       </p>
       {best && (

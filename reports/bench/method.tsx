@@ -19,7 +19,7 @@ const sentences: readonly (readonly [what: string, how: string])[] = [
   ],
   [
     'Throughput',
-    'Each client sends its next request as soon as it gets a response. On real processes, the number of clients doubles until throughput stops growing. If there is a leader, it receives all requests, even reads that followers could serve. The gRPC client and database drivers use more CPU than the HTTP client, so they are not comparable with it. Simulated runs always use 16 clients, because computation takes no virtual time and throughput would grow without limit.',
+    'Each client sends its next request as soon as it gets a response. On real processes, the number of clients doubles until throughput stops growing. If there is a leader, it receives all requests, even reads that followers could serve. The gRPC client and database drivers use more CPU than the HTTP client, so their throughput cannot be compared with HTTP results. Simulated runs always use 16 clients, because computation takes no virtual time and throughput would grow without limit.',
   ],
   [
     'Fresh',

@@ -64,7 +64,7 @@ function overwritten({ key, lost, by }: Overwriting): string {
 /** A held message may still have arrived after the read, so this does not say "dropped". */
 function notDelivered({ length }: readonly Transit[]): string {
   const messages = length === 1 ? 'the message' : `${count(length)} messages`;
-  return `${messages} carrying it did not arrive, and it was not sent again before the read`;
+  return `${messages} carrying the value did not arrive, and the value was not sent again before the read`;
 }
 
 function describeSubject({ value, key }: Subject): string {

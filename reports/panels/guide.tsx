@@ -27,7 +27,7 @@ const entries: readonly (readonly [term: string, meaning: string, section?: stri
   ['ops 12–15', 'One operation, invoked at index 12 of the history and completed at index 15.'],
   [
     'linearization',
-    'An order of the operations on a key that respects real time and explains every result, drawn as a line of green points. If there is none, the longest partial one ends at the operation that cannot come next.',
+    'An order of the operations on a key that respects real time and explains every result, drawn as a line of green points. If no such order exists, the line shows the longest partial linearization and ends at the operation that cannot come next.',
   ],
   [
     'minimal counterexample',

@@ -268,7 +268,9 @@ export const en: Sentences = {
     },
   },
   promised: (isPromised, because) =>
-    isPromised ? `yes (${because}). Repeat the run before reporting a bug` : `no (${because})`,
+    isPromised
+      ? `yes (${because}). Before reporting a bug, repeat the run to confirm the violation`
+      : `no (${because})`,
   labels: { cause: 'Likely cause', fix: 'Fix', guarantee: 'Guarantee', promised: 'Promised by the database' },
   guarantees: {
     'strict-serializable': 'transactions appear to run one at a time, in real-time order',
@@ -278,7 +280,7 @@ export const en: Sentences = {
     'strong-session-snapshot-isolation': 'a transaction sees everything that its client committed earlier',
     'snapshot-isolation': 'a transaction reads from one snapshot, and no update is lost',
     'transactional-causal':
-      "a transaction sees another's writes atomically, along with everything they depend on",
+      "a transaction sees another transaction's writes atomically, along with everything those writes depend on",
     'read-atomic': "a transaction sees all of another's writes or none of them",
     'read-committed': 'a transaction sees only committed writes',
     'read-uncommitted': 'the writes of two transactions are never interleaved',

@@ -305,7 +305,9 @@ export const es: Sentences = {
     },
   },
   promised: (isPromised, because) =>
-    isPromised ? `sí (${because}). Repite la prueba antes de reportar un error` : `no (${because})`,
+    isPromised
+      ? `sí (${because}). Antes de reportar un error, repite la prueba para confirmar la violación`
+      : `no (${because})`,
   labels: {
     cause: 'Causa probable',
     fix: 'Solución',

@@ -121,11 +121,11 @@ describe('the messages around a violation', () => {
   it('say how the value got lost', () => {
     assert.equal(
       told(lost, [toN2, toN3, answered]),
-      'n3 never received 7: the message carrying it did not arrive, and it was not sent again before the read.',
+      'n3 never received 7: the message carrying the value did not arrive, and the value was not sent again before the read.',
     );
     assert.equal(
       told(lost, [toN3, answered]),
-      'No other node received 7: the message carrying it did not arrive, and it was not sent again before the read.',
+      'No other node received 7: the message carrying the value did not arrive, and the value was not sent again before the read.',
     );
     assert.equal(told(lost, [answered]), 'n1 did not send 7 to any node before the read.');
     assert.equal(told(lost, [toN2, answered]), 'n2 received 7, but no node sent it to n3 before the read.');
