@@ -20,7 +20,7 @@ export const rejoinEmpty: Fault = {
     const { fresh, mayLose } = membership;
     if (!mayLose)
       return {
-        unavailable: 'erasing a disk now could leave the cluster without a quorum',
+        unavailable: 'erasing another disk could lose the majority',
         isWorthAWait: true,
       };
     if (fresh === null) return noNameLeft;

@@ -56,7 +56,7 @@ export function gradeCommand(): Command {
       'finish in this time (90m, 2h) by giving every submission fewer random runs',
       duration,
     )
-    .option('--deadline <time>', 'withhold the items that are unfinished after this time', duration)
+    .option('--deadline <time>', 'stop after this time and leave unfinished items ungraded', duration)
     .option('--unsafe-no-sandbox', 'run submissions with your own permissions')
     .optionsGroup('Output:')
     .option('--out <dir>', 'output folder', 'grades')

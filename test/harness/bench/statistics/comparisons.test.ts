@@ -43,7 +43,7 @@ describe('the sign-flip test', () => {
 
   it('refuses what it cannot decide', () => {
     for (const length of [5, 21])
-      assert.throws(() => signFlips(Array.from({ length }, () => 1)), /from 6 to 20/);
+      assert.throws(() => signFlips(Array.from({ length }, () => 1)), /needs 6 to 20/);
   });
 });
 
