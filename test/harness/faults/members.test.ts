@@ -126,7 +126,7 @@ describe('the fault rejoin-empty', () => {
   });
 
   it('loses none that might be needed', () => {
-    assert.match(why(lose(view({ mayLose: false }))), /could leave the cluster without a quorum/);
+    assert.match(why(lose(view({ mayLose: false }))), /could lose the majority/);
     assert.match(why(lose({ nodes, leader: n3 })), /does not support membership changes/);
   });
 });
