@@ -106,7 +106,7 @@ export interface Percentiles {
   readonly histogram: string;
 }
 
-/** One run on a fresh cluster. */
+/** One latency run. */
 export interface LoadRunResults {
   readonly seed: number;
   /** The runs of a block execute back to back in random order, and are compared as pairs. */

@@ -1,4 +1,4 @@
-/** Starts a new cluster for each measurement, so that no state carries over to the next. */
+/** Starts a cluster with no stored state, and removes it after use. */
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
