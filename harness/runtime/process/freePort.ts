@@ -1,6 +1,9 @@
 /**
  * Finds free loopback ports below the kernel's ephemeral range. An ephemeral port could be given to an
  * outgoing connection while its node is down, and the restart would fail.
+ *
+ * A node's port is unbound while the node starts or is down. If a concurrent run took it then, the other run's listener
+ * would be mistaken for the node. So every chosen port is reserved until `releasePort` is called or this process exits.
  */
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
@@ -9,6 +12,7 @@ import { createServer, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../../contract/exit.ts';
 import { orElse } from '../../contract/orElse.ts';
+import { isLinux } from '../platform.ts';
 
 const host = '127.0.0.1';
 const lowestPort = 10_240;
@@ -16,13 +20,18 @@ const attemptsMax = 50;
 /** How long to wait for one of our ports to become free again. */
 const reopenMs = 2_000;
 
-/** Makes `server` listen on a free port and returns the port. */
+/** The ports that this process has reserved, each with its lock. */
+const reservations = new Map<number, Server>();
+
+/** Makes `server` listen on a free port, and reserves and returns the port. */
 export async function listenOnFreePort(server: Server): Promise<number> {
   const end = firstOutgoingPort();
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    // If there are too few ports below the ephemeral range, let the kernel choose.
-    const port = end > lowestPort * 2 ? randomInt(lowestPort, end) : 0;
-    if (await tryListen(server, port)) return portOf(server);
+    // If there are too few ports below the ephemeral range, use that range too.
+    const port = randomInt(lowestPort, end > lowestPort * 2 ? end : 65_536);
+    if (!(await reservePort(port))) continue;
+    if (await tryListen(server, port)) return port;
+    releasePort(port);
   }
   throw new HarnessError(
     `no free port was found in ${attemptsMax} attempts; stop some of the servers on this machine`,
@@ -38,12 +47,37 @@ export async function listenOnPort(server: Server, port: number): Promise<void> 
   }
 }
 
-/** A port that is free now. It is not reserved, so another program may still take it. */
+/** Reserves a port that is free now. Programs other than Ordeal ignore the reservation and may still take it. */
 export async function freePort(): Promise<number> {
   const server = createServer();
   const port = await listenOnFreePort(server);
   await new Promise((resolve) => server.close(resolve));
   return port;
+}
+
+/** Lets other runs choose this port again. Does nothing if this process has not reserved it. */
+export function releasePort(port: number): void {
+  reservations.get(port)?.close();
+  reservations.delete(port);
+}
+
+/**
+ * Returns false if the port is already reserved. The lock is an abstract Unix socket: like the port, it belongs to a network
+ * namespace, and the kernel frees it when its owner dies. Only Linux has those; elsewhere a reservation covers this process only.
+ */
+export async function reservePort(port: number): Promise<boolean> {
+  if (reservations.has(port)) return false;
+  const lock = createServer((socket) => socket.destroy()).unref();
+  reservations.set(port, lock);
+  try {
+    if (isLinux) await once(lock.listen({ path: `\0ordeal-port-${port}`, exclusive: true }), 'listening');
+    return true;
+  } catch (error) {
+    // A host that forbids such sockets can still run tests, without this protection.
+    if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') return true;
+    reservations.delete(port);
+    return false;
+  }
 }
 
 /** Whether the port can be bound now. */
@@ -63,11 +97,6 @@ async function tryListen(server: Server, port: number): Promise<boolean> {
     if (code === 'EADDRINUSE' || code === 'EACCES') return false;
     throw error;
   }
-}
-
-function portOf(server: Server): number {
-  const address = server.address();
-  return typeof address === 'object' && address !== null ? address.port : 0;
 }
 
 let outgoing: number | undefined;

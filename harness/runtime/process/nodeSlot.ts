@@ -12,7 +12,7 @@ import type { Damage } from '../../contract/world.ts';
 import { shellCommand } from '../../contract/shellQuote.ts';
 import { damageJournal, unsyncedBytes } from './damage.ts';
 import { whyClockIgnored } from './faketime.ts';
-import { freePort } from './freePort.ts';
+import { freePort, releasePort } from './freePort.ts';
 import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, NodeProgram, ProgramOf } from './program.ts';
@@ -180,7 +180,7 @@ export class NodeSlot {
   /** Records an exit. Returns whether it was unexpected. */
   onExit(exit: Exit): boolean {
     this.exits.set(exit.processId, exit);
-    this.cleanUpAfter(exit.processId);
+    this.clock.clear(exit.processId);
     if (!exit.isUnexpected || !this.isUp || exit.processId !== this.group) return false;
     this.isUp = false;
     return true;
@@ -188,11 +188,9 @@ export class NodeSlot {
 
   /** Called once the cluster has closed and no more exit events will come. */
   onClosed(): void {
-    this.cleanUpAfter(this.group);
-  }
-
-  private cleanUpAfter(processId: number): void {
-    this.clock.clear(processId);
+    this.clock.clear(this.group);
+    // A removed node keeps its port until now, so that a stale request cannot reach a different node.
+    if (!this.options.isPortFixed) releasePort(this.place.port);
   }
 
   /** How the last incarnation exited; null while it is running. */
@@ -211,7 +209,7 @@ export class NodeSlot {
   }
 
   /**
-   * A port cannot be reserved for a program that binds it itself. If the port is in use, a new node gets a different
+   * The program binds its port itself, so another program can get there first. If the port is in use, a new node gets a different
    * port. A restarted node waits for its old port, because peers and clients already use it.
    */
   private async startOnFreePort(signal: AbortSignal | undefined): Promise<void> {
@@ -226,7 +224,10 @@ export class NodeSlot {
         : attempt < portsMax && !this.options.isPortFixed && signal?.aborted !== true;
       if (!(isTaken || foundPortTaken(this.stderrTail)) || !mayRetry) throw failure;
       if (this.wasReady) await sleep(portRetryMs);
-      else this.currentPlace = { ...this.place, port: await freePort() };
+      else {
+        releasePort(this.place.port);
+        this.currentPlace = { ...this.place, port: await freePort() };
+      }
     }
   }
 

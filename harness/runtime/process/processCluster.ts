@@ -282,9 +282,7 @@ export class ProcessCluster implements DrivenCluster {
 
   private async addSlots(nodes: readonly NodeId[]): Promise<void> {
     const ports = new Map<NodeId, number>();
-    // Include removed nodes, so that a stale request cannot reach a different node.
-    const used = [...this.slots.values()].map(({ place }) => place.port);
-    for (const node of nodes) ports.set(node, await this.choosePort(node, [...used, ...ports.values()]));
+    for (const node of nodes) ports.set(node, await this.choosePort(node));
     await this.wiring.add(ports);
     for (const node of nodes) this.slots.set(node, this.createSlot(node, ports.get(node) ?? 0));
   }
@@ -309,12 +307,9 @@ export class ProcessCluster implements DrivenCluster {
     });
   }
 
-  private async choosePort(node: NodeId, taken: readonly number[]): Promise<number> {
+  private async choosePort(node: NodeId): Promise<number> {
     const port = this.fixedPort(node);
-    if (port === undefined) {
-      const free = await freePort();
-      return taken.includes(free) ? this.choosePort(node, taken) : free;
-    }
+    if (port === undefined) return freePort();
     // A node with its own address cannot have a port conflict.
     if (this.options.wiring !== undefined || (await isPortFree(port))) return port;
     const choice =

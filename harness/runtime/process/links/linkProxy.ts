@@ -1,6 +1,6 @@
 /** The TCP proxy for one ordered pair of nodes. Node i reaches node j only through this port. */
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { listenOnFreePort, listenOnPort } from '../freePort.ts';
+import { listenOnFreePort, listenOnPort, releasePort } from '../freePort.ts';
 import { closesConnections, type DirectedLink, type RuleWatcher } from './link.ts';
 import type { Frame } from './frameParser.ts';
 import { LinkConnection, type ConnectionContext } from './linkConnection.ts';
@@ -54,6 +54,7 @@ export class LinkProxy implements RuleWatcher {
   close(): void {
     this.there.unwatch(this);
     this.server.close();
+    releasePort(this.listenPort);
     for (const connection of [...this.connections]) connection.close(true);
     for (const socket of this.apart) socket.destroy();
   }

@@ -1,9 +1,17 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { createServer } from 'node:net';
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve as resolvePath } from 'node:path';
 import { allProcesses, isLinux } from '../../../../harness/runtime/platform.ts';
-import { freePort, listenOnFreePort, listenOnPort } from '../../../../harness/runtime/process/freePort.ts';
+import {
+  freePort,
+  isPortFree,
+  listenOnFreePort,
+  listenOnPort,
+  releasePort,
+  reservePort,
+} from '../../../../harness/runtime/process/freePort.ts';
 import {
   startCluster,
   type ClusterOptions,
@@ -47,7 +55,8 @@ describe('a cluster of processes', () => {
   it('is ready once started: nodes respond, and reach each other through links', async () => {
     const cluster = await start();
     assert.deepEqual(cluster.nodes, [n1, n2]);
-    assert.deepEqual((await relay(cluster)).id, '2');
+    const response = await relay(cluster);
+    assert.equal(response.id, '2', JSON.stringify(response));
     const traffic = await cluster.traffic();
     assert.equal(traffic.find(({ from }) => from === n1)?.passed, 1);
   });
@@ -275,9 +284,21 @@ describe('a cluster of processes', () => {
     );
   });
 
+  it('keeps the port of a killed node reserved until the cluster closes', async () => {
+    const cluster = await start('', { nodes: 1 });
+    const { port } = cluster.endpoint(n1);
+    await cluster.perform([{ kind: 'kill', node: n1 }]);
+    assert.equal(await reservePort(port), false);
+    await cluster.close();
+    await eventually('the port is released', () => reservePort(port));
+    releasePort(port);
+  });
+
   it('names a fixed port that is in use', async () => {
+    let port = await freePort();
+    while (!(await reservePort(port - 1)) || !(await isPortFree(port - 1))) port = await freePort();
     const taken = createServer();
-    const port = await listenOnFreePort(taken);
+    await listenOnPort(taken, port);
     await assert.rejects(
       start('', { basePort: port - 1 }),
       new RegExp(`port ${port} of n2 is taken by another program`),
@@ -320,4 +341,18 @@ describe('free ports', () => {
     const [low = 0] = range.split('\t').map(Number);
     assert.ok((await freePort()) < low);
   });
+
+  if (isLinux)
+    it('cannot be reserved by another process until they are released', async () => {
+      const port = await freePort();
+      const module = JSON.stringify(resolvePath('harness/runtime/process/freePort.ts'));
+      const script = `import(${module}).then((ports) => ports.reservePort(${port})).then(console.log)`;
+      const reservedByChild = () =>
+        execFileSync(process.execPath, ['--import', 'tsx', '-e', script], { encoding: 'utf8' }).includes(
+          'true',
+        );
+      assert.equal(reservedByChild(), false);
+      releasePort(port);
+      await eventually('the other process reserves the port', reservedByChild);
+    });
 });
