@@ -19,7 +19,7 @@ describe('bench', () => {
 
   before(async () => {
     out = mkdtempSync(join(tmpdir(), 'ordeal-bench-'));
-    // Nothing is cheaper to measure than a single node.
+    // A single node is the cheapest cluster to measure.
     const subjects = ['--model', 'raft', '--nodes', '1', '--sweep', 'reads=leader,lease'];
     const flags = ['--sim', ...subjects, '--seed', '3', '--jobs', '1', '--out', out];
     const { child, ended } = startCommand(['bench', ...flags]);
@@ -33,7 +33,7 @@ describe('bench', () => {
 
   after(() => rmSync(out, { recursive: true, force: true }));
 
-  it('keeps what was measured when it is interrupted, and says that it is not all', () => {
+  it('keeps the measurements when interrupted, and marks them as partial', () => {
     assert.equal(interrupted.code, exitCodes.interrupted, interrupted.stderr);
     assert.match(interrupted.stdout, /^stopped early/);
     assert.match(interrupted.stdout, /^resume {2}npm run bench -- --resume --out \S+-bench-raft-3$/m);
@@ -45,7 +45,7 @@ describe('bench', () => {
     );
   });
 
-  it('goes on with the rest', () => {
+  it('resumes with the remaining configurations', () => {
     assert.equal(resumed.code, exitCodes.valid, resumed.stderr);
     const { isPartial, subjects } = JSON.parse(resumed.stdout) as BenchResults;
     assert.equal(isPartial, undefined);
@@ -53,7 +53,7 @@ describe('bench', () => {
     assert(subjects[1]?.sim);
   });
 
-  it('prints bench.json as its schema says, and writes all files', () => {
+  it('prints a bench.json that matches its schema, and writes all files', () => {
     assert.equal(resumed.stdout, file('bench.json'));
     assert.deepEqual(schemaProblems('bench', JSON.parse(resumed.stdout)), []);
     assert.deepEqual(schemaProblems('bench', JSON.parse(partial)), []);
@@ -62,7 +62,7 @@ describe('bench', () => {
     assert.match(resumed.stderr, /report {2}file:/);
   });
 
-  it('holds the results against thresholds and an earlier benchmark, without measuring again', async () => {
+  it('compares the results with thresholds and a baseline, without measuring again', async () => {
     const text = file('bench.json');
     const probed = [0, 1, 10, 100].flatMap((ms) => ['--fail-if', `fresh@${ms}ms<1%`]);
     const baseline = ['--baseline', join(out, 'latest-bench', 'bench.json')];
@@ -75,7 +75,7 @@ describe('bench', () => {
     assert.equal(file('bench.json'), text);
   });
 
-  it('does not measure a program that cannot be asked, and says why as data', async () => {
+  it('does not measure a program that fails to start, and reports why in the JSON', async () => {
     const folder = join(out, 'submission');
     mkdirSync(folder);
     const run = ['node', '-e', 'throw new Error("out of ink")'];
@@ -88,7 +88,7 @@ describe('bench', () => {
     assert.equal(results.problem?.kind, 'start');
   });
 
-  it('refuses what it cannot compare before anything is measured', async () => {
+  it('rejects an invalid baseline before measuring anything', async () => {
     const { code, stderr } = await bench('--sim', '--baseline', 'package.json');
     assert.equal(code, exitCodes.usage);
     assert.match(stderr, /is not a benchmark result: .*\. Give/);

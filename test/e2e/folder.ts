@@ -3,11 +3,11 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** To be called inside describe(); the answered function gives the folder of the running test. */
+/** Call it inside `describe`. The returned function gives the folder of the current test. */
 export function temporaryFolder(): () => string {
   let folder = '';
   beforeEach(() => {
-    // On macOS the temporary folder is behind a link.
+    // On macOS, the path of the temporary folder contains a symbolic link.
     folder = mkdtempSync(join(realpathSync(tmpdir()), 'ordeal-test-'));
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,4 +1,4 @@
-/** A run whose history finds no more room: here by the limit that a shell sets to the size of files. */
+/** A run that cannot write its history. A file size limit (`ulimit -f`) simulates the full disk. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { processProgram } from '../../harness/build/processes.ts';
@@ -8,13 +8,13 @@ import { temporaryFolder } from './folder.ts';
 describe('a run on a disk that fills up', () => {
   const folder = temporaryFolder();
 
-  // Programs are larger than the limit.
+  // Build the programs first, since they are larger than the limit.
   before(async () => {
     await processProgram('node');
     await runCommand(['--version']);
   });
 
-  it('ends early, judges what was recorded, and says what happened, with exit 255', () => {
+  it('ends early, checks the history so far, and reports the error with exit 255', () => {
     const flags = [
       '--model',
       'raft',

@@ -1,4 +1,4 @@
-/** `grade` as a teacher uses it: a right and a wrong program, and then the same again. */
+/** `grade` as an instructor uses it: a correct and a buggy program, graded twice. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +28,7 @@ interface Printed {
 describe('grade', () => {
   const folder = temporaryFolder();
 
-  it('gives marks that can be defended, and what is known costs nothing', async () => {
+  it('scores submissions, keeps the evidence, and reuses stored results', async () => {
     const out = join(folder(), 'grades');
     const file = join(folder(), 'rubric.json');
     writeFileSync(file, JSON.stringify(rubric));
@@ -49,7 +49,7 @@ describe('grade', () => {
     const book = JSON.parse(readFileSync(join(out, 'gradebook.json'), 'utf8')) as Gradebook;
     const [trial] = book.submissions.find(({ name }) => name === wrong)?.items[1]?.trials ?? [];
     assert.match(trial?.repeat ?? '', /--submission quorum-node-forgets --test forgets-after-kill/);
-    assert.ok(existsSync(join(out, trial?.evidence ?? 'none', 'history.jsonl')), 'what proves it is kept');
+    assert.ok(existsSync(join(out, trial?.evidence ?? 'none', 'history.jsonl')), 'the evidence is kept');
     for (const name of ['index.html', 'grades.csv', `submissions/${wrong}/report.html`])
       assert.ok(existsSync(join(out, name)), name);
 

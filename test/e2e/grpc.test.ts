@@ -1,4 +1,4 @@
-/** Whole runs whose clients speak gRPC with the nodes, and what people get to read of such nodes. */
+/** Complete runs with gRPC clients, and the messages that users see for gRPC nodes. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ describe('over gRPC, end to end', () => {
       assert.match(results.repro, /--set transport=grpc/);
     });
 
-  it('what the nodes do not serve is said before anything starts', async () => {
+  it('an unsupported workload or transport is rejected before anything starts', async () => {
     const counter = ['--model', 'crdt', '--workload', 'counter', '--set', 'transport=grpc'];
     const { code, stderr } = await runCommand(['jepsen', ...counter]);
     assert.equal(code, 254, stderr);
@@ -44,7 +44,7 @@ describe('over gRPC, end to end', () => {
     assert.match(unknown.stderr, /option "transport" must be one of http, grpc/);
   });
 
-  it('one node by hand says how it is called, too', async () => {
+  it('a node started by hand prints example calls for its methods', async () => {
     const { child, ended } = startCommand([
       'node',
       '--model',
@@ -60,7 +60,7 @@ describe('over gRPC, end to end', () => {
     ]);
     let said = '';
     child.stdout?.on('data', (chunk: Buffer) => (said += chunk.toString()));
-    await eventually('the lines to paste', () => said.includes('Ctrl-C') || child.exitCode !== null);
+    await eventually('the example calls', () => said.includes('Ctrl-C') || child.exitCode !== null);
     child.kill('SIGINT');
     assert.equal((await ended).code, 0);
     assert.match(said, /ordeal\.KeyValue\/Delete/);

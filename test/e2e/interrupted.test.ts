@@ -1,4 +1,4 @@
-/** However the harness dies, no process outlives it, not even a paused one, and the history up to then is of use. */
+/** However the harness dies, no process outlives it, not even a paused one, and the history so far can be checked. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,11 +7,11 @@ import { temporaryFolder } from './folder.ts';
 import { eventually } from '../eventually.ts';
 import { processesWith } from './processes.ts';
 
-describe('a harness that is killed', () => {
+describe('a killed harness', () => {
   const folder = temporaryFolder();
 
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGKILL'] as const) {
-    it(`by ${signal} leaves no process, and a history that can be checked`, async function () {
+    it(`leaves a checkable history and no processes after ${signal}`, async function () {
       if (!existsSync('/proc/self/stat')) {
         process.stderr.write('needs /proc to look at processes\n');
         this.skip();
@@ -19,7 +19,7 @@ describe('a harness that is killed', () => {
       const faults = ['--faults', 'pause', '--fault-interval', '1', '--nodes', '3', '--seed', '5'];
       const args = ['jepsen', '--model', 'raft', '--time-limit', '120', ...faults, '--out', folder()];
       const { child, ended } = startCommand(args);
-      // Everything that a run starts carries its mark, which starts with the process id of its worker.
+      // Every process of a run carries the run's marker, which starts with the worker's process id.
       const children = `/proc/${child.pid}/task/${child.pid}/children`;
       const isWorker = ({ pid }: { pid: number }): boolean =>
         readFileSync(children, 'utf8').split(' ').includes(String(pid));
@@ -41,7 +41,7 @@ describe('a harness that is killed', () => {
           .map(({ commandLine }) => commandLine)
           .join('; ');
       await eventually(
-        () => `the end of ${left()}`,
+        () => `the exit of ${left()}`,
         () => cluster().length === 0,
       );
 

@@ -1,4 +1,4 @@
-/** `npm run jepsen`: whole runs on real processes, at their smallest. */
+/** `npm run jepsen`: short but complete runs on real processes. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -54,7 +54,7 @@ describe('jepsen, end to end', () => {
     assert.match(stdout, /^✗ 1 of 2 tests passed; failed: forgets-after-kill$/m);
   });
 
-  it('the other faults and the append workload', async () => {
+  it('the append workload passes under the stop, slow and flaky faults', async () => {
     const args = [
       '--workload',
       'append',
@@ -87,7 +87,7 @@ describe('jepsen, end to end', () => {
     assert.fail('not found in four seeds');
   });
 
-  it('runs side by side do not disturb each other', async () => {
+  it('concurrent runs do not interfere', async () => {
     const args = ['--time-limit', '2', '--faults', 'none', '--nodes', '3'];
     const both = await Promise.all([jepsen(...args, '--seed', '1'), jepsen(...args, '--seed', '1')]);
     assert.deepEqual(

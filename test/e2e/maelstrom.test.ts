@@ -1,4 +1,4 @@
-/** `jepsen --maelstrom`: programs as people write them for Maelstrom. */
+/** `jepsen --maelstrom`: typical programs written for Maelstrom. */
 import assert from 'node:assert/strict';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { happeningsOf } from '../../reports/data/view.ts';
 import { runCommand, type CommandResult } from '../command.ts';
 import { temporaryFolder } from './folder.ts';
 
-/** Answers `init`, and anything else with what `answer` says. */
+/** A program that acknowledges `init`, and responds to any other request with the given expression. */
 const program = (answer: string): string => `#!${process.execPath}
 let me = '';
 require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
@@ -30,7 +30,7 @@ describe('a program written for Maelstrom', () => {
     return runCommand(['jepsen', '--maelstrom', file, ...plan, ...args]);
   };
 
-  it('passes a shortened challenge, though it knows its first node by its name', async () => {
+  it('passes a shortened challenge, even if it relies on the first node being n0', async () => {
     const echo = program(`{ type: 'echo_ok', echo: me === 'n0' ? body.echo : 'where is n0?' }`);
     const { code, stdout, stderr } = await run(echo, ['--challenge', '1']);
     assert.equal(code, 0, stderr);
@@ -61,7 +61,7 @@ describe('a program written for Maelstrom', () => {
       assert.deepEqual((JSON.parse(stdout) as Results).traffic?.challenge?.unmet, ['--time-limit 20']);
     });
 
-  it('gossips through partitions, and holds', async () => {
+  it('passes the broadcast workload under partitions', async () => {
     const { code, stdout, stderr } = await runCommand([
       ...['jepsen', '--maelstrom', 'python3'],
       ...['--workload', 'broadcast', '--nodes', '3', '--faults', 'partition', '--fault-interval', '1'],
@@ -85,7 +85,7 @@ describe('a program written for Maelstrom', () => {
 
   it('may be a folder, and take arguments', async () => {
     const example = ['--submission', 'test/submissions/maelstrom-echo', '--faults', 'none'];
-    // Its handlers share a variable: that shows as soon as two requests meet.
+    // Its handlers share a variable, which shows as soon as two requests overlap.
     const crowd = ['--nodes', '1', '--concurrency', '20', '--rate', '0'];
     const plan = ['--time-limit', '1', '--seed', '1', '--out', join(folder(), 'runs'), '--json'];
     const { code, stdout, stderr } = await runCommand([
@@ -99,7 +99,7 @@ describe('a program written for Maelstrom', () => {
     );
   });
 
-  it('leaves a journal of its messages, by the clock of the history, and a report that draws them', async () => {
+  it('gets a message log on the same clock as the history, and a message diagram', async () => {
     const echo = program(`{ type: 'echo_ok', echo: body.echo }`);
     const { stdout, stderr } = await run(echo, ['--workload', 'echo', '--node-count', '2']);
     const { folder: made } = JSON.parse(stdout) as { readonly folder: string };

@@ -1,4 +1,4 @@
-/** `jepsen --network netns` is used like any other run, and leaves nothing, however it ends. */
+/** `jepsen --network netns` behaves like any other run, and leaves nothing behind, however it ends. */
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ describe('a run in network namespaces', () => {
     needsNamespaces(this);
   });
 
-  /** A program that runs only once it is built, and is told nothing of its peers: their ports are always the same. */
+  /** A program that needs a build step and has the ports of its peers hard-coded. */
   function submission(): string {
     const source = 'test/submissions/eventual-node';
     const copy = join(folder(), 'program');
@@ -32,7 +32,7 @@ describe('a run in network namespaces', () => {
     return copy;
   }
 
-  it('has the verdict, the files and the exit code of any run, and is repeated as it was', async function () {
+  it('passes under partitions, and records the network in its config and repro command', async function () {
     needsSandbox(this);
     const args = ['--submission', submission(), '--sandbox', '--faults', 'partition'];
     const times = ['--fault-interval', '1', '--time-limit', '3'];
@@ -42,7 +42,7 @@ describe('a run in network namespaces', () => {
     const results = JSON.parse(stdout) as Results;
     assert.match(results.repro, / --network netns --sandbox /);
     assert.ok((results.faults['partition']?.injected ?? 0) > 0);
-    // Not that the partitions met no message.
+    // In particular, no warning that the partitions affected no messages.
     assert.deepEqual(results.warnings, []);
     const config = JSON.parse(readFileSync(join(folder(), 'latest', 'config.json'), 'utf8')) as RunConfig;
     assert.equal(config.network, 'netns');
@@ -59,7 +59,7 @@ describe('a run in network namespaces', () => {
       const { code, stderr } = await ended;
       assert.equal(code, signal === 'SIGKILL' ? null : 130, stderr);
       await eventually(
-        () => `the end of ${left().join('; ')}`,
+        () => `the exit of ${left().join('; ')}`,
         () => left().length === 0,
       );
     });

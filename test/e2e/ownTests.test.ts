@@ -18,7 +18,7 @@ import { needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
 import { processesWith } from './processes.ts';
 
-/** A test of a server that must respond `pong`. `fields` replace its own. */
+/** A test of a server that must respond `pong`. `fields` override the defaults. */
 const pingTest = (fields: string): string => `
 import { appendFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -46,7 +46,7 @@ describe('a user’s own test', () => {
     return file;
   };
 
-  it('finds the oversell of the inventory example, and says where to look and how to repeat it', async function () {
+  it('finds the oversell in the inventory example, with a report and a repro command', async function () {
     needsNamespaces(this);
     const line = installLine(postgresql);
     needs(this, line === null ? [] : [line]);
@@ -107,7 +107,7 @@ describe('a user’s own test', () => {
     }
   });
 
-  it('throws without a verdict, too', async () => {
+  it('throws if there is no verdict', async () => {
     const file = write(
       `nodes: ['http://one.invalid'], connect: () => { throw new Error('bad password') }, readySeconds: 0.1,`,
     );
@@ -126,6 +126,6 @@ describe('a user’s own test', () => {
     } finally {
       runner.kill('SIGKILL');
     }
-    await eventually('the end of all its processes', () => processesWith(folder()).length === 0);
+    await eventually('all its processes to exit', () => processesWith(folder()).length === 0);
   });
 });

@@ -1,7 +1,7 @@
 /**
- * The project as others install it: packed, installed without a network into an empty project, and used from there by commands,
- * as a module of either kind, and on a Node that is too old. Then the library alone. Both are built in `dist`, so they are
- * tested one after the other, in one file.
+ * The package as users get it: packed, installed offline into an empty project, and used from there as a CLI, as an
+ * ES or CommonJS module, and on a Node that is too old. Then the library alone. Both are built in `dist`, so they
+ * share this file and run in sequence.
  */
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -31,7 +31,7 @@ describe('the installed package', () => {
   let project = '';
 
   before(function () {
-    // Packing and installing are mostly the work of npm, which a busy machine can keep for minutes.
+    // npm can take minutes to pack and install on a busy machine.
     this.timeout(15 * 60_000);
     project = mkdtempSync(join(tmpdir(), 'ordeal-package-'));
     const pack = ['pack', '--offline', '--silent', '--pack-destination', project];
@@ -54,7 +54,7 @@ describe('the installed package', () => {
 
   const calm = ['--time-limit', '2', '--faults', 'none', '--seed', '1'];
 
-  it('runs a cluster, keeps the run where one stands, and says how to repeat it there', () => {
+  it('runs a cluster, stores the run in the working directory, and prints an npx repro command', () => {
     const { code, stdout, stderr } = ordeal('jepsen', '--model', 'raft', ...calm, '--json');
     assert.equal(code, 0, stderr);
     const { valid, repro, folder } = JSON.parse(stdout) as Results;
@@ -64,7 +64,7 @@ describe('the installed package', () => {
     assert.equal(ordeal('check', 'runs/latest').code, 0);
   });
 
-  it('runs a program of one’s own, given by a relative path', () => {
+  it('runs a user’s program, given by a relative path', () => {
     cpSync('test/submissions/eventual-node', join(project, 'mine'), { recursive: true });
     const { code, stdout, stderr } = ordeal('jepsen', '--submission', 'mine', ...calm, '--json');
     assert.equal(code, 0, stderr);
@@ -130,7 +130,7 @@ describe('the installed package', () => {
     assert.match(stdout, /^repeat {2}npx ordeal bench --sim --nodes 1 --set r=1 --set w=1 --seed 1$/m);
   });
 
-  it('says its version, and in its help only what can be typed there', () => {
+  it('prints its version, and uses npx instead of npm run in its help', () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly version: string };
     assert.equal(ordeal('--version').stdout, `${version}\n`);
     for (const command of [
@@ -150,7 +150,7 @@ describe('the installed package', () => {
     }
   });
 
-  it('can be packed again, as for an autograder, without the bytecode that its runs have left', () => {
+  it('can be packed again, as for an autograder, without the bytecode cached by its runs', () => {
     const root = join(project, 'node_modules/ordeal');
     assert(readdirSync(join(root, 'dist/programs')).some((name) => name.endsWith('.code')));
     const pack = ['pack', '--dry-run', '--json', '--ignore-scripts', '--offline'];
@@ -173,7 +173,7 @@ describe('the installed package', () => {
     );
   });
 
-  it('has the manual, whose pages link to pages that are there', () => {
+  it('includes the manual, with no broken links', () => {
     const root = join(project, 'node_modules/ordeal');
     const pages = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) =>
       file.endsWith('.md'),
@@ -204,7 +204,7 @@ describe('the installed package', () => {
     assert.match(notices, /^@assemblyscript\/loader\n\nApache License\s+Version 2\.0/m);
   });
 
-  it('has every file that its sources ask for beside them', () => {
+  it('includes every file that its sources load relative to import.meta', () => {
     const asked = ['harness', 'nodes'].flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' })
         .filter((file) => file.endsWith('.ts') && !file.startsWith('build'))
@@ -223,7 +223,7 @@ describe('the installed package', () => {
     );
   });
 
-  it('is imported and required, and takes histories from one to the other', () => {
+  it('can be imported and required, and both copies accept the same history object', () => {
     const file = resolve('test/samples/stale-read.edn');
     const program = `
       import { createRequire } from 'node:module';
@@ -238,8 +238,8 @@ describe('the installed package', () => {
     );
   });
 
-  it('tells an old Node so in one line, with exit 255', () => {
-    // As a script: that is how the oldest ones read it, which know no modules.
+  it('rejects an old Node version in one line, with exit 255', () => {
+    // Run it as a script, as Node versions without ES modules would.
     const entry = readFileSync(join(project, 'node_modules/ordeal/harness/cli/start.js'), 'utf8');
     const old = "Object.defineProperty(process.versions, 'node', { value: '12.22.0' });";
     const run = ['--input-type=commonjs', '--eval', `${old}${entry.replace(/^#!.*/, '')}`];
@@ -249,12 +249,12 @@ describe('the installed package', () => {
   });
 });
 
-/** The programs that the manual of the library shows. */
+/** The example programs in the library's manual. */
 const shown = [...readFileSync('harness/docs/library.md', 'utf8').matchAll(/```js\n([\s\S]*?)```/g)].map(
   ([, program = '']) => program,
 );
 
-/** A program that uses what the package promises, with its types. */
+/** A program that uses the public API and its types. */
 const typed = `import { check, defineTest, History, type CheckResult, type SequentialSpec } from 'ordeal';
 
 const flag: SequentialSpec<boolean> = {
@@ -304,7 +304,7 @@ describe('the library alone', () => {
     assert.equal(
       manifest.dependencies,
       undefined,
-      'what the commands need is not installed with the library',
+      'the dependencies of the CLI are not installed with the library',
     );
     assert.match(
       readFileSync(join(project, 'node_modules/ordeal/README.md'), 'utf8'),
@@ -322,13 +322,13 @@ describe('the library alone', () => {
     typecheck(project);
   });
 
-  it('can be imported by its name inside of the repository', async () => {
+  it('can be imported by name inside the repository', async () => {
     const { check } = await import('ordeal');
     assert.equal(check([], { spec: 'register' }).valid, 'unknown');
   });
 });
 
-/** Builds and packs the library, without asking any network, and puts the package where an import finds it. */
+/** Builds and packs the library offline, and unpacks it into the project's node_modules. */
 function unpackInto(project: string): void {
   execFileSync('npm', ['run', '--silent', 'build']);
   const npm = ['pack', './dist', '--offline', '--silent', '--pack-destination', project];
@@ -339,7 +339,7 @@ function unpackInto(project: string): void {
 }
 
 function typecheck(project: string): void {
-  // Both kinds of modules, each with types of its own.
+  // ES modules and CommonJS have separate type declarations.
   const files = ['use.mts', 'use.cts'];
   const compilerOptions = { strict: true, noEmit: true, module: 'nodenext', target: 'es2023', types: [] };
   writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }));

@@ -1,4 +1,4 @@
-/** Looks at the processes of this machine to prove that a command has left none. */
+/** Lists this machine's processes, to prove that a command left none behind. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { isLinux } from '../../harness/runtime/platform.ts';
@@ -10,7 +10,10 @@ export interface FoundProcess {
   readonly commandLine: string;
 }
 
-/** Every living process whose command line, environment or folder contains `text`; some write over the first two. */
+/**
+ * Every live process whose command line, environment or working directory contains `text`. Some programs overwrite
+ * the first two.
+ */
 export function processesWith(text: string): FoundProcess[] {
   if (!isLinux)
     return fromPs().filter(({ state, commandLine }) => state !== 'Z' && commandLine.includes(text));
@@ -19,7 +22,7 @@ export function processesWith(text: string): FoundProcess[] {
     .flatMap((name) => inspect(Number(name), text));
 }
 
-/** Here the command line is followed by the environment. */
+/** With `ps -E`, the environment follows the command line. */
 function fromPs(): FoundProcess[] {
   const args = ['-A', '-E', '-ww', '-o', 'pid=', '-o', 'state=', '-o', 'command='];
   const { stdout } = spawnSync('/bin/ps', args, { encoding: 'utf8', maxBuffer: 2 ** 26 });
@@ -40,7 +43,7 @@ function inspect(pid: number, text: string): FoundProcess[] {
     const state = stat.slice(stat.lastIndexOf(')') + 2, stat.lastIndexOf(')') + 3);
     return state === 'Z' ? [] : [{ pid, state, commandLine }];
   } catch {
-    // It ended while we looked.
+    // The process exited in the meantime.
     return [];
   }
 }

@@ -1,4 +1,4 @@
-/** `jepsen --system`: real databases, and one that somebody describes himself. */
+/** `jepsen --system`: real databases, and a user-defined system. */
 import assert from 'node:assert/strict';
 import { chmodSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
 import { processesWith, type FoundProcess } from './processes.ts';
 
-/** What `my-server` of the manual could be: one node, and everything in memory. */
+/** A stand-in for the manual's `my-server`: a single in-memory node. */
 const server = `#!${process.execPath}
 const [, , , listen] = process.argv;
 const [host, port] = listen.split(':');
@@ -30,7 +30,7 @@ describe('a database under test', () => {
   const run = (args: readonly string[]): Promise<CommandResult> =>
     runCommand(['jepsen', ...args, '--out', join(folder(), 'runs'), '--json']);
 
-  it('is described as the manual shows', async () => {
+  it('can be defined as the manual shows', async () => {
     const described = readFileSync('test/examples/system/index.js', 'utf8');
     const programs = join(folder(), 'bin');
     mkdirSync(programs);
@@ -66,7 +66,7 @@ describe('a database under test', () => {
       needs(this, line === null ? [] : [line]);
     });
 
-    it('loses what a primary has confirmed that was cut off, and leaves nothing', async () => {
+    it('loses writes acknowledged by a partitioned primary, and leaves no data or processes', async () => {
       const { code, stdout, stderr } = await run([
         ...['--system', 'redis', '--time-limit', '7', '--seed', '1'],
         ...['--schedule', 'test/samples/primary-cut-off.json'],
@@ -78,13 +78,13 @@ describe('a database under test', () => {
       assert.deepEqual(processesWith(folder()), []);
     });
 
-    it('runs where there are no namespaces', async () => {
+    it('runs without network namespaces', async () => {
       const plan = ['--network', 'loopback', '--faults', 'none', '--time-limit', '2'];
       const { code, stderr } = await run(['--system', 'redis', ...plan]);
       assert.equal(code, 0, stderr);
     });
 
-    it('is gone when the run is killed', async () => {
+    it('leaves no processes when the run is killed', async () => {
       const out = join(folder(), 'runs');
       const { child, ended } = startCommand([
         'jepsen',
@@ -100,7 +100,7 @@ describe('a database under test', () => {
       await eventually('servers', () => processesWith(out).filter(isServer).length >= 3);
       child.kill('SIGKILL');
       await ended;
-      await eventually('the end of all of them', () => left() === 0);
+      await eventually('all processes to exit', () => left() === 0);
     });
   });
 });

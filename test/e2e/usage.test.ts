@@ -1,4 +1,6 @@
-/** Bad input ends at once, with what was wrong, what was expected and what to do; never with a stack trace. */
+/**
+ * Bad input fails immediately, with what was wrong, what was expected and what to do, and never with a stack trace.
+ */
 import assert from 'node:assert/strict';
 import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -19,7 +21,7 @@ describe('bad input', () => {
       /unknown model 'rafft'.*mean 'raft'/s,
     ],
     ['no model', ['jepsen'], /--model is missing.*raft.*--submission/s],
-    ['nothing at all, with the help', [], /^Usage: npm run COMMAND/],
+    ['no arguments, with the help text', [], /^Usage: npm run COMMAND/],
     ['no command', ['--model', 'raft'], /a command is missing.*jepsen/s],
     ['a misspelt command', ['chek'], /'chek'. Did you mean 'check'\?/],
     [
@@ -29,16 +31,16 @@ describe('bad input', () => {
     ],
     ['a flag with one dash', ['jepsen', '-model', 'raft'], /'-model'\n\(Did you mean --model\?\)/],
     [
-      'a schedule that is not there',
+      'a missing schedule file',
       ['jepsen', '--model', 'raft', '--schedule', 'no.json'],
       /there is no file no\.json/,
     ],
     [
-      'submissions that are not there',
+      'a missing submission folder',
       ['grade', 'no-such-folder'],
       /no such file or folder: \S+no-such-folder$/m,
     ],
-    ['a value that is no number', ['jepsen', '--model', 'raft', '--nodes', 'many'], /many.*whole number/s],
+    ['a non-numeric value', ['jepsen', '--model', 'raft', '--nodes', 'many'], /many.*whole number/s],
     ['a value out of range', ['jepsen', '--model', 'raft', '--time-limit', '-3'], /seconds/],
     [
       'an unknown value of an option',
@@ -50,12 +52,12 @@ describe('bad input', () => {
     ['an unknown workload', ['jepsen', '--model', 'raft', '--workload', 'regster'], /register/],
     ['an unknown guarantee', ['jepsen', '--model', 'raft', '--guarantee', 'linearisable'], /linearizable/],
     ['an unknown bug', ['jepsen', '--model', 'raft', '--bug', 'ack-before-comit'], /ack-before-commit/],
-    ['an argument too many', ['jepsen', '--model', 'raft', 'now'], /too many arguments: 'now'/],
+    ['an extra argument', ['jepsen', '--model', 'raft', 'now'], /too many arguments: 'now'/],
     ['a list with a space', ['bench', '--compare', 'raft,', 'quorum'], /too many arguments: 'quorum'.*a,b/],
-    ['a misspelt command of jepsen', ['jepsen', 'lst'], /'lst'.*mean 'list'/],
+    ['a misspelt jepsen subcommand', ['jepsen', 'lst'], /'lst'.*mean 'list'/],
     ['a value without its flag', ['jepsen', 'raft'], /'raft' is not the value of any flag.*--model raft/],
     ['an unknown model in the simulator', ['sim', '--model', 'rafft', '--seeds', '1'], /raft/],
-    ['a file that is not there', ['check', 'no-such-file.jsonl'], /no-such-file\.jsonl/],
+    ['a missing history file', ['check', 'no-such-file.jsonl'], /no-such-file\.jsonl/],
   ];
   for (const [name, args, expected] of refused) {
     it(`${name}: exit 254`, async () => {
@@ -75,7 +77,7 @@ describe('bad input', () => {
     assert.match(stderr, /npm run jepsen -- --model raft --time-limit 3/);
   });
 
-  it('a value whose flag cannot be told is left open in the corrected line', () => {
+  it('values whose flags are ambiguous become placeholders in the corrected line', () => {
     const flags = [new Option('--model <name>'), new Option('--json')];
     for (const name of ['nodes', 'rate']) flags.push(new Option(`--${name} <n>`).argParser(Number));
     const environment = { npm_config_model: 'true', npm_config_nodes: 'true', npm_config_rate: 'true' };
@@ -84,7 +86,7 @@ describe('bad input', () => {
     assert.equal(correctedLine('jepsen', flags, [], { npm_config_json: 'true' }), null);
   });
 
-  it('a file where runs are to be kept: exit 254 before anything is started', async () => {
+  it('a file as the output folder: exit 254 before anything is started', async () => {
     const file = join(folder(), 'a-file');
     writeFileSync(file, '');
     for (const asked of [['jepsen', '--model', 'raft'], ['bench']])
@@ -96,7 +98,7 @@ describe('bad input', () => {
       }
   });
 
-  it('a command typed in a program’s folder, or below it, means that program', () => {
+  it('a command run in or below a program’s folder uses that program', () => {
     const manifest = join(folder(), 'submission.json');
     const below = join(folder(), 'src');
     writeFileSync(manifest, '{ "name": "mine", "model": "raftt", "run": ["./node"] }');
@@ -140,20 +142,20 @@ describe('bad input', () => {
     }
   });
 
-  it('an output that nobody reads: exit 255, not the 1 of a violation', () => {
+  it('a closed stdout pipe: exit 255, not 1 as for a violation', () => {
     const line = '"$0" harness/cli/start.js jepsen list | true; exit ${PIPESTATUS[0]}';
     const { status, stderr } = spawnSync('bash', ['-c', line, process.execPath], { encoding: 'utf8' });
     assert.deepEqual({ status, stderr }, { status: 255, stderr: '' });
   });
 
-  it('an output that finds no room: exit 255 in one line', () => {
+  it('stdout on a full disk: exit 255 in one line', () => {
     const line = '"$0" harness/cli/start.js check test/samples/stale-read.edn >/dev/full';
     const { status, stderr } = spawnSync('sh', ['-c', line, process.execPath], { encoding: 'utf8' });
     assert.equal(status, 255);
     assert.match(stderr, /^error: system call failed: ENOSPC: no space left on device, write\n$/);
   });
 
-  it('a folder that was removed: exit 255 in one line', () => {
+  it('a deleted working directory: exit 255 in one line', () => {
     const program = resolve('harness/cli/start.js');
     const line = 'mkdir gone && cd gone && rmdir ../gone && exec "$0" "$1" check runs/latest';
     const args = ['-c', line, process.execPath, program];
@@ -167,7 +169,7 @@ describe('bad input', () => {
     );
   });
 
-  it('a TMPDIR that is not there: exit 255 in one line', async () => {
+  it('a missing TMPDIR: exit 255 in one line', async () => {
     const node = ['node', '--model', 'raft', '--id', '1', '--port', '0'];
     const { code, stderr } = await startCommand(node, { ...process.env, TMPDIR: '/nowhere' }).ended;
     assert.equal(code, 255);
@@ -184,7 +186,7 @@ describe('bad input', () => {
     assert.match(misspelt?.stderr ?? '', /mean 'quorum'/);
   });
 
-  it('--help of every command shows examples and costs nothing', async () => {
+  it('--help of every command shows examples and exits with 0', async () => {
     for (const command of ['jepsen', 'sim', 'check', 'node', 'cluster', 'bench-harness']) {
       const asked = command === 'sim' ? ['help', command] : [command, '--help'];
       const { code, stdout } = await runCommand(asked);

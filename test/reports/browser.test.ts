@@ -29,7 +29,7 @@ const hoverOverMark = `(() => {
 describe('a page in a browser', () => {
   const open = pageOpener();
 
-  describe('of a run', () => {
+  describe('with the report of a run', () => {
     const small = syntheticRun({ seed: 7, operations: 500, seconds: 5, faults: true, staleRead: true });
 
     it('plots every operation, zooms by dragging, and opens the operation under the pointer', async () => {
@@ -77,7 +77,7 @@ describe('a page in a browser', () => {
       assert.deepEqual(complaints, []);
     });
 
-    it('is as wide as a phone, and so is what was checked, and each proof', async () => {
+    it('fits the page, the checks, the counterexample and the explorer on a phone', async () => {
       const { page } = await open(renderReport(small), { width: 400 });
       const beyond = `['html', '#checks .scroll', '.scroll.narrow', '#explorer']
         .map((part) => document.querySelector(part))
@@ -85,7 +85,7 @@ describe('a page in a browser', () => {
       assert.deepEqual(await page.evaluate(beyond), [0, 0, 0, 0]);
     });
 
-    it('keeps the names of lanes beside a diagram that scrolls', async () => {
+    it('keeps the lane labels in view when a diagram scrolls', async () => {
       const anomalies = small.results.checkers['linearizable']?.anomalies.map((one) => ({
         ...one,
         minimal: [],
@@ -103,7 +103,7 @@ describe('a page in a browser', () => {
       assert.equal(await page.evaluate(places), '120,0,0,0');
     });
 
-    it('shows the whole proof of a lost item, without scrolling', async () => {
+    it('shows the whole counterexample of a failed grade item without scrolling', async () => {
       const trial = { name: 'seed 7', outcome: 'violated', repeat: '', seconds: 1, evidence: 'run' } as const;
       const grade = submissionGrade('ana', [itemGrade('reads', 0, { why: 'stale', trials: [trial] })]);
       const book = { release: '1', sandbox: 'none' };
@@ -116,7 +116,7 @@ describe('a page in a browser', () => {
       assert.deepEqual(await page.evaluate(beyond), [0]);
     });
 
-    it('runs nothing that hostile text brings along, and shows it as text', async () => {
+    it('shows hostile text as text, and executes none of it', async () => {
       const { page, complaints } = await open(renderReport(hostileRun()), { link: '#op=0' });
       assert.ok(await drawnIn(page));
       assert.ok((await page.textContent('#selected'))?.includes(attacks[1] ?? '-'));
@@ -125,7 +125,7 @@ describe('a page in a browser', () => {
       assert.deepEqual(complaints, []);
     });
 
-    it('would be stopped by its policy if something did get through', async () => {
+    it('blocks an injected script with its content security policy', async () => {
       const smuggled = '<script>document.documentElement.dataset.smuggled = "1"</script>';
       const { page, complaints } = await open(renderReport(small).replace('<main>', `${smuggled}<main>`));
       assert.equal(await page.getAttribute('html', 'data-smuggled'), null);

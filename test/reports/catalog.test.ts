@@ -13,7 +13,7 @@ import { translator } from '../../reports/story/catalog.ts';
 import { catalogEs } from '../../reports/story/catalogEs.ts';
 import { es } from '../../reports/story/es.ts';
 
-/** What no Spanish sentence has. */
+/** English words that never occur in a Spanish sentence. */
 const english =
   /\b(the|is|it|of|and|was|were|with|has|have|by|from|after|before|there|this|that|does|did|not|must|missing|number|string)\b/;
 
@@ -28,7 +28,7 @@ const failure: NeverReady = {
 };
 const exit = { node: nodeId(1), processId: 1, signal: null, isUnexpected: true, stderrTail: '' };
 
-describe('what the harness says in English', () => {
+describe('the translation of harness messages', () => {
   const manifest = {
     name: 'x',
     model: 'evntual',
@@ -39,10 +39,10 @@ describe('what the harness says in English', () => {
     'never listened': describeNeverReady(failure),
     'listens elsewhere': describeNeverReady({ ...failure, listensOn: [8080] }),
     'listens on another interface': describeNeverReady({ ...failure, listensOn: [5001] }),
-    'has no port': describeNeverReady({ ...failure, portTrouble: 'taken' }),
-    'ended by itself': describeNeverReady({ ...failure, exit: { ...exit, code: 1, broken: null } }),
-    'ended well': describeNeverReady({ ...failure, exit: { ...exit, code: 0, broken: null } }),
-    'took too much': describeNeverReady({
+    'port is taken': describeNeverReady({ ...failure, portTrouble: 'taken' }),
+    'exited with an error': describeNeverReady({ ...failure, exit: { ...exit, code: 1, broken: null } }),
+    'exited with code 0': describeNeverReady({ ...failure, exit: { ...exit, code: 0, broken: null } }),
+    'exceeded its memory limit': describeNeverReady({
       ...failure,
       exit: { ...exit, code: null, broken: 'using more than 1024 MiB of memory' },
     }),
@@ -55,7 +55,7 @@ describe('what the harness says in English', () => {
       program: { command: ['node', 'x.mjs', '5001'] },
       portTrouble: 'another-port',
     }),
-    'is not told its port': describeNeverReady({
+    'is not given its port': describeNeverReady({
       ...{ ...failure, exit: { ...exit, code: 1, broken: null } },
       portTrouble: 'another-port',
     }),
@@ -63,7 +63,7 @@ describe('what the harness says in English', () => {
       ...{ ...failure, exit: { ...exit, code: 2, broken: null } },
       printed: { text: "can't open file 'x.py': [Errno 2]", file: 'stderr.log' },
     }).replace(/^ {4}.*$/m, ''),
-    'no JSON': [
+    'invalid JSON': [
       '{"a": 1 "b"}',
       '{"a": [1}',
       '{"a": "\t"}',
@@ -75,7 +75,7 @@ describe('what the harness says in English', () => {
     ]
       .flatMap((text) => readHandwritten(text).mistakes)
       .join('\n'),
-    'members of another form': schemaProblems('submission', {
+    'fields of the wrong type': schemaProblems('submission', {
       nodes: 0,
       name: '',
       run: [],
@@ -90,7 +90,7 @@ describe('what the harness says in English', () => {
       stdin: 5,
     }).join('\n'),
     'numbers in quotes': formProblems({ nodes: '3', durable: 'false', run: 'node x.mjs' }).join('\n'),
-    'unknown members': schemaProblems('submission', { name: 'x', modle: 'raft' }).join('\n'),
+    'unknown fields': schemaProblems('submission', { name: 'x', modle: 'raft' }).join('\n'),
     'unknown names': manifestProblems(manifest, models).join('\n'),
     'a wrong api': manifestProblems(
       {
@@ -116,12 +116,12 @@ describe('what the harness says in English', () => {
     ).join('\n'),
   };
   for (const [what, message] of Object.entries(messages))
-    it(`is said in Spanish: ${what}`, () => {
+    it(`leaves no English in: ${what}`, () => {
       assert.notEqual(message, '');
       assert.doesNotMatch(es.said(message), english);
     });
 
-  it('is said in Spanish whatever it is made of', () => {
+  it('translates messages that are composed of several phrases', () => {
     assert.equal(
       es.said('x started, but exited when it received a request (n1 exited with code 1: Error: boom)'),
       'x arrancó, pero terminó al recibir una solicitud (n1 terminó con el código 1: Error: boom)',
@@ -132,7 +132,7 @@ describe('what the harness says in English', () => {
     );
   });
 
-  it('is kept where no catalog has it, as what programs print', () => {
+  it('keeps text that matches no template', () => {
     const printed = "    Error: Cannot find module 'x'\n\n  x";
     assert.equal(es.said(printed), printed);
   });
@@ -145,7 +145,7 @@ describe('what the harness says in English', () => {
     );
   });
 
-  it('has gaps: for text, for numbers, and for phrases that are said elsewhere', () => {
+  it('supports placeholders for text, numbers and nested phrases', () => {
     const say = translator([
       ['{a} took {1} s: <b>', '{a} tardó {1} s: <b>'],
       ['it was busy', 'estaba ocupado'],
@@ -177,7 +177,7 @@ describe('the Spanish catalog', () => {
     assert.deepEqual(stale, []);
   });
 
-  it('fills only gaps that the English template has', () => {
+  it('uses only placeholders that the English template has', () => {
     const wrong = catalogEs.filter(([template, spanish]) =>
       (spanish.match(gap) ?? []).some((name) => !template.includes(name)),
     );

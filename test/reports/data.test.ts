@@ -27,7 +27,7 @@ describe('fault bands', () => {
     value,
   });
 
-  it('reach from the start of an entry to its stop, also when entries of one fault overlap', () => {
+  it('span each entry from start to stop, even if entries of one fault overlap', () => {
     const bands = bandsOf(
       [
         nemesis(1, 'start-kill', { entry: 1, target: 'one', nodes: ['n1'] }),
@@ -46,13 +46,13 @@ describe('fault bands', () => {
     );
   });
 
-  it('end with the healing, or with the history', () => {
+  it('end at the heal event, or at the end of the history', () => {
     const start = nemesis(1, 'start-pause', { entry: 1 });
     assert.equal(bandsOf([start, nemesis(4, 'heal', {})], 9)[0]?.toNs, 4);
     assert.equal(bandsOf([start], 9)[0]?.toNs, 9);
   });
 
-  it('show a node that ended by itself, but no fault that had no target', () => {
+  it('include an unexpected node exit, but not a fault that had no target', () => {
     const bands = bandsOf(
       [
         nemesis(1, 'unavailable-kill', { entry: 1, why: 'x' }),
@@ -68,14 +68,14 @@ describe('fault bands', () => {
 });
 
 describe('the sample of marks', () => {
-  it('is everything when there is room, else at most what there is room for', () => {
+  it('has every operation up to the limit, and never exceeds it', () => {
     assert.equal(sampled(view.operations.slice(0, 50), view.endNs, new Set()).length, 50);
     assert.ok(view.operations.length > marksMax);
     const chosen = sampled(view.operations, view.endNs, new Set());
     assert.ok(chosen.length <= marksMax && chosen.length > marksMax * 0.9);
   });
 
-  it('keeps what it was asked to keep, and the slowest operation', () => {
+  it('includes the required operations and the slowest one', () => {
     const kept = view.operations.slice(100, 105);
     const slowest = view.operations.reduce((a, b) => (b.endNs - b.startNs > a.endNs - a.startNs ? b : a));
     const chosen = new Set(sampled(view.operations, view.endNs, new Set(kept)));
@@ -130,11 +130,11 @@ describe('lanes', () => {
   });
 });
 
-describe('the longest legal order', () => {
+describe('the diagram of a violation', () => {
   const [found] = anomaliesOf(view);
   assert.ok(found);
 
-  it('stands beside a picture of a few operations of several processes, the offending ones among them', () => {
+  it('shows a few operations of several processes, including the offending ones', () => {
     const { shown, offending, culprit } = violationWindowOf(view, found);
     assert.ok(shown.length > offending.size && shown.length <= shownMax);
     assert.ok(culprit !== undefined && offending.has(culprit));
@@ -142,12 +142,12 @@ describe('the longest legal order', () => {
     assert.ok(new Set(shown.map(({ operation }) => operation.invocation.process)).size >= 3);
   });
 
-  it('has no place for the culprit', () => {
+  it('has a culprit that is outside the longest legal order', () => {
     const culprit = culpritOf(found);
     assert.ok(!found.anomaly.prefix?.some(({ op }) => op === culprit?.index));
   });
 
-  it('marks the same culprit in the minimal sub-history, whatever ended after it there', () => {
+  it('marks the same culprit in the minimal sub-history, even if other operations end later', () => {
     const culprit = culpritOf(found);
     assert.ok(culprit);
     const later = view.operations.filter(({ endNs, outcome }) => outcome === 'ok' && endNs > culprit.endNs);
@@ -155,7 +155,7 @@ describe('the longest legal order', () => {
     assert.equal(minimalWindowOf({ ...found, minimal })?.culprit, culprit);
   });
 
-  it('is not needed to tell the culprit: without it that is what was answered last', () => {
+  it('blames the last operation to complete if there is no legal order', () => {
     const [first] = view.operations.filter(({ outcome }) => outcome === 'ok');
     assert.ok(first !== undefined);
     const earlier = { ...first, endNs: first.endNs - 1 };

@@ -29,7 +29,7 @@ describe('a drawing of operations', () => {
     );
   });
 
-  it('counts the columns of a terminal: wide characters take two, spelled out controls six', () => {
+  it('counts terminal columns: two for a wide character, six for an escaped control', () => {
     const events = [
       ['write', '日本', 0],
       ['read', '\u001b', 1],
@@ -46,20 +46,20 @@ describe('a drawing of operations', () => {
     ]);
   });
 
-  it('stretches an operation over those that began and ended within it', () => {
+  it('stretches an operation over those that started and ended within it', () => {
     assert.deepEqual(
       draw('p0  |------------------- read -> 1 -------------|\np1     |- write 1 -|  |- write 2 -|'),
       ['p0  |- read() → 1 ------------------|', 'p1    |- write(1) -| |- write(2) -|'],
     );
   });
 
-  it('leaves out what it was not asked for', () => {
+  it('shows only the selected operations', () => {
     assert.deepEqual(draw('p0  |- write 1 -|  |- write 2 -|\np1  |- read -> 1 -|', [4, 5]), [
       'p0  |- write(2) -|',
     ]);
   });
 
-  it('is not made of what nobody could overlook', () => {
+  it('is omitted if it would be too large or empty', () => {
     const lanes = Array.from({ length: 17 }, (_, lane) => `p${lane}  |- write ${lane} -|`);
     assert.equal(draw(lanes.join('\n')), undefined);
     assert.equal(draw(`p0  |- write ${'x'.repeat(200)} -|`), undefined);

@@ -139,7 +139,7 @@ describe('the explanation of a stale read', () => {
     );
   });
 
-  it('fits the advice to the model', () => {
+  it('adapts the advice to the model', () => {
     const fixFor = (model: string): string | undefined =>
       explain(missedWrite, { model, bands: [band('partition', 'n3', 3, 9, 'n5')] }).rows[1]?.text;
     assert.match(fixFor('raft') ?? '', /ReadIndex/);
@@ -174,7 +174,7 @@ describe('the explanation of a stale read', () => {
     assert.equal(minimalWindowOf(explain(drawing, { proof: [0, 2], minimal: [1, 2] }).found), undefined);
   });
 
-  it('takes no value from another key of a causal proof, and asks no causal store for a majority', () => {
+  it('takes no value from another key of a causal proof, and suggests no majority for a causal store', () => {
     const drawing = `
       p0@n2  |- x: write 7 -|  |- y: write 45 -|
       p1@n3                                       |- y: read -> 45 -|  |- x: read -> null -|
@@ -320,7 +320,7 @@ describe('the explanation of a lost write', () => {
     assert.equal(causeOf('n3', 4.2), undefined);
   });
 
-  it('does not expect a majority of replicas that converge later', () => {
+  it('does not expect a majority from an eventually consistent store', () => {
     const bands = [band('partition', 'n1', 0, 4.2)];
     assert.equal(explain(overwritten, { kind, bands }).cause, 'minority-write');
     assert.equal(explain(overwritten, { ...eventual, kind, bands }).cause, 'older-wins');

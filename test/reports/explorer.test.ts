@@ -146,7 +146,7 @@ describe('the report of a checked history', () => {
     assert.match(html, /at 0\.003 s/);
   });
 
-  it('has no linearization where a weaker guarantee was all that was required', () => {
+  it('has no linearization if only a weaker guarantee was required', () => {
     const { rows } = modelIn(renderReport(check(stale, { spec: 'register', guarantee: 'sequential' })));
     assert.deepEqual(
       rows.map(({ order }) => order),
@@ -185,7 +185,7 @@ describe('the report of a checked history', () => {
     );
   });
 
-  it('lets a transaction be found by each of its keys', () => {
+  it('lists a transaction under each of its keys', () => {
     const micros = [
       ['w', 'x', 1],
       ['w', 2, 1],
@@ -196,7 +196,7 @@ describe('the report of a checked history', () => {
     assert.deepEqual(modelIn(renderReport(result)).rows[0]?.keys, ['x', '2']);
   });
 
-  it('needs the result itself', () => {
+  it('rejects a copy of a check result', () => {
     assert.throws(() => renderReport({ ...check(stale, { spec: 'register' }) }), CheckError);
   });
 });

@@ -30,7 +30,7 @@ describe('the page of a submission', () => {
   const page = (language: string): string =>
     renderSubmission({ grade, book, language, evidence: new Map([['run-1', run]]) });
 
-  it('says what to mend, with the proof, in the language of the course', () => {
+  it('says what to fix, with the counterexample, in the language of the course', () => {
     const [en, es] = [page('en'), page('es')];
     for (const text of [
       '10 of 30',
@@ -50,7 +50,7 @@ describe('the page of a submission', () => {
       assert(es.includes(text), text);
   });
 
-  it('names the student, lists what was left out, and keeps withheld points apart from lost ones', () => {
+  it('names the student, lists omitted items, and separates withheld points from lost ones', () => {
     const tests = ['one', 'two'].map((name) => ({ name, why: 'needs 5 nodes' }));
     const own = {
       ...submissionGrade('garcia_501', [
@@ -74,7 +74,7 @@ describe('the page of a submission', () => {
     assert.doesNotMatch(html, /What to fix|A secret/);
   });
 
-  it('shows the proof and the advice of the trial that it tells of', () => {
+  it('shows the repro command and advice of the trial that decided the item', () => {
     const others = [
       { ...trial, outcome: 'held' as const, repeat: 'the first' },
       { ...trial, repeat: 'the second' },
@@ -87,7 +87,7 @@ describe('the page of a submission', () => {
     assert.match(feedbackOf(lost, 'en'), /ask a majority$/);
   });
 
-  it('says of which other item a mistake is, as one may cost several', () => {
+  it('refers to an earlier item with the same likely cause', () => {
     const items = ['reads', 'durable'].map((id) => itemGrade(id, 0, { title: id, why, trials: [trial] }));
     const lost = submissionGrade('ana', items);
     const page = renderSubmission({ grade: lost, book, language: 'en', evidence: new Map([['run-1', run]]) });
@@ -103,7 +103,7 @@ describe('the page of a submission', () => {
     assert(!page('en').includes('Program output'));
   });
 
-  it('keeps text of programs text, and hidden items hidden', () => {
+  it('escapes program output, and does not reveal hidden items', () => {
     assert(page('en').includes('n3 answered &lt;b>39&lt;/b>'));
     assert(!page('en').includes('secret'));
     assert(page('en').includes('Hidden tests'));
@@ -111,13 +111,13 @@ describe('the page of a submission', () => {
 });
 
 describe('the index of a class', () => {
-  it('has each submission with its points, and who handed nothing in', () => {
+  it('lists each submission with its points, and the students who submitted nothing', () => {
     const page = renderClass(book, 'en');
     for (const text of ['submissions/ana%20%26%20bo/report.html', '<b>10</b> / 30', 'Eva', '✗ 0', '✓ 10'])
       assert(page.includes(text), text);
   });
 
-  it('says at once why a program does not run, with what to do about it', () => {
+  it('shows why a program does not run, with a hint', () => {
     const why = 'node n1 exited with code 1\n  command: python3 node.py\n  hint: install its package';
     const broken = submissionGrade('eva', [itemGrade('starts', 0, { status: 'broken', why })]);
     const page = renderClass({ ...book, submissions: [broken] }, 'en');
@@ -128,7 +128,7 @@ describe('the index of a class', () => {
     assert.match(renderClass({ ...book, submissions: [unread] }, 'en'), /bo<\/a>: [^<]*a comma is missing/);
   });
 
-  it('lists what a person has to decide', () => {
+  it('lists the items that need manual review', () => {
     const open = submissionGrade('cleo', [
       itemGrade('reads', 0, { status: 'withheld', why: 'the machine was busy' }),
     ]);
@@ -139,8 +139,8 @@ describe('the index of a class', () => {
   });
 });
 
-describe('a build server', () => {
-  it('sees an error where a submission could not be tried at all', () => {
+describe('the CI output of grading', () => {
+  it('reports an error for a submission that could not be tested', () => {
     const lost = itemGrade('reads', 0, { status: 'broken', why: 'it has no submission.json' });
     const [suite] = suitesOf([submissionGrade('eva', [lost])], 'en');
     assert.deepEqual(

@@ -1,4 +1,4 @@
-/** A run in which everything that a node or a client may choose is an attack on the page or on its reader. */
+/** A run in which every string that a node or client controls is an attack on the page or its reader. */
 import type { Op } from '../../harness/contract/event.ts';
 import { nodeId, type NodeId } from '../../nodes/kernel/ids.ts';
 import type { ReportInput } from '../../reports/report.tsx';

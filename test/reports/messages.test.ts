@@ -61,7 +61,7 @@ const finding =
   (fromNs, toNs, isWanted) =>
     lines.filter((one) => one.timeNs >= fromNs && one.timeNs <= toNs && isWanted(JSON.stringify(one)));
 
-/** 7 is added at n1, and n3 answers without it in the end. */
+/** 7 is added at n1, but the final read at n3 lacks it. */
 const lost = [
   ...operation(1, 1, [100, 104], 'add', 7),
   ...operation(2, 1, [900, 905], 'read', null, [6, 7]),
@@ -92,7 +92,7 @@ function told(events: readonly Omit<Op, 'index'>[], lines: readonly CarriedMessa
 }
 
 describe('the messages around a violation', () => {
-  it('are laid out as a person has seen them', () => {
+  it('are laid out as in the golden file', () => {
     const view = happenings([
       ...lost,
       nemesis(50, 'start-partition', ['n3']),
@@ -118,7 +118,7 @@ describe('the messages around a violation', () => {
     assert.equal(`${text}\n`, readFileSync(file, 'utf8'));
   });
 
-  it('say how the value got lost', () => {
+  it('explain how the value was lost', () => {
     assert.equal(
       told(lost, [toN2, toN3, answered]),
       'n3 never received 7: the message carrying the value did not arrive, and the value was not sent again before the read.',
@@ -137,7 +137,7 @@ describe('the messages around a violation', () => {
     );
   });
 
-  it('say that a service answered from the past', () => {
+  it('show that a service returned a stale value', () => {
     const write = line('n1', 'seq-kv', [101, 102], { type: 'write', key: 'all', value: [6, 7], msg_id: 1 });
     const read = line('n3', 'seq-kv', [911, 912], { type: 'read', key: 'all', msg_id: 2 });
     const reply = line('seq-kv', 'n3', [912, 913], { type: 'read_ok', value: [6], in_reply_to: 2 });
@@ -147,7 +147,7 @@ describe('the messages around a violation', () => {
     );
   });
 
-  it('are those about what several operations met at', () => {
+  it('are those on a storage key that several operations accessed', () => {
     const view = happenings(lost);
     const asks = (node: string, atMs: number, id: number, body: JsonObject): readonly CarriedMessage[] => [
       line(node, 'lin-kv', [atMs, atMs + 0.1], { msg_id: id, ...body }),
@@ -163,16 +163,16 @@ describe('the messages around a violation', () => {
     assert.deepEqual(keys, ['set', 'set']);
   });
 
-  it('say nothing that is not certain', () => {
-    // The journal was full before the answer.
+  it('give no explanation that the log cannot prove', () => {
+    // The log was truncated before the response.
     assert.equal(told(lost, [toN2, toN3]), undefined);
-    // The middle of a long message is not known.
+    // The middle of a long message is not logged.
     const cut = { ...line('n2', 'n3', [200, 201], {}), message: '{"seen":[1,2 … 9,10]}' };
     assert.equal(told(lost, [toN2, toN3, cut, answered]), undefined);
   });
 });
 
-describe('an addition that another node wrote over', () => {
+describe('a lost update', () => {
   const events = [
     ...operation(1, 1, [10, 40], 'add', 2),
     ...operation(2, 2, [11, 50], 'add', 5),
@@ -188,7 +188,7 @@ describe('an addition that another node wrote over', () => {
     asks('n2', 45, { type: 'write', value: 5 }),
   ];
 
-  it('is found, with the one that did so', () => {
+  it('is found, along with the addition that overwrote it', () => {
     const found = overwritingIn(operations, finding(lines));
     assert.deepEqual(
       [found?.lost, found?.by].map((one) => one?.operation.invocation.value),
@@ -204,7 +204,7 @@ describe('an addition that another node wrote over', () => {
     );
   });
 
-  it('is none where the node had read again, or the sums go on', () => {
+  it('is not reported if the node read again, or the second sum includes the first', () => {
     const again = asks('n2', 35, { type: 'read' });
     assert.equal(overwritingIn(operations, finding([...lines, again])), undefined);
     const larger = asks('n2', 45, { type: 'write', value: 7 });
@@ -221,7 +221,7 @@ describe('a message', () => {
     assert.ok(!holds({ type: 'gossip', msg_id: 5, in_reply_to: 5, seen: [55] }));
   });
 
-  it('carries the value of a key beside it or under it', () => {
+  it('carries the value of a key that is its sibling or its field name', () => {
     for (const body of [{ key: 1, value: 5 }, { ops: [['w', 1, 5]] }, { store: { 1: { value: 5 } } }])
       assert.ok(holds(body, 'k1'), JSON.stringify(body));
     for (const body of [
@@ -232,7 +232,7 @@ describe('a message', () => {
       assert.ok(!holds(body, 'k1'), JSON.stringify(body));
   });
 
-  it('is one, whether it was held, repeated or lost', () => {
+  it('counts once if it was held and then delivered', () => {
     const held = line('n1', 'n2', [1, 2], {}, 'held');
     const [transit, ...others] = transitsOf([held, { ...held, fate: 'arrived', timeNs: 9 * ms }]);
     assert.deepEqual(others, []);
@@ -241,7 +241,7 @@ describe('a message', () => {
 });
 
 describe('the slowest operation', () => {
-  it('comes with what its node waited for', () => {
+  it('is shown with the requests that its node waited for', () => {
     const view = happenings([
       ...operation(1, 1, [10, 12], 'read', null, []),
       ...operation(2, 2, [20, 90], 'read', null, []),
@@ -256,7 +256,7 @@ describe('the slowest operation', () => {
     );
   });
 
-  it('comes with the last messages before its answer, where requests have no numbers', () => {
+  it('is shown with the messages that led to its response, if requests have no ids', () => {
     const view = happenings(operation(1, 1, [10, 90], 'read', null, []));
     const lines = [
       line('n2', 'n3', [5, 20], { type: 'older' }),

@@ -1,11 +1,11 @@
-/** The skeleton of a page as text: headings, panels, pictures with their titles and descriptions, tables with their heads. */
+/** The outline of a page as text: headings, panels, the titles and descriptions of diagrams, and table headings. */
 
 const landmarks =
   /<(section|article|header|nav|h1|h2|h3|title|desc|summary|caption|th|p class="(?:lead|explanation|note|warning)")([^>]*)>([^<]*)/g;
 
 const entities: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>', '&amp;': '&', '&quot;': '"' };
 
-/** The text of markup without further elements in it. */
+/** Decodes the HTML entities in a text. */
 export function decoded(text: string): string {
   return text.replace(/&(?:lt|gt|amp|quot);/g, (entity) => entities[entity] ?? entity);
 }
@@ -17,7 +17,7 @@ export function outlineOf(html: string): string {
     const name = element.replace(/ class="(.*)"/, '.$1');
     return `${name}${id === undefined ? '' : `#${id}`} ${decoded(text).trim()}`.trim();
   });
-  // Titles of single bars and bands say where the seed put them: one of a kind is enough.
+  // The tooltips of bars and bands depend on the seed, so keep only one of each kind.
   const seen = new Set<string>();
   const kept = lines.filter((line) => {
     const kind = line.replace(/\d[\d,.]*/g, 'N');
@@ -28,7 +28,7 @@ export function outlineOf(html: string): string {
   return `${kept.join('\n')}\n`;
 }
 
-/** The scripts of a page, data among them. */
+/** The script elements of a page, including embedded data. */
 export function scriptsOf(html: string): { attributes: string; text: string }[] {
   return [...html.matchAll(/<script([^>]*)>([^]*?)<\/script>/g)].map(([, attributes = '', text = '']) => ({
     attributes,

@@ -7,7 +7,7 @@ import { dark, light, type Theme } from '../../reports/page/palette.ts';
 const parameters = { seed: 20260101, numRuns: 200 };
 
 describe('a document', () => {
-  it('names its style by SHA-256, and embeds its data as base64', () => {
+  it('allows its style by SHA-256 hash, and embeds its data as base64', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 400 }), (text) => {
         const hash = createHash('sha256').update(text).digest('base64');

@@ -1,4 +1,4 @@
-/** Writes sample reports to a folder, to be looked at: `node --import tsx test/reports/renderSamples.ts FOLDER`. */
+/** Writes sample reports for manual review: `node --import tsx test/reports/renderSamples.ts FOLDER`. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { renderReport, type ReportInput } from '../../reports/report.tsx';

@@ -10,7 +10,7 @@ const valid = syntheticRun({ seed: 1, operations: 300, seconds: 10, faults: true
 const invalid = syntheticRun({ seed: 2, operations: 300, seconds: 10, faults: true, staleRead: true });
 const empty = syntheticRun({ seed: 3, operations: 0, seconds: 1, faults: false, staleRead: false });
 
-/** Compares with a file that a person reviews; REWRITE=1 replaces it. */
+/** Compares with a reviewed golden file. REWRITE=1 updates it. */
 function assertGolden(name: string, actual: string): void {
   const file = new URL(`golden/${name}.txt`, import.meta.url);
   if (process.env['REWRITE'] === '1') writeFileSync(file, actual);
@@ -31,7 +31,7 @@ describe('the report of a run', () => {
     assert.match(renderReport(valid), /<h1>No violation found in \d+ operations<\/h1>/);
   });
 
-  it('names the judged guarantee that is violated, and shows the repro command', () => {
+  it('names the checked guarantee that is violated, and shows the repro command', () => {
     const html = renderReport(invalid);
     assert.match(html, /<h1>Not linearizable: stale read on k1<\/h1>/);
     assert.ok(decoded(html).includes(invalid.results.repro));
@@ -52,7 +52,7 @@ describe('the report of a run', () => {
       assert.ok(at + (anchor === 'end' ? 0 : 6 * text.length) <= width, text);
   });
 
-  it('names the check that failed where all judged guarantees stand, and none that nobody asked for', () => {
+  it('names the failed check, not an optional guarantee, if the required guarantees hold', () => {
     const { results } = invalid;
     const anomalies = results.checkers['linearizable']?.anomalies ?? [];
     const further = {
@@ -66,7 +66,7 @@ describe('the report of a run', () => {
     assert.match(html, /<title>Violates set-full: stale read on k1 · /);
   });
 
-  it('says what is claimed, what stands for it, and the figures that the run shows', () => {
+  it('shows the claim, its substitute checks, and the metrics of the run', () => {
     const { results } = valid;
     const guarantee = { ...results.guarantee, judged: [], instead: { linearizable: ['leader-terms'] } };
     const figures = { convergedMs: 1234, lost: 0, staleReads: { stale: 2, reads: 31 } };
@@ -98,7 +98,7 @@ describe('the report of a run', () => {
     assert.match(renderReport(run), /Not measured: lost writes \(no operation succeeded\)\./);
   });
 
-  it('names a claim that was not judged last', () => {
+  it('lists an unchecked claim last', () => {
     const guarantee = { ...valid.results.guarantee, judged: ['sequential'] as const, claimHeld: null };
     const html = renderReport({ ...valid, results: { ...valid.results, guarantee } });
     assert.match(html, /<dt>checked against<\/dt><dd>sequential<.*<dt>claim<\/dt>[^]*?<\/div><\/dl>/);
@@ -109,7 +109,7 @@ describe('the report of a run', () => {
     for (const { name, plot } of faults) assert.ok(plot.label.length * charWidth + 8 <= left, name);
   });
 
-  it('of a program that could not be judged shows why, and no figures', () => {
+  it('shows the reason and no metrics if the program could not be tested', () => {
     const { results } = valid;
     const problem = { kind: 'api', explanation: 'team-7 does not answer read\n  read: GET /get/k1' } as const;
     const [reason] = problem.explanation.split('\n', 1);
@@ -122,7 +122,7 @@ describe('the report of a run', () => {
     assert.doesNotMatch(html, /id="(overview|checks|faults)"/);
   });
 
-  it('says why a run is undecided', () => {
+  it('says why the verdict is unknown', () => {
     const html = renderReport({
       ...valid,
       results: { ...valid.results, valid: 'unknown', reasons: ['the budget was used up'] },
@@ -132,12 +132,12 @@ describe('the report of a run', () => {
 
   it('marks the operation that no order explains, and links to it', () => {
     const html = renderReport(invalid);
-    // In the minimal sub-history, which phones have in another size.
+    // The minimal counterexample is drawn twice: for wide screens and for phones.
     assert.equal(html.match(/class="bar ok offending culprit"/g)?.length, 2);
     assert.match(html, /<a href="#op=\d+&amp;key=k1">Show op \d+ in the history/);
   });
 
-  it('draws the minimal sub-history alone, and says that it is enough', () => {
+  it('draws only the minimal counterexample, if there is one', () => {
     const html = renderReport(invalid);
     const [, minimal = ''] =
       /<h4>Minimal counterexample: 2 operations<\/h4>([^]*?)<\/article>/.exec(html) ?? [];
@@ -153,7 +153,7 @@ describe('the report of a run', () => {
     assert.ok((plain.match(/class="bar ok offending"/g)?.length ?? 0) >= 1);
   });
 
-  it('says of every level what became of it, and from which it follows', () => {
+  it('shows the verdict of every level, and the level that implies it', () => {
     const html = decoded(renderReport(invalid));
     assert.match(html, /✗ strict-serializable<small> requires linearizable/);
     assert.match(html, /✓ ccv<small> implied by sequential/);
@@ -161,7 +161,7 @@ describe('the report of a run', () => {
     assert.match(html, /<dt>strongest that held<\/dt><dd>sequential/);
   });
 
-  it('shows beside its check alone what refutes a level that nobody asked for', () => {
+  it('shows violations of an optional level only next to its check', () => {
     const { checkers } = invalid.results;
     const [anomaly] = checkers['linearizable']?.anomalies ?? [];
     assert.ok(anomaly);
@@ -178,7 +178,7 @@ describe('the report of a run', () => {
     assert.match(html, /<p>2 violations, the first: It was stale\.<\/p>/);
   });
 
-  it('says how far a check held that knows no legal order', () => {
+  it('says how long a check held if it reports no legal order', () => {
     const heldUntil = { valid: false as const, anomalies: [], stats: {}, heldUntil: 5 };
     const fromTheFirst = { ...heldUntil, heldUntil: -1 };
     const checkers = { ccv: heldUntil, pram: fromTheFirst };
@@ -187,7 +187,7 @@ describe('the report of a run', () => {
     assert.match(html, /Failed from the first event/);
   });
 
-  it('shows a violation once that several checkers found', () => {
+  it('shows a violation only once if several checkers found it', () => {
     const { checkers } = invalid.results;
     const found = checkers['linearizable'];
     assert.ok(found);
@@ -203,7 +203,7 @@ describe('the report of a run', () => {
     assert.match(html, /Found by linearizable and strict-serializable\./);
   });
 
-  it('counts what it does not show', () => {
+  it('counts the violations that it does not show', () => {
     const [anomaly] = invalid.results.checkers['linearizable']?.anomalies ?? [];
     assert.ok(anomaly);
     const anomalies = Array.from({ length: 60 }, (_, at) => ({ ...anomaly, explanation: `number ${at}` }));

@@ -1,4 +1,4 @@
-/** What a page may hold, whatever nodes and users have written into it. */
+/** A page must stay safe, whatever text nodes and users put into it. */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { renderReport } from '../../reports/report.tsx';
@@ -6,11 +6,11 @@ import { attacks, hostileRun } from './hostileRun.ts';
 import { decoded, scriptsOf } from './outline.ts';
 import { syntheticRun } from './syntheticRun.ts';
 
-describe('a page made of hostile text', () => {
+describe('a page with hostile text', () => {
   const html = renderReport(hostileRun());
   const outside = html.replace(/<style>[^]*?<\/style>/, '').replace(/<script[^]*?<\/script>/g, '');
 
-  it('has no elements and no attributes but its own', () => {
+  it('has no injected elements or attributes', () => {
     const elements = new Set(
       [...outside.matchAll(/<([a-z][\w-]*)/gi)].map(([, name = '']) => name.toLowerCase()),
     );
@@ -29,8 +29,8 @@ describe('a page made of hostile text', () => {
     for (const attack of attacks.slice(0, 6)) assert.ok(text.includes(attack), attack);
   });
 
-  it('spells out what is invisible, changes the direction of reading or is half a character', () => {
-    // Line feeds are the page's own.
+  it('escapes invisible characters, bidirectional controls and lone surrogates', () => {
+    // The page's own markup contains line feeds.
     const hidden = html.replaceAll('\n', '').match(/.{0,40}[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/u);
     assert.equal(hidden, null);
     for (const escape of [
@@ -46,7 +46,7 @@ describe('a page made of hostile text', () => {
       assert.ok(html.includes(escape), escape);
   });
 
-  it('cuts long values and says how much is missing', () => {
+  it('truncates long values and says how much is missing', () => {
     assert.match(html, /x{60}… 4,9\d\d more characters/);
     assert.ok(!html.includes('x'.repeat(4001)));
     assert.ok(html.length < 400_000);
@@ -83,7 +83,7 @@ describe('the content security policy', () => {
     );
   });
 
-  it('has nothing to forbid: no address of a network anywhere', () => {
+  it('has nothing to block, because the page contains no network URLs', () => {
     const addresses = [...html.matchAll(/(?:src|href|action|url\()\s*=?\s*["']?([^"'\s>)]*)/gi)].map(
       ([, address = '']) => address,
     );

@@ -16,7 +16,7 @@ function delivery(from: string, to: string, sentNs: number, timeNs: number, cont
 }
 
 describe('the causal past', () => {
-  it('is what following messages backwards reaches', () => {
+  it('contains exactly what is reachable by following messages backwards', () => {
     const node = fc.constantFrom('n1', 'n2', 'n3', 'n4');
     const any = fc
       .tuple(node, node, fc.nat(20), fc.integer({ min: 1, max: 8 }), fc.boolean())
@@ -66,7 +66,7 @@ describe('the causal past', () => {
     ]);
   });
 
-  it('counts a held message once, and leaves out those of clients', () => {
+  it('counts a held message once, and omits client messages', () => {
     const held = {
       from: 'n0',
       to: 'n1',
@@ -114,7 +114,7 @@ describe('the report of a shrunk failure', () => {
     assert.deepEqual(complaints, []);
   });
 
-  it('leads with a crash, and shows what nodes logged as text', async () => {
+  it('puts a crash in the headline, and escapes node logs', async () => {
     const failure = {
       kind: 'crash',
       node: 'n1',

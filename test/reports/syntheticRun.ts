@@ -1,6 +1,6 @@
 /**
- * Runs that look real, made from a seed: clients on a register with a leader that is hit by faults now and then. They
- * are what the panels are tested with and looked at; the verdict is made up to fit, no checker runs.
+ * Realistic runs generated from a seed: clients of a leader-based register, with occasional faults. Used to test and
+ * preview the panels. The verdict is fabricated to match; no checker runs.
  */
 import type { RunConfig } from '../../harness/contract/config.ts';
 import { operationsOf, type Op } from '../../harness/contract/event.ts';
@@ -15,7 +15,7 @@ export interface SyntheticOptions {
   readonly operations: number;
   readonly seconds: number;
   readonly faults: boolean;
-  /** Whether one read goes back in time, with the anomaly that a checker would report. */
+  /** Whether one read is stale, with the anomaly that a checker would report. */
   readonly staleRead: boolean;
 }
 
@@ -107,10 +107,10 @@ function nemesisEvents(spans: readonly FaultSpan[], endNs: number): Event[] {
   ];
 }
 
-/** Every thread asks, waits, and asks again; under a fault it may wait long, be refused, or never know. */
+/** Each thread has one operation in flight. During a fault, operations may be slow, fail or time out. */
 function clientEvents(prng: Prng, options: SyntheticOptions, spans: readonly FaultSpan[]): Event[] {
   const endNs = options.seconds * 1e9;
-  // Faults slow clients down, so the pace is a little higher than it need be.
+  // Faults slow clients down, so the pace is slightly higher than needed.
   const paceNs = (0.8 * endNs * concurrency) / Math.max(1, options.operations);
   const events: Event[] = [];
   const values = new Map<string, number>();
@@ -147,7 +147,7 @@ function clientEvents(prng: Prng, options: SyntheticOptions, spans: readonly Fau
   return events.filter(({ timeNs }) => timeNs < endNs);
 }
 
-/** Makes the last read of the first key answer an old value. */
+/** Makes one read of the first key return an old value. */
 function withStaleRead(history: readonly Op[]): readonly Op[] {
   const stale = staleReadOf(history);
   if (!stale) return history;

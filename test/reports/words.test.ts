@@ -10,19 +10,19 @@ const parameters = { seed: 20260101, numRuns: 200 };
 const unseen = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Cn}\p{Co}]/u;
 
 describe('visible text', () => {
-  it('is cut in pictures without a word about the rest, and never within a character', () => {
+  it('is truncated between characters, and has no count of the rest in diagrams', () => {
     assert.equal(beginning('abc', 3), 'abc');
     assert.equal(beginning('abcd', 3), 'abc…');
     assert.equal(beginning('ab😀d', 3), 'ab…');
     assert.equal(visible('abcd', 3), 'abc… 1 more characters');
   });
 
-  it('has the first line of a message that says something', () => {
+  it('has the first line of a message as headline, plus the second after a colon', () => {
     assert.equal(headline('it does not start\nsee its log'), 'it does not start');
     assert.equal(headline('submission.json:\n  has no run\n  has no name'), 'submission.json: has no run');
   });
 
-  it('keeps lines and tabs for a terminal, and nothing else that is not seen', () => {
+  it('keeps newlines and tabs for a terminal, and escapes other invisible characters', () => {
     const text = 'a\tb\r\nc\u001b[2J\u009b31m\u202e\r\u007f';
     assert.equal(legible(text), 'a\tb\nc\\u{1b}[2J\\u{9b}31m\\u{202e}\\u{d}\\u{7f}');
     fc.assert(
@@ -31,7 +31,7 @@ describe('visible text', () => {
     );
   });
 
-  it('has only characters that are seen, whatever went in', () => {
+  it('has only visible characters, for any input', () => {
     fc.assert(
       fc.property(
         fc.uint16Array({ maxLength: 60 }).map((units) => String.fromCharCode(...units)),
@@ -51,7 +51,7 @@ describe('visible text', () => {
     assert.equal(visible('a🙂b', 2), 'a… 3 more characters'));
 });
 
-describe('operations in words', () => {
+describe('descriptions of operations', () => {
   const op = (type: Op['type'], f: string, value: Op['value']): Op => ({
     index: 0,
     timeNs: 0,
@@ -61,7 +61,7 @@ describe('operations in words', () => {
     value,
   });
 
-  it('say what was asked, what was answered, and what is unclear', () => {
+  it('show the input, the output and the outcome', () => {
     const sale = { producto_id: 'p0', cantidad: 3, region: 'EU-WEST' };
     const shelf = { producto_id: 'p0', region: 'EU-WEST' };
     const transfer = { from: 'a0', to: 'a1', amount: 5 };
@@ -87,12 +87,12 @@ describe('operations in words', () => {
     assert.equal(describeOperation({ invocation: op('invoke', 'write', 5) }), 'write 5 ?');
   });
 
-  it('have balances in a picture without what a reader can do without', () => {
+  it('compact objects in diagram labels', () => {
     const [invocation, completion] = [op('invoke', 'read', null), op('ok', 'read', { a0: 20, a1: 13 })];
     assert.equal(labelOf({ invocation, completion }, 40), 'read → a0:20 a1:13');
   });
 
-  it('leave the middle of long lists out of a picture', () => {
+  it('elide the middle of long lists in diagram labels', () => {
     const list = [3, 15, 14, 18, 19, 13, 12, 16];
     const [invocation, completion] = [
       op('invoke', 'txn', [['r', 'x', null]]),
@@ -103,20 +103,20 @@ describe('operations in words', () => {
   });
 });
 
-describe('figures', () => {
+describe('formatters', () => {
   it('keep two or three digits of a duration', () => {
     const cases = { '840 µs': 84e4, '3.2 ms': 3.2e6, '1.25 s': 1.25e9, '2 min 5 s': 125e9, '100 ms': 1e8 };
     for (const [expected, ns] of Object.entries(cases)) assert.equal(duration(ns), expected);
   });
 
-  it('never round something to nothing, or nearly everything to all', () => {
+  it('never round a percentage to 0 % or 100 %', () => {
     assert.deepEqual(
       [percent(0, 10), percent(1, 1e6), percent(999_999, 1e6), percent(10, 10), percent(1, 0)],
       ['0 %', '< 0.1 %', '> 99.9 %', '100 %', '–'],
     );
   });
 
-  it('turn names of code into words', () =>
+  it('turn identifiers into words', () =>
     assert.deepEqual(
       ['ageP99Ms', 'deltaMs', 'leastK', 'searchNodes', 'leader-changes', 'memoryGiB', 'read ok'].map(words),
       ['age p99 ms', 'delta ms', 'least k', 'search nodes', 'leader changes', 'memory GiB', 'read ok'],

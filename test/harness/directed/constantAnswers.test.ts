@@ -1,4 +1,4 @@
-/** A program that answers every read with the same value passes no directed test, whichever value that is. */
+/** A program that returns the same value for every read passes no directed test, whatever the value. */
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
@@ -9,13 +9,13 @@ import { sawWritten } from '../../../harness/grading/trials/outcome.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import { play } from './simulated.ts';
 
-/** Everything succeeds, and every read shows this. */
+/** Every operation succeeds, and every read returns `value`. */
 const answering = (model: NodeModel, value: Json): NodeModel => ({
   ...model,
   toAnswer: () => ({ status: 200, body: { status: 'success', value } }),
 });
 
-/** What the test writes or waits for: who knew that would come closest. */
+/** The values that the test writes or waits for, which are the constants most likely to pass. */
 function constantsFor({ steps }: DirectedTest): readonly Json[] {
   const named = stepsIn({ steps }).flatMap((step) =>
     'ask' in step ? [step.value ?? null, step.until ?? null] : [],
@@ -23,11 +23,11 @@ function constantsFor({ steps }: DirectedTest): readonly Json[] {
   return [...new Map(named.map((value) => [JSON.stringify(value), value])).values()];
 }
 
-describe('a constant answer', () => {
-  // No client writes who leads: where nobody is said to, no term has two leaders.
+describe('a program that always returns the same value', () => {
+  // Skip the leader workload: if no node reports a leader, no term has two.
   for (const test of directedTests.filter(({ workload }) => workload !== 'leader'))
     it(`does not pass ${test.name}`, () => {
-      // Nothing of the model is left but its routes.
+      // Only the model's routes matter, since its responses are replaced.
       const model = models.find(({ name }) => name === test.models[0]);
       assert(model !== undefined);
       const passing = constantsFor(test).filter((value) => {

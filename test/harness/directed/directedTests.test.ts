@@ -6,7 +6,7 @@ import { workloadNamed } from '../../../workloads/index.ts';
 import { passingSeeds, play } from './simulated.ts';
 
 describe('the directed tests', () => {
-  it('have names of their own, and know their models, workloads and faults', () => {
+  it('are plain data with unique names, and use only known models, workloads and faults', () => {
     const names = directedTests.map(({ name }) => name);
     assert.deepEqual(names, [...new Set(names)]);
     for (const test of directedTests) {
@@ -32,7 +32,7 @@ describe('the directed tests', () => {
         }
       });
 
-  it('forgets-after-kill: asks nobody else in the end, who may be wrong for another reason', () => {
+  it('forgets-after-kill: makes no final reads, which could fail for an unrelated reason', () => {
     const test = directedTestNamed('forgets-after-kill') ?? assert.fail();
     const quorum = models.find(({ name }) => name === 'quorum') ?? assert.fail();
     const { history } = play(test, quorum, { seed: 1 });
@@ -44,7 +44,7 @@ describe('the directed tests', () => {
     );
   });
 
-  it('additions-at-once: additions meet at one node, so that one can overwrite another', () => {
+  it('additions-at-once: increments overlap at one node, so that one can overwrite another', () => {
     const test = directedTestNamed('additions-at-once') ?? assert.fail();
     const crdt = models.find(({ name }) => name === 'crdt') ?? assert.fail();
     let open = 0;

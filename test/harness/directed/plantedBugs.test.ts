@@ -1,4 +1,6 @@
-/** Which directed test shows which planted bug, under its own options; and why no such test shows the others. */
+/**
+ * Which directed test exposes each planted bug, with the bug's own options, and why none exposes the remaining bugs.
+ */
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import { plantable } from '../../../nodes/kernel/roster.ts';
@@ -7,7 +9,7 @@ import { passingSeeds, play, type Played, type PlayOptions } from './simulated.t
 
 type Shown = readonly [test: string, under?: Pick<PlayOptions, 'options' | 'nodes'>];
 
-/** Then only the wrong node can be elected. */
+/** With five nodes, only the wrong node can be elected. */
 const five = { nodes: 5 } as const;
 
 const shown: Readonly<Record<string, Readonly<Record<string, Shown>>>> = {
@@ -98,27 +100,27 @@ const shown: Readonly<Record<string, Readonly<Record<string, Shown>>>> = {
   },
 };
 
-const votes = 'a vote has to come late, or to be asked for again, in the very term in which it was given';
-const overtaking = 'it takes messages that overtake each other, or come twice, and steps are in order';
-const moment = 'it takes an operation in the few milliseconds of a change of leaders or of an exchange';
-const likely = 'it takes two things at the same moment: slow links make that likely, and never certain';
+const votes = 'needs a vote that arrives late, or is requested again, in the term in which it was cast';
+const overtaking = 'needs reordered or duplicated messages, which steps cannot produce';
+const moment = 'needs an operation within the few milliseconds of a leader change or an exchange';
+const likely = 'needs two simultaneous events: slow links make that likely, but never certain';
 const members =
-  'changes of members are asked of whoever leads: none can be kept with a leader that is cut off';
+  'membership changes go to the current leader, so none can be left at a partitioned one';
 
-/** `npm run sim` and random runs show these. */
+/** `npm run sim` and random runs find these. */
 const unseen: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   raft: {
     'vote-not-persisted': votes,
     'votes-twice': likely,
     'stale-votes-counted': votes,
-    'restart-votes-at-once': 'a process takes longer to start than a lease lasts',
+    'restart-votes-at-once': 'a process takes longer to start than a lease takes to expire',
     'commit-past-last-new-entry':
-      'what is wrong is replaced by the next message, unless that is lost and leaders change right then',
+      'the next message replaces the wrong entries, unless it is lost just as the leader changes',
     'truncates-always': overtaking,
     'installs-older-snapshot': overtaking,
     'read-before-own-term-commit': likely,
     'lease-from-receive-time': moment,
-    'lease-survives-transfer': 'neither clients nor faults ask a leader to hand its leadership over',
+    'lease-survives-transfer': 'neither clients nor faults request a leadership transfer',
     'members-changed-before-own-commit': members,
     'two-changes-at-once': members,
   },
@@ -137,7 +139,7 @@ describe('planted bugs', () => {
   });
 
   for (const model of models) {
-    it(`${model.name}: each is shown by a directed test, or there is a reason why not`, () => {
+    it(`${model.name}: each bug has a directed test that exposes it, or a reason why none does`, () => {
       const known = [...Object.keys(shown[model.name] ?? {}), ...Object.keys(unseen[model.name] ?? {})];
       assert.deepEqual(
         known.sort(),
@@ -148,7 +150,7 @@ describe('planted bugs', () => {
     });
 
     for (const [bug, [name, under = {}]] of Object.entries(shown[model.name] ?? {}))
-      it(`${model.name}: ${name} shows ${bug}, every time, and nothing without it`, () => {
+      it(`${model.name}: ${name} exposes ${bug} with every seed, and passes without it`, () => {
         const test = directedTestNamed(name);
         assert(test !== undefined);
         const usual = plantable(model).find((spec) => spec.name === bug)?.options;
@@ -166,7 +168,7 @@ describe('planted bugs', () => {
       });
   }
 
-  it('of a log that is in memory only are shown by locks and queues as well', () => {
+  it('raft: the lock and queue tests also expose log-not-persisted', () => {
     const raft = models.find(({ name }) => name === 'raft') ?? assert.fail();
     for (const name of ['lock-forgotten', 'queue-forgotten']) {
       const test = directedTestNamed(name) ?? assert.fail();

@@ -6,7 +6,7 @@ import { testsFor } from '../../../harness/directed/suited.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
 import { modelOf, offeredBy, profileOf } from '../../../harness/targets/submission/asModel.ts';
 
-/** The names of the tests for a program that says this of itself. */
+/** The names of the tests that apply to a program with these manifest fields. */
 function namesFor(told: Partial<Manifest> & Pick<Manifest, 'model'>): readonly string[] {
   const manifest: Manifest = { name: 'team', run: ['node', 'a.js', '{peers}'], ...told };
   const base = models.find(({ name }) => name === manifest.model);
@@ -20,12 +20,12 @@ function namesFor(told: Partial<Manifest> & Pick<Manifest, 'model'>): readonly s
 }
 
 describe('the tests that a program has to pass', () => {
-  it('are about what it claims', () => {
+  it('check only the guarantees that it claims', () => {
     assert(!namesFor({ model: 'quorum' }).includes('read-goes-back'));
     assert(namesFor({ model: 'quorum', options: { readRepair: 'sync' } }).includes('read-goes-back'));
   });
 
-  it('kill nobody who says that it keeps nothing', () => {
+  it('do not kill a program that is declared not durable', () => {
     assert(namesFor({ model: 'crdt' }).includes('counter-forgotten'));
     assert(!namesFor({ model: 'crdt', durable: false }).includes('counter-forgotten'));
   });
@@ -39,19 +39,19 @@ describe('the tests that a program has to pass', () => {
     assert(!namesFor({ model: 'raft', api }).includes('cas-without-comparison'));
   });
 
-  it('send requests twice only to who says that it does them once', () => {
+  it('send duplicate requests only if it declares that it deduplicates', () => {
     const api = { operations: { txn: { method: 'POST', path: '/txn' } } } as const;
     assert(!namesFor({ model: 'raft', api }).includes('sent-twice'));
     assert(namesFor({ model: 'raft', api, deduplicates: true }).includes('sent-twice'));
   });
 
-  it('are at least one for every model, and cut nothing where there are no links', () => {
+  it('exist for every model, and use no partitions if it has no peer links', () => {
     for (const { name } of models) assert(namesFor({ model: name }).length > 1, name);
     assert(!namesFor({ model: 'quorum', run: ['./alone', '{port}'] }).includes('stale-read'));
     assert(!namesFor({ model: 'quorum', run: ['./alone', '{port}'] }).includes('crash-during-write'));
   });
 
-  it('need as many nodes as there are', () => {
+  it('need no more nodes than it has', () => {
     assert.deepEqual(namesFor({ model: 'crdt', nodes: 1 }), ['count-and-read', 'counter-forgotten']);
     assert.deepEqual(namesFor({ model: 'quorum', nodes: 1 }), ['write-and-read', 'forgets-after-kill']);
   });

@@ -59,7 +59,7 @@ describe('a fault sweep', () => {
     assert.match(explainRun(es, history, results)?.what ?? '', /n1 recibiera su mensaje 1 \(version/);
   });
 
-  it('tells a missing read repair from one that does not wait, although writes query a majority first', () => {
+  it('distinguishes missing from asynchronous read repair, although writes query a majority first', () => {
     const verdicts = (readRepair: string): unknown[] =>
       ['read-goes-back', 'partition-during-read'].map((name) => {
         const options = { readRepair, handoff: 'off', antiEntropyInterval: 0 };
@@ -70,7 +70,7 @@ describe('a fault sweep', () => {
     assert.deepEqual(verdicts('sync'), [true, true]);
   });
 
-  it('finds data that a crash inside a write loses', () => {
+  it('finds data lost by a crash during a write', () => {
     assert.equal(
       play(test('crash-during-write'), model('quorum'), { bug: 'ack-before-write' }).results.valid,
       false,

@@ -1,10 +1,10 @@
-/** The default benchmark, with round figures that follow from the quorum sizes. */
+/** The default benchmark, with round numbers derived from the quorum sizes. */
 import { recommend } from '../../../harness/bench/recommendations.ts';
 import type { BenchResults, SubjectResults, Times } from '../../../harness/contract/bench.ts';
 import { oneRoundOptions } from '../../../harness/contract/benchFindings.ts';
 import { load, measured, results, times } from '../../harness/bench/plan/measured.ts';
 
-/** By the number of replicas that an operation waits for. */
+/** Indexed by the number of replicas that an operation waits for. */
 const readMs = [0, 0.2, 0.7, 0.8];
 const writeMs = [0, 0.25, 2, 6];
 

@@ -4,7 +4,7 @@ import { pageOpener } from '../chromium.ts';
 import { bothGrids } from './bothGrids.ts';
 import { quorumBench } from './syntheticBench.ts';
 
-/** Chooses one figure after the other, and notes what the first cell shows large. */
+/** Selects each metric in turn, and collects the value that the first cell shows in large type. */
 const choose = `[...document.querySelectorAll('input[name=figure]')].map((choice) => {
   document.querySelector('label[for=' + choice.id + ']').click();
   return [...document.querySelectorAll('td.cell .shown b')].find((value) => value.checkVisibility()).innerText;
@@ -25,13 +25,13 @@ const clashes = `[...document.querySelectorAll('svg.chart')].flatMap((chart) => 
   ];
 })`;
 
-describe('the page of a benchmark in a browser', () => {
+describe('the benchmark page in a browser', () => {
   const open = pageOpener();
   const html = renderBench(quorumBench(1, [3]), {});
 
-  it('opens without a complaint', async () => assert.deepEqual((await open(html)).complaints, []));
+  it('opens without console messages', async () => assert.deepEqual((await open(html)).complaints, []));
 
-  it('shows the figure that is chosen, by its style alone', async () => {
+  it('shows the selected metric, using only CSS', async () => {
     const { page } = await open(html);
     const seen = await page.evaluate<string>(choose);
     assert.match(seen, /^\d+ µs\|\d+ µs\|\d+ µs\|\d+ µs\|[\d,]+\/s\|\d\d\.\d %\|.* %\|.* %\|100 %\|100 %$/);
@@ -53,7 +53,7 @@ describe('the page of a benchmark in a browser', () => {
     assert.deepEqual(complaints, []);
   });
 
-  it('draws lines that differ, with labels that do not overlap', async () => {
+  it('draws distinguishable lines, with labels that do not overlap', async () => {
     const { page } = await open(renderBench(bothGrids(), {}));
     assert.equal(await page.locator('svg.chart').count(), 7);
     assert.deepEqual(await page.evaluate(clashes), []);

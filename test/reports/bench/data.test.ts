@@ -14,8 +14,8 @@ const { subjects } = viewOf(quorumBench(1, [2]), {});
 const [anyone] = subjects;
 assert.ok(anyone);
 
-describe('what the page of a benchmark derives', () => {
-  it('the front: exactly the points that no other one beats', () => {
+describe('the data behind the benchmark page', () => {
+  it('has a Pareto front of exactly the points that no other point dominates', () => {
     const prng = createPrng('front');
     for (let round = 0; round < 200; round++) {
       const points = Array.from({ length: 1 + prng.int(0, 8) }, (): Point => ({
@@ -34,7 +34,7 @@ describe('what the page of a benchmark derives', () => {
     }
   });
 
-  it('no point on the front that is faster by chance', () => {
+  it('leaves a point off the front if it is faster only by noise', () => {
     const points = [
       { subject: anyone, meanMs: 1, fresh: 0.2 },
       { subject: anyone, meanMs: 1.005, fresh: 0.4 },
@@ -43,7 +43,7 @@ describe('what the page of a benchmark derives', () => {
     assert.deepEqual(frontOf(points), points.slice(1));
   });
 
-  it('nothing off the front that is beaten by chance', () => {
+  it('lists a point with the front if it is dominated only by noise', () => {
     const [first, alike, slower, staler] = [
       { subject: anyone, meanMs: 1, fresh: 0.342 },
       { subject: anyone, meanMs: 1.002, fresh: 0.341 },
@@ -55,12 +55,12 @@ describe('what the page of a benchmark derives', () => {
     assert.deepEqual(besideFront(points, frontOf(points)), [first, alike]);
   });
 
-  it('no point of a subject that breaks its claim on the front', () => {
+  it('leaves a subject that violates its guarantee off the front', () => {
     const broken: SubjectView = { ...anyone, isBroken: true };
     assert.deepEqual(frontOf([{ subject: broken, meanMs: 1, fresh: 1 }]), []);
   });
 
-  it('labels that do not cover each other, in the order of their lines, inside the plot', () => {
+  it('places labels inside the plot, in the order of their lines and without overlap', () => {
     const prng = createPrng('labels');
     for (let round = 0; round < 100; round++) {
       const labels = Array.from({ length: 1 + prng.int(0, 12) }, (_, at) => ({
@@ -80,7 +80,7 @@ describe('what the page of a benchmark derives', () => {
     }
   });
 
-  it('an axis on which each further nine takes as much room', () => {
+  it('gives each additional nine the same width on the percentile axis', () => {
     for (const [percentile, nines] of [
       [0, 0],
       [90, 1],
@@ -90,7 +90,7 @@ describe('what the page of a benchmark derives', () => {
       assert.ok(Math.abs(ninesOf(percentile) - nines) < 1e-9);
   });
 
-  it('planes of r and w, one for each n; none for other sweeps', () => {
+  it('has one r × w plane for each n, and none for other sweeps', () => {
     const { subjects: both } = viewOf(quorumBench(1, [2, 3]), {});
     const planes = planesOf(both);
     assert.deepEqual(
@@ -104,7 +104,7 @@ describe('what the page of a benchmark derives', () => {
       assert.equal(planesOf(viewOf(results, {}).subjects), null);
   });
 
-  it('shares that never look larger than they are where it matters', () =>
+  it('never rounds up a share near 100 %', () =>
     assert.deepEqual([0, 0.3312, 0.9989, 0.99999, 1, null].map(share), [
       '0 %',
       '33.1 %',
@@ -114,7 +114,7 @@ describe('what the page of a benchmark derives', () => {
       '–',
     ]));
 
-  it('the strongest colour for the best, whichever way is better', () => {
+  it('gives the best value the strongest colour, whether less or more is better', () => {
     for (const figure of figures) {
       const values = subjects.flatMap((subject) => figure.of(subject) ?? []);
       const [least, most] = [Math.min(...values), Math.max(...values)];
@@ -124,7 +124,7 @@ describe('what the page of a benchmark derives', () => {
     }
   });
 
-  it('a plane for each model, if there are several', () => {
+  it('has a plane for each model, if there are several', () => {
     const results = quorumBench(1, [3]);
     const others = results.subjects.map(({ subject, ...rest }): SubjectResults => {
       const name = subject.name.replace('quorum', 'mine');
@@ -140,7 +140,7 @@ describe('what the page of a benchmark derives', () => {
     );
   });
 
-  it('a violation on real processes, whatever virtual time showed', () => {
+  it('reports a violation on real processes, even if virtual time found none', () => {
     const results = quorumBench(1, [3]);
     const subjects = results.subjects.map((subject): SubjectResults => {
       const verdict = { valid: false, linearizable: false, runs: 1 } as const;

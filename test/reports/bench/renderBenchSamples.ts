@@ -1,4 +1,7 @@
-/** Writes sample reports of benchmarks to a folder, to be looked at: `node --import tsx test/reports/bench/renderBenchSamples.ts FOLDER`. */
+/**
+ * Writes sample benchmark reports for manual review: `node --import tsx test/reports/bench/renderBenchSamples.ts
+ * FOLDER`.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BenchResults } from '../../../harness/contract/bench.ts';

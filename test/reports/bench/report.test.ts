@@ -17,7 +17,7 @@ const page = renderBench(quorum, environment);
 const textOf = (html: string): string =>
   decoded(html.slice(html.indexOf('<body>')).replace(/<[^>]*>/g, ' ')).replace(/\s+/g, ' ');
 
-/** The first subject, changed. */
+/** The results with the named subject changed. */
 function changed(
   results: BenchResults,
   name: string,
@@ -30,7 +30,7 @@ function changed(
 }
 
 describe('the report of a benchmark', () => {
-  it('begins with the answers', () => {
+  it('starts with the recommendations', () => {
     const text = textOf(page);
     const places = quorum.answers.map((answer) =>
       text.indexOf(answer === repeatedAnswer(quorum.answers) ? alsoFresh : answer.sentence.slice(20)),
@@ -41,13 +41,13 @@ describe('the report of a benchmark', () => {
     );
   });
 
-  it('has a cell for each r and w, strict quorums set apart, the answers marked', () => {
+  it('has a cell for each r and w, and marks strict quorums and recommendations', () => {
     assert.equal(page.match(/<td class="cell/g)?.length, 9);
     assert.equal(page.match(/<td class="cell strict/g)?.length, 6);
     assert.match(page, /<td class="cell strict linearizable/);
   });
 
-  it('says that writes need r nodes, too, where that is so', () => {
+  it('notes that operations need max(r, w) replicas, but only with ABD', () => {
     const plain = { ...quorum.subjects[0]?.subject.options, readRepair: 'off' };
     const off = changed(quorum, 'quorum r=1 w=1', ({ subject, ...rest }) => ({
       subject: { ...subject, options: plain },
@@ -58,7 +58,7 @@ describe('the report of a benchmark', () => {
     assert.doesNotMatch(textOf(renderBench(off, environment)), note);
   });
 
-  it('says how many replicas an answer needs, where reads and writes differ', () => {
+  it('says how many replicas the reads and writes of a recommendation need', () => {
     const subjects = quorum.subjects.filter(({ subject }) => subject.name === 'quorum r=1 w=3');
     const text = textOf(renderBench({ ...quorum, subjects, answers: recommend(subjects) }, environment));
     assert.match(text, /queries 1.of.3 replicas, a write is stored on all.3; both need all.3 to be up/);
@@ -119,7 +119,7 @@ describe('the report of a benchmark', () => {
     );
   });
 
-  it('tells how many versions reads were behind, of those that were', () => {
+  it('shows how many versions behind reads were, only for subjects with stale reads', () => {
     const [, section = ''] = /<section id="versions">(.*?)<\/section>/s.exec(page) ?? [];
     assert.match(section, /Never stale: r=1 w=3, r=2 w=2, .* and r=3 w=3\./);
     assert.deepEqual(
@@ -128,7 +128,7 @@ describe('the report of a benchmark', () => {
     );
   });
 
-  it('says beside the name how many operations failed', () => {
+  it('shows the share of failed operations next to the name', () => {
     const failing = changed(quorum, 'quorum r=1 w=1', ({ sim, ...rest }) => {
       const loads = (sim?.loads ?? []).map((load) => ({
         ...load,
@@ -143,7 +143,7 @@ describe('the report of a benchmark', () => {
     assert.doesNotMatch(textOf(page), /% failed/);
   });
 
-  it('shows what more replicas cost, unless something else differs, too', () => {
+  it('shows the cost of more replicas, unless other options also differ', () => {
     const sizes = quorumBench(1, [3, 5]);
     const repaired = sizes.subjects.map(({ subject, ...rest }) => ({
       ...rest,
@@ -158,7 +158,7 @@ describe('the report of a benchmark', () => {
     assert.doesNotMatch(renderBench(both, environment), /id="scaling"/);
   });
 
-  it('says where the clients of a leader are, if nodes are far from each other', () => {
+  it('notes that clients are in the leader’s region, if there are several regions', () => {
     const models = modelsBench(1);
     const far = { ...models, network: networkNamed('wan:tokyo,ireland') };
     const subjects = far.subjects.map((subject) => {
@@ -211,7 +211,7 @@ describe('the report of a benchmark', () => {
   });
 });
 
-describe('a page of a benchmark made of hostile text', () => {
+describe('a benchmark page with hostile text', () => {
   const attack = (at: number): string => attacks[at % attacks.length] ?? '';
   const hostile: BenchResults = {
     ...quorum,
@@ -239,13 +239,13 @@ describe('a page of a benchmark made of hostile text', () => {
   const html = renderBench(hostile, Object.fromEntries(attacks.map((text) => [text, text])));
   const outside = html.replace(/<style>[^]*?<\/style>/, '');
 
-  it('has no script and no attributes but its own', () => {
+  it('has no scripts and no injected elements or attributes', () => {
     assert.match(html, /script-src 'none'/);
     assert.doesNotMatch(outside, /<(script|img|iframe|object|base|form|foreignobject)/i);
     assert.doesNotMatch(outside.replace(/="[^"]*"/g, '=""'), /<[a-z][^<>]*\s(on\w+|srcdoc|style)=/i);
   });
 
-  it('shows attacks as text, and spells out what is invisible', () => {
+  it('shows attacks as text, and escapes invisible characters', () => {
     for (const text of attacks.slice(0, 6)) assert.ok(decoded(outside).includes(text), text);
     const hidden = html.replaceAll('\n', '').match(/.{0,40}[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/u);
     assert.equal(hidden, null);

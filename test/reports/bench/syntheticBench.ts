@@ -1,6 +1,6 @@
 /**
- * Results of benchmarks that look like true ones, without running anything: operations are drawn from a crude model of
- * quorums (each leg of a message takes a while, a phase ends with its r-th or w-th answer), then counted as the benchmark does.
+ * Realistic benchmark results, without running anything. Latencies are sampled from a crude quorum model (each
+ * message has a random delay, and a phase ends with its r-th or w-th response), then aggregated as in the benchmark.
  */
 import type {
   BenchResults,
@@ -21,13 +21,13 @@ import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
 
 const sample = 2000;
 
-/** What a subject is, as far as this model knows: how many answers its phases wait for. */
+/** A subject as this model sees it: the number of responses that each phase waits for. */
 interface Shape {
   readonly subject: Subject;
   readonly claim: readonly Guarantee[];
   readonly readPhases: readonly number[];
   readonly writePhases: readonly number[];
-  /** Replicas that a read asks, and that hold an acknowledged write. */
+  /** The read quorum, the write quorum and the number of replicas. */
   readonly r: number;
   readonly w: number;
   readonly n: number;
@@ -35,7 +35,10 @@ interface Shape {
 
 const legMs = (prng: Prng): number => 0.25 - 0.7 * Math.log(1 - prng.next());
 
-/** One phase: ask all, wait for `needed` answers; the coordinator is a replica and answers at once. */
+/**
+ * One phase: send to all replicas and wait for `needed` responses. The coordinator is a replica and responds
+ * immediately.
+ */
 function phaseMs(prng: Prng, n: number, needed: number): number {
   const answers = [0, ...Array.from({ length: n - 1 }, () => legMs(prng) + legMs(prng))];
   return answers.sort((a, b) => a - b)[needed - 1] ?? 0;
@@ -102,7 +105,10 @@ function capacityOf(load: LoadResults, fastest: number): Capacity {
   return { perSecond: best?.perSecond ?? 0, clients: best?.clients ?? 1, steps };
 }
 
-/** WARS: a write reaches w replicas and is acknowledged; a read that begins t later asks all, and takes r answers. */
+/**
+ * The WARS model: a write is acknowledged by w replicas; a read that starts t later queries all and takes the first r
+ * responses.
+ */
 function isFresh(prng: Prng, { n, r, w }: Shape, afterMs: number): boolean {
   const arrives = Array.from({ length: n }, (_, at) => (at === 0 ? 0 : legMs(prng)));
   const acknowledged = arrives.map((ms, at) => (at === 0 ? 0 : ms + legMs(prng))).sort((a, b) => a - b)[
@@ -222,7 +228,7 @@ function benchOf(subjects: readonly SubjectResults[], comparisons: readonly Comp
   };
 }
 
-/** Every (r, w) of clusters of these sizes; three of them on real processes, too. */
+/** Every (r, w) for these cluster sizes. Those of the first size with r = w also have results on real processes. */
 export function quorumBench(seed: number, sizes: readonly number[]): BenchResults {
   const prng = createPrng(seed);
   const shapes = sizes.flatMap((n) =>
@@ -253,7 +259,7 @@ export function quorumBench(seed: number, sizes: readonly number[]): BenchResult
   ]);
 }
 
-/** A sweep in which reads and writes have no sizes: `raft reads=…`. */
+/** A sweep without quorum sizes: `raft reads=…`. */
 export function raftBench(seed: number): BenchResults {
   const prng = createPrng(seed);
   const reads = { 'read-index': [2], lease: [1], leader: [1], follower: [1] } as const;
@@ -279,7 +285,7 @@ export function raftBench(seed: number): BenchResults {
   );
 }
 
-/** Models against each other: nothing is swept. */
+/** A comparison of models, with no swept options. */
 export function modelsBench(seed: number): BenchResults {
   const prng = createPrng(seed);
   const models: readonly (readonly [model: string, claim: Guarantee, r: number, w: number])[] = [
@@ -296,7 +302,7 @@ export function modelsBench(seed: number): BenchResults {
   return benchOf(subjects, []);
 }
 
-/** Interrupted: some subjects have nothing, others only a part. */
+/** An interrupted benchmark: some subjects have no results, and others have partial ones. */
 export function partialBench(seed: number): BenchResults {
   const whole = quorumBench(seed, [3]);
   const subjects = whole.subjects.map((results, at): SubjectResults => {

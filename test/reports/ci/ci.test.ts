@@ -21,8 +21,8 @@ const suites: readonly Suite[] = [
   },
 ];
 
-describe('a verdict for build servers', () => {
-  it('is JUnit XML, in which nothing that a program printed is markup', () => {
+describe('CI output', () => {
+  it('escapes program output in JUnit XML', () => {
     assert.equal(
       junitXml('ordeal', suites),
       `<?xml version="1.0" encoding="UTF-8"?>
@@ -39,7 +39,7 @@ line 1
     );
   });
 
-  it('is a summary and annotations for GitHub, in which no text is a command', () => {
+  it('escapes Markdown and workflow commands in GitHub summaries and annotations', () => {
     assert.match(
       githubSummary(suites),
       /### team &lt;7>\n\n\| \| check \| details \|\n\|---\|---\|---\|\n\| ✅ \| linearizable \|  \|/,
@@ -51,7 +51,7 @@ line 1
     );
   });
 
-  it('has a case for each check that decides a run', () => {
+  it('has a test case for each check that determines the verdict', () => {
     const anomalies = [{ kind: 'stale-read', ops: [], explanation: 'n3 was late' }];
     const results = {
       ...{ model: 'raft', workload: 'register', seed: 7, repro: 'npm run jepsen', valid: false },
