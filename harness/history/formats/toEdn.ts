@@ -8,6 +8,7 @@
 import type { History } from '../columns/history.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
+import { numberOf } from './ednAtoms.ts';
 import { isTransaction, transactionF } from './transactions.ts';
 
 /** Yields the lines of the file, with terminators. Holds one line in memory at a time. */
@@ -26,7 +27,7 @@ function lineOf({ index, timeNs, type, process, f, key, value, error, node }: Op
     `:f ${ofName(f)}`,
     ...(key === undefined
       ? [`:value ${written}`]
-      : [`:key ${ofText(key)}`, `:value [${ofText(key)} ${written}]`]),
+      : [`:key ${ofValue(key)}`, `:value [${ofValue(key)} ${written}]`]),
     ...(error === undefined ? [] : [`:error ${ofText(error)}`]),
     ...(node === undefined ? [] : [`:node ${ofText(node)}`]),
     ...(isFinal ? [':final? true'] : []),
@@ -52,6 +53,11 @@ function ofNumber(value: number): string {
     : String(value);
 }
 
+/** A history stores a number that a double would round as its EDN literal, such as `9007199254740993N`. */
+function isBigNumber(text: string): boolean {
+  return /^-?\d.*[NM]$/.test(text) && numberOf(text) === text;
+}
+
 /** The names of micro-operations are keywords. */
 function ofTransaction(transaction: readonly (readonly [string, Json, Json])[]): string {
   const micros = transaction.map(([name, key, value]) => `[:${name} ${ofValue(key)} ${ofValue(value)}]`);
@@ -60,7 +66,7 @@ function ofTransaction(transaction: readonly (readonly [string, Json, Json])[]):
 
 function ofValue(value: Json): string {
   if (value === null) return 'nil';
-  if (typeof value === 'string') return ofText(value);
+  if (typeof value === 'string') return isBigNumber(value) ? value : ofText(value);
   if (typeof value === 'number') return ofNumber(value);
   if (typeof value === 'boolean') return String(value);
   if (Array.isArray(value)) return `[${(value as readonly Json[]).map(ofValue).join(' ')}]`;

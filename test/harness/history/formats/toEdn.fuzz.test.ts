@@ -21,6 +21,8 @@ const value: fc.Arbitrary<Json> = fc.oneof(
     '',
     'a',
     '9007199254740993N',
+    '1.00000000000000000001M',
+    '5N',
     [],
     [1, 2],
     [['append', 1, 2]],
@@ -39,7 +41,7 @@ const history: fc.Arbitrary<Op[]> = fc
         thread: fc.nat(3),
         type: fc.constantFrom('ok', 'fail', 'info', 'nemesis' as const),
         f: name,
-        key: fc.constantFrom('x', 'y', '1', ' odd "key"\n'),
+        key: fc.constantFrom('x', 'y', '1', ' odd "key"\n', '9007199254740993N'),
         asked: value,
         answered: value,
         timeNs: fc.oneof(fc.nat(), fc.double({ min: 0, max: 1e18, noNaN: true })),
@@ -93,6 +95,12 @@ describe('a history that is written as EDN', () => {
     },
     500,
   );
+
+  it('writes numbers that a double would round as numbers, not strings', () => {
+    const value = ['9007199254740993N', '1.00000000000000000001M', '5N'];
+    const text = textOf([{ index: 0, timeNs: 0, process: 0, type: 'invoke', f: 'write', value }]);
+    assert.match(text, /:value \[9007199254740993N 1\.00000000000000000001M "5N"\]/);
+  });
 
   it('looks as Jepsen writes it', () => {
     const text = textOf([
