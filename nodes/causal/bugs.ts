@@ -9,7 +9,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'dependencies-ignored',
     mistake: "a node applies each peer's writes in order, but does not wait for their dependencies",
-    revealedBy: 'causally-closed and ccv, when messages from different nodes are reordered',
+    revealedBy: 'the causally-closed and ccv checks fail when messages from different nodes are reordered',
     // With frequent anti-entropy, another node may deliver the dependency first.
     options: { syncInterval: 2000 },
     rules: {
@@ -19,7 +19,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'own-writes-only-as-dependencies',
     mistake: "a write's dependencies include its own node's earlier writes, but not those from other nodes",
-    revealedBy: 'writes-know-their-past and ccv, when messages from different nodes are reordered',
+    revealedBy: 'the writes-know-their-past and ccv checks fail when messages from different nodes are reordered',
     // With frequent anti-entropy, another node may deliver the dependency first.
     options: { syncInterval: 2000 },
     rules: { dependenciesOf: (applied, self) => ({ [self]: counterOf(applied, self) }) },
@@ -27,27 +27,27 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'context-ignored',
     mistake: 'a node responds before it has applied what the session has seen',
-    revealedBy: 'ccv, when a session moves to a lagging node (sessions=roaming)',
+    revealedBy: 'the ccv check fails when a session moves to a lagging node (sessions=roaming)',
     options: { sessions: 'roaming' },
     rules: { mayAnswer: () => true },
   },
   {
     name: 'lamport-not-advanced-on-receive',
     mistake: 'the Lamport clock advances on local writes only',
-    revealedBy: 'writes-know-their-past and ccv, when a write loses to a value that its client had read',
+    revealedBy: 'the writes-know-their-past and ccv checks fail when a write loses to a value that its client had read',
     rules: { lamportAfter: (lamport) => lamport },
   },
   {
     name: 'applied-vector-not-journaled',
     mistake: 'journal compaction keeps the versions but drops the vector of applied writes',
-    revealedBy: 'vector-forward and numbered-once, when a restarted node reuses sequence numbers',
+    revealedBy: 'the vector-forward and numbered-once checks fail when a restarted node reuses sequence numbers',
     options: { keptWrites: 1 },
     rules: { vectorToJournal: () => ({}) },
   },
   {
     name: 'gap-skipped',
     mistake: "a node applies a peer's write although earlier ones are missing, and never fills the gap",
-    revealedBy: 'causally-closed, ccv and convergence, when messages are lost',
+    revealedBy: 'the causally-closed, ccv and convergence checks fail when messages are lost',
     options: { syncInterval: 2000 },
     rules: {
       isApplicable: ({ origin, sequence, dependencies }, applied) =>
@@ -57,13 +57,13 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'last-arrival-wins',
     mistake: 'among concurrent writes, the last to arrive wins',
-    revealedBy: 'same-vector-same-state and convergence, when two nodes write a key concurrently',
+    revealedBy: 'the same-vector-same-state and convergence checks fail when two nodes write a key concurrently',
     rules: { wins: () => true },
   },
   {
     name: 'state-overwrites',
     mistake: 'a state transfer overwrites newer local versions',
-    revealedBy: 'versions-forward and ccv, when a partitioned node has accepted writes',
+    revealedBy: 'the versions-forward and ccv checks fail when a partitioned node has accepted writes',
     options: { keptWrites: 1 },
     rules: { winsOfState: () => true },
   },

@@ -94,13 +94,13 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'merge-adds',
     mistake: 'merging counters sums their entries instead of taking the maximum',
-    revealedBy: 'merges-invent-nothing and replica-counter-bounds, as soon as a state is merged twice',
+    revealedBy: 'the merges-invent-nothing and replica-counter-bounds checks fail as soon as a state is merged twice',
     rules: { merge: mergedByAdding },
   },
   {
     name: 'decrements-in-same-map',
     mistake: "a decrement lowers the replica's entry in a map that is merged by maximum",
-    revealedBy: 'states-inflate and no-lost-writes, when a merge undoes a decrement (type=pn-counter)',
+    revealedBy: 'the states-inflate and no-lost-writes checks fail when a merge undoes a decrement (type=pn-counter)',
     options: { type: 'pn-counter' },
     rules: {
       apply: (type, state, self, operation) =>
@@ -110,13 +110,13 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'counter-not-durable',
     mistake: 'a replica journals what it receives, but not its own updates',
-    revealedBy: 'states-inflate and no-lost-writes, when nodes are killed',
+    revealedBy: 'the states-inflate and no-lost-writes checks fail when nodes are killed',
     rules: { journalOfOwn: () => [] },
   },
   {
     name: 'remove-unseen',
     mistake: 'a remove deletes the element without recording the dots that it observed',
-    revealedBy: 'states-inflate and set-full, when peers bring a removed element back (type=or-set)',
+    revealedBy: 'the states-inflate and set-full checks fail when peers bring a removed element back (type=or-set)',
     options: { type: 'or-set' },
     rules: {
       apply: (type, state, self, operation) =>
@@ -126,14 +126,14 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'dot-reused-after-restart',
     mistake: 'a restarted replica continues from the highest dot still in its set, so it reuses dots',
-    revealedBy: 'states-inflate, stamps-are-unique and set-full, when nodes are killed (type=or-set)',
+    revealedBy: 'the states-inflate, stamps-are-unique and set-full checks fail when nodes are killed (type=or-set)',
     options: { type: 'or-set' },
     rules: { recovered: withOwnDotsForgotten },
   },
   {
     name: 'lww-by-arrival',
     mistake: 'an incoming value replaces the local one regardless of timestamps',
-    revealedBy: 'states-inflate and convergence (type=lww-register)',
+    revealedBy: 'the states-inflate and convergence checks fail (type=lww-register)',
     options: { type: 'lww-register' },
     rules: {
       merge: (type, local, remote) =>
@@ -143,21 +143,21 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'mv-keeps-dominated',
     mistake: 'a merge keeps values that one side has already overwritten',
-    revealedBy: 'states-inflate and only-concurrent (type=mv-register)',
+    revealedBy: 'the states-inflate and only-concurrent checks fail (type=mv-register)',
     options: { type: 'mv-register' },
     rules: { merge: mergedKeepingAll },
   },
   {
     name: 'escrow-without-transfer-record',
     mistake: 'a replica transfers rights without deducting them from its own',
-    revealedBy: 'never-below-zero, merges-invent-nothing and never-oversold (type=bounded-counter)',
+    revealedBy: 'the never-below-zero, merges-invent-nothing and never-oversold checks fail (type=bounded-counter)',
     options: { type: 'bounded-counter' },
     rules: { recordsGifts: false },
   },
   {
     name: 'delta-dropped-on-loss',
     mistake: 'a delta is discarded once it is sent, without waiting for an acknowledgement',
-    revealedBy: 'kept-is-there and convergence, when messages are lost (sync=delta)',
+    revealedBy: 'the kept-is-there and convergence checks fail when messages are lost (sync=delta)',
     options: { sync: 'delta' },
     rules: { keptAfter: (kept, { through }) => Math.max(kept ?? 0, through) },
   },

@@ -60,46 +60,46 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'first-key-tie-break',
     mistake: "a node breaks ties by comparing its own id with the first key of the other version's clock",
-    revealedBy: 'convergence and one-value-per-version, when three nodes write a key concurrently',
+    revealedBy: 'the convergence and one-value-per-version checks fail when three nodes write a key concurrently',
     rules: { merge: mergedByFirstKey },
   },
   {
     name: 'merge-keeps-local-clock',
     mistake: 'a merge takes the remote value but keeps the local clock',
-    revealedBy: 'nothing-forgotten and no-lost-writes, when a key is written at several nodes',
+    revealedBy: 'the nothing-forgotten and no-lost-writes checks fail when a key is written at several nodes',
     rules: { merge: mergedUnderLocalClock },
   },
   {
     name: 'receive-ticks-clock',
     mistake:
       'receiving a version increments the clock, so a copy looks newer than the write that replaced it',
-    revealedBy: 'counters-grow and no-lost-writes, when a copy is merged with a later write',
+    revealedBy: 'the counters-grow and no-lost-writes checks fail when a copy is merged with a later write',
     rules: { merge: mergedWithTick },
   },
   {
     name: 'counter-not-durable',
     mistake: "a node's own clock entries are kept in memory only",
     revealedBy:
-      'nothing-forgotten and counters-grow, when nodes crash (their new writes look old and are lost)',
+      'the nothing-forgotten and counters-grow checks fail when nodes crash (their new writes look old and are lost)',
     rules: { journal: (versions, self) => versions.map((version) => withoutOwnEntry(version, self)) },
   },
   {
     name: 'tombstone-dropped',
     mistake: 'a delete removes the key without leaving a tombstone',
-    revealedBy: 'nothing-forgotten and no-lost-writes, when other nodes bring deleted keys back',
+    revealedBy: 'the nothing-forgotten and no-lost-writes checks fail when other nodes bring deleted keys back',
     rules: { keep: (versions) => versions.filter(({ value }) => value !== null) },
   },
   {
     name: 'missing-entry-as-equal',
     mistake: 'clock comparison ignores entries that only one clock has',
-    revealedBy: 'convergence, when two nodes write a key concurrently',
+    revealedBy: 'the convergence check fails when two nodes write a key concurrently',
     rules: { merge: mergedBySharedEntries },
   },
   {
     name: 'put-ignores-context',
     mistake: "a write's clock omits the context that the client sent",
     revealedBy:
-      'clock-covers-context and, with resolve=siblings, only-concurrent (overwritten values remain)',
+      'the clock-covers-context check fails; with resolve=siblings, overwritten values remain, so only-concurrent fails too',
     options: { resolve: 'siblings' },
     rules: {
       contextOfWrite: (_client, local, resolve) => (resolve === 'lww' ? clockOf(local) : {}),
@@ -108,7 +108,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'unreachable-peer-given-up',
     mistake: 'a node stops syncing with a peer after one failed attempt',
-    revealedBy: 'convergence, during partitions',
+    revealedBy: 'the convergence check fails during partitions',
     rules: { retriesPeers: false },
   },
 ];

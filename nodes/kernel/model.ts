@@ -63,7 +63,7 @@ export interface BugSpec {
   readonly name: string;
   /** A one-sentence description. */
   readonly mistake: string;
-  /** The invariant or checker that detects the bug, and the faults that trigger it. */
+  /** A clause that says which invariants or checkers fail, and under which faults. */
   readonly revealedBy: string;
   /** Options needed to trigger the bug, if the defaults do not. */
   readonly options?: OptionValues;

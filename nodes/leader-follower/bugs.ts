@@ -10,7 +10,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'no-fencing',
     mistake: "a new leader reuses the old leader's epoch, so both keep leading",
     revealedBy:
-      'one-leader-per-epoch, leader-terms and linearizable, when a leader is partitioned (failover=highest-log)',
+      'the one-leader-per-epoch, leader-terms and linearizable checks fail when a leader is partitioned (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: {
       nextEpoch: (epoch) => epoch,
@@ -21,14 +21,14 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'promise-not-persisted',
     mistake: 'a promised epoch is kept in memory only',
-    revealedBy: 'epochs-never-decrease, when nodes restart during a failover (failover=highest-log)',
+    revealedBy: 'the epochs-never-decrease check fails when nodes restart during a failover (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { epochRecord: () => null },
   },
   {
     name: 'ack-before-replication',
     mistake: 'the leader acknowledges a write as soon as it has appended it, ignoring the ack option',
-    revealedBy: 'linearizable, when a leader is partitioned or killed (failover=highest-log)',
+    revealedBy: 'the linearizable check fails when a leader is partitioned or killed (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { copies: (copies) => ({ ...copies, toAnswer: 1, toShow: 1 }) },
   },
@@ -36,7 +36,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'counts-same-follower-twice',
     mistake: "the leader counts a follower's acknowledgement twice",
     revealedBy:
-      'safe-entries-survive and linearizable, when a leader can reach only one of four followers (failover=highest-log)',
+      'the safe-entries-survive and linearizable checks fail when a leader can reach only one of four followers (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { copiesThatCount: (own, matches) => [own, ...matches, ...matches] },
   },
@@ -44,7 +44,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'ack-received-not-persisted',
     mistake: 'a follower acknowledges entries without writing them to disk',
     revealedBy:
-      'durable-log and safe-entries-stay, when followers are killed (journal recovery may also fail)',
+      'the durable-log and safe-entries-stay checks fail when followers are killed (journal recovery may also fail)',
     options: { failover: 'highest-log' },
     rules: {
       entriesRecord: (entries, role) => (role === 'leader' ? { type: 'entries', entries } : null),
@@ -53,7 +53,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'rejoin-keeps-suffix',
     mistake: 'a former leader keeps its unconfirmed entries when it rejoins as a follower',
-    revealedBy: 'log-matching and safe-entries-agree, when an isolated leader rejoins (failover=highest-log)',
+    revealedBy: 'the log-matching and safe-entries-agree checks fail when an isolated leader rejoins (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: {
       newEntries: (log, { previousIndex, entries }) =>
@@ -64,14 +64,14 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'promotes-any-follower',
     mistake: 'the first node to start a failover becomes leader, without comparing logs',
     revealedBy:
-      'safe-entries-survive and linearizable, when a lagging follower takes over (failover=highest-log)',
+      'the safe-entries-survive and linearizable checks fail when a lagging follower takes over (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { mostAdvanced: (_ends, self) => self },
   },
   {
     name: 'gap-skipped',
     mistake: 'a follower appends entries although earlier ones are missing',
-    revealedBy: 'log-matching, when messages are lost or a follower was down',
+    revealedBy: 'the log-matching check fails when messages are lost or a follower was down',
     options: { failover: 'highest-log' },
     rules: {
       newEntries: (log, { entries }) =>
@@ -84,21 +84,21 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'snapshot-without-sessions',
     mistake: 'snapshots omit the deduplication table',
     revealedBy:
-      'linearizable, when a request is retried after a restart or snapshot transfer (append workload)',
+      'the linearizable check fails when a request is retried after a restart or snapshot transfer (append workload)',
     options: { snapshotEntries: 4 },
     rules: { snapshotSessions: () => [] },
   },
   {
     name: 'statements-split',
     mistake: 'each statement of a request runs in its own transaction (machine=sql)',
-    revealedBy: 'snapshot-isolation, as soon as a transfer fails halfway (bank workload)',
+    revealedBy: 'the snapshot-isolation check fails as soon as a transfer fails halfway (bank workload)',
     options: { machine: 'sql' },
     rules: { appliesWhole: false },
   },
   {
     name: 'stale-leader-read',
     mistake: 'a leader serves reads without confirming that it is still the leader',
-    revealedBy: 'linearizable, when a leader is partitioned or paused (failover=highest-log)',
+    revealedBy: 'the linearizable check fails when a leader is partitioned or paused (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { confirmsReads: false },
   },
@@ -106,14 +106,14 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'shows-unconfirmed',
     mistake: 'reads see unconfirmed entries, which a failover may lose',
     revealedBy:
-      'monotonic-reads and writes-follow-reads, when a leader is partitioned (failover=highest-log, reads=any)',
+      'the monotonic-reads and writes-follow-reads checks fail when a leader is partitioned (failover=highest-log, reads=any)',
     options: { failover: 'highest-log', reads: 'any' },
     rules: { copies: (copies) => ({ ...copies, toShow: 1 }) },
   },
   {
     name: 'follower-read-without-index',
     mistake: 'a follower serves a read without getting a read index from the leader (proxy=on)',
-    revealedBy: 'linearizable, as soon as a follower lags',
+    revealedBy: 'the linearizable check fails as soon as a follower lags',
     options: { proxy: 'on' },
     rules: { followersAskForIndex: false },
   },

@@ -10,20 +10,20 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'ack-before-write',
     mistake: 'a replica acknowledges writes without journaling them',
-    revealedBy: 'replica-forward and linearizable, when replicas crash',
+    revealedBy: 'the replica-forward and linearizable checks fail when replicas crash',
     rules: { versionRecord: () => null },
   },
   {
     name: 'hint-lost-on-crash',
     mistake: 'hints are kept in memory only',
-    revealedBy: 'hints-durable, when a coordinator crashes while another node is down',
+    revealedBy: 'the hints-durable check fails when a coordinator crashes while another node is down',
     options: { level: 'ONE', readRepair: 'off', antiEntropyInterval: 0 },
     rules: { journalsHints: false },
   },
   {
     name: 'hint-overwrites-newer',
     mistake: "a delivered hint overwrites the replica's value regardless of timestamps",
-    revealedBy: 'replica-forward and linearizable, when a node is down or partitioned for a while',
+    revealedBy: 'the replica-forward and linearizable checks fail when a node is down or partitioned for a while',
     options: { antiEntropyInterval: 0 },
     nodes: 3,
     rules: {
@@ -33,7 +33,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'hints-count-as-writes',
     mistake: 'a hint for an unreachable replica counts towards the write quorum',
-    revealedBy: 'promise-kept and linearizable, when a coordinator is partitioned',
+    revealedBy: 'the promise-kept and linearizable checks fail when a coordinator is partitioned',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: {
@@ -44,7 +44,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'no-write-back',
     mistake: 'a read returns before its write-back completes',
     revealedBy:
-      'promise-kept and linearizable, when links are slow (one read sees a write, the next does not)',
+      'the promise-kept and linearizable checks fail when links are slow (one read sees a write, the next does not)',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: { awaitsRepair: false },
@@ -53,13 +53,13 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'no-timestamp-query',
     mistake: "a coordinator picks a write's timestamp from local state, without querying a quorum",
     revealedBy:
-      'linearizable, when a coordinator was partitioned or down (its acknowledged write is never read)',
+      'the linearizable check fails when a coordinator was partitioned or down (its acknowledged write is never read)',
     rules: { asksHighest: false },
   },
   {
     name: 'quorum-of-live-nodes',
     mistake: 'a majority of the reachable replicas counts as a quorum',
-    revealedBy: 'promise-kept and linearizable, during partitions',
+    revealedBy: 'the promise-kept and linearizable checks fail during partitions',
     rules: {
       needed: (quorum, { replicas, silent }) => Math.min(quorum, majority(replicas - silent)),
     },
@@ -67,7 +67,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'definite-error-after-write',
     mistake: 'a write that missed its quorum is reported as failed, although some replicas may have it',
-    revealedBy: 'linearizable and only-written, during partitions (a read returns the failed write)',
+    revealedBy: 'the linearizable and only-written checks fail during partitions (a read returns the failed write)',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: { outcomeOfIssued: 'temporarily-unavailable' },
@@ -75,14 +75,14 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'counts-same-replica-twice',
     mistake: 'two responses from one replica count as two replicas',
-    revealedBy: 'promise-kept and linearizable, when messages are lost, delayed or duplicated',
+    revealedBy: 'the promise-kept and linearizable checks fail when messages are lost, delayed or duplicated',
     options: { requestTimeoutMs: 2000 },
     rules: { count: ({ answered }) => answered.length },
   },
   {
     name: 'last-range-skipped',
     mistake: 'anti-entropy skips the last range that differs',
-    revealedBy: 'convergence, after a partition (handoff=off, readRepair=off, r=1, w=1)',
+    revealedBy: 'the convergence check fails after a partition (handoff=off, readRepair=off, r=1, w=1)',
     options: { level: 'ONE', readRepair: 'off', handoff: 'off' },
     rules: { differing: (places) => places.slice(0, -1) },
   },

@@ -42,7 +42,7 @@ export function calibrationTables({ rubric, model, items, bugs, missed }: Calibr
     `| \`${model}\` | ${directly} | ${randomly} | ${shareOf(failures, runs)} |`,
     ...missed.map(
       ({ name, revealedBy }, at) =>
-        `${at === 0 ? '\n' : ''}No rubric item catches the bug ${name}. These checks should detect it: ${revealedBy}`,
+        `${at === 0 ? '\n' : ''}No rubric item catches the bug ${name}. With this bug, ${revealedBy}.`,
     ),
     '',
   ].join('\n');

@@ -39,7 +39,7 @@ function describeModel(model: NodeModel): string[] {
     ...model.options.map((option) => `      ${describeOption(option)}`),
     '    planted bugs',
     ...plantable(model).map(
-      (bug) => `      --bug ${bug.name}  ${bug.mistake}; failing checks: ${bug.revealedBy}`,
+      (bug) => `      --bug ${bug.name}  ${bug.mistake}; ${bug.revealedBy}`,
     ),
   ];
 }
