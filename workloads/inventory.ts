@@ -34,7 +34,7 @@ export const inventory: Workload = {
   misjudges: (service, claims) =>
     isAtomic(service) || !claims.some((level) => implies(level, 'never-oversold'))
       ? null
-      : 'without an atomic sell operation, a sale is a read and then a write, so even a correct store could sell a unit twice',
+      : 'there is no atomic sell operation, so even a correct store could sell a unit twice',
   spec: inventorySpec.name,
   generator: (options) =>
     perKeyGroups({

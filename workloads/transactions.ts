@@ -15,9 +15,9 @@ type Shape = typeof defaults;
 /** A system that lists these among its options lets users shape the transactions. */
 export const transactionOptions: readonly OptionSpec[] = (
   [
-    ['keyCount', 1000, 'keys in use at a time'],
-    ['maxTxnLength', 100, 'maximum steps per transaction, each on one key'],
-    ['maxWritesPerKey', 100_000, 'writes to a key before it is replaced by a fresh one'],
+    ['keyCount', 1000, 'number of keys in use at a time'],
+    ['maxTxnLength', 100, 'maximum number of reads and writes per transaction'],
+    ['maxWritesPerKey', 100_000, 'number of writes to a key before a new key replaces it'],
   ] as const
 ).map(([name, max, meaning]) => ({ name, meaning, type: 'number', min: 1, max, default: defaults[name] }));
 

@@ -43,7 +43,7 @@ const requirements: readonly Requirement[] = [
     name: 'fresh',
     is: 'configuration with 99.9 % fresh reads after 10 ms',
     none: () => 'has 99.9 % fresh reads after 10 ms',
-    open: 'Confirming 99.9 % needs about 4,000 fresh reads and no stale ones, unless a prediction or guarantee supports it.',
+    open: 'Confirming 99.9 % takes about 4,000 reads without a stale one, or fewer if a prediction or guarantee supports that share.',
     decide: (results) => isFresh(results, freshAfterMs),
   },
 ];

@@ -33,7 +33,7 @@ export function expectedEvent({ op, outcome, since }: Expected): NemesisEvent {
 export const expectations: Checker = {
   name: 'expectations',
   meaning:
-    'operations succeeded when the system had to be available, and were rejected when it could not safely serve them',
+    'requests succeed when the system must be available, and are rejected when serving them would be unsafe',
   check,
 };
 

@@ -39,7 +39,7 @@ export function doubtOf({ history, setAside }: ReadsFrom): string | undefined {
     );
   }
   if (mismatches > 0)
-    return `this check cannot use a cas that did not match, because it does not reveal the current value (${mismatches} in this history)`;
+    return `this check does not support a cas that did not match, because such a cas does not reveal the current value (the history has ${mismatches})`;
   return undefined;
 }
 

@@ -105,8 +105,7 @@ function heldLines(results: Results): string[] {
   const partial = Object.entries(instead).flatMap(([level, checks = []]) =>
     checks.length > 0 ? [level] : [],
   );
-  const scope =
-    partial.length === 0 ? '' : ` (the part of ${partial.join(', ')} that this workload can check)`;
+  const scope = partial.length === 0 ? '' : ` (this workload can check ${partial.join(', ')} only in part)`;
   const isStronger = strongestHeld.some((level) => !judged.includes(level));
   return [
     ...(valid === true ? [`  held: ${[...held].join(', ')}${scope}`] : []),
@@ -136,7 +135,7 @@ function trafficLines({ traffic }: Results): string[] {
     ...(spreadMs === null
       ? []
       : [
-          `every node had a value after ${count(spreadMs.median)} ms (median), ${count(spreadMs.max)} ms (max)`,
+          `propagation time: every node had a value after ${count(spreadMs.median)} ms (median), ${count(spreadMs.max)} ms (max)`,
         ]),
     ...(availability === null ? [] : [`${(100 * availability).toFixed(1)} % of operations succeeded`]),
   ];

@@ -126,7 +126,7 @@ function successOutcome(
   // A translating client moves the result to another field, so include the original value in the error.
   const told = profile.isTranslated === true ? body['result'] : undefined;
   return unclear(
-    `${sent} without the result${told === undefined ? '' : `, but ${textOf(JSON.stringify(told))}`}`,
+    `${sent} without the result${told === undefined ? '' : `; its "result" is ${textOf(JSON.stringify(told))}`}`,
   );
 }
 

@@ -98,7 +98,7 @@ export class Asking {
 
   private end(): Next {
     const { step, expected } = this.options;
-    const { expect = 'done', since = 'no fault prevented a response' } = step;
+    const { expect = 'done', since = 'no fault was preventing the node from responding' } = step;
     const isMissing = expect === 'done' && this.success === undefined;
     const judged = this.success?.invocation ?? this.invocation;
     if (judged !== undefined && (isMissing || expect === 'answer' || expect === 'refusal'))

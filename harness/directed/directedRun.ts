@@ -29,7 +29,10 @@ export function asClientsSee(model: NodeModel): NodeModel {
   };
 }
 
-const noClaim: Claim = { guarantees: [], because: 'only the expected outcomes of operations are checked' };
+const noClaim: Claim = {
+  guarantees: [],
+  because: 'this test checks only whether each operation succeeds or fails as expected',
+};
 
 /** The runner for a test. For determinism, requests are sent only once unless the test is about duplicates. */
 export function directedRun(test: DirectedTest, options: DirectedOptions): Runner {

@@ -104,7 +104,7 @@ export class Script implements Lead {
       const { swept, total } = sweeping.coverage;
       if (swept < total)
         this.warnings.push(
-          `faults were injected at only ${swept} of the ${total} planned points within an operation`,
+          `the sweep stopped early: it injected the fault at only ${swept} of the ${total} planned points during the operation`,
         );
       this.sweeping = null;
       return;

@@ -34,7 +34,7 @@ const driftStepsMs = [5, 25, 125] as const;
 
 export const clock: Fault = {
   name: 'clock',
-  meaning: 'wall clocks drift, or jump by as much as minutes; monotonic clocks are unaffected',
+  meaning: 'wall clocks drift, or jump forwards or backwards; monotonic clocks are unaffected',
   kind: 'clocks',
   simulated: 'seldom',
   plot: { color: '#00798c', label: 'clock' },

@@ -23,7 +23,9 @@ export interface TakenOut {
 export const membersAreFixed: Unavailable = {
   unavailable: 'this cluster does not support membership changes',
 };
-export const noNameLeft: Unavailable = { unavailable: 'the cluster has used all its node names' };
+export const noNameLeft: Unavailable = {
+  unavailable: 'no more nodes can be added, because names are never reused and none is left',
+};
 
 export function drawMember(prng: Prng, aim: 'leader' | undefined): (typeof targets)[number] {
   const drawn = pickWeighted(prng, { one: 2, leader: 1 });

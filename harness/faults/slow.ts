@@ -5,7 +5,7 @@ import { numberOf } from './targets.ts';
 
 export const slow: Fault = {
   name: 'slow',
-  meaning: 'adds latency and jitter to links, and in a third of cases limits their bandwidth',
+  meaning: 'adds latency and jitter to links, and sometimes limits their bandwidth',
   kind: 'poor-links',
   simulated: 'often',
   plot: { color: '#8d96a3', label: 'slow' },

@@ -36,6 +36,6 @@ export function roamingWarnings(
   const staysIfClaimed = claim.sessions !== undefined && claim.sessions !== 'roaming';
   if (asked === null || !staysIfClaimed || sessionsFor(claim, asked) !== 'roaming') return [];
   return [
-    `clients moved between nodes; the claim (${claim.guarantees.join(', ')}) applies only to clients that stay on one node, so it was not checked`,
+    `the claim (${claim.guarantees.join(', ')}) was not checked: it applies only to clients that stay on one node, and these clients moved`,
   ];
 }

@@ -97,7 +97,7 @@ const open = {
 const transferring = {
   f: 'transfer',
   invoked: '{"from": A, "to": B, "amount": N}',
-  answered: 'anything; false if funds are insufficient',
+  answered: 'false if funds are insufficient; any other value means success',
 };
 const read = {
   f: 'read',

@@ -118,7 +118,7 @@ export const etcd: SequentialSpec<Store> = {
   operations: [
     {
       f: 'range',
-      invoked: 'an object with key; optionally end, limit, revision',
+      invoked: '{key, end, limit, revision}; only key is required',
       answered: '{kvs: [[key, value, revision]…], count, revision}',
     },
     {

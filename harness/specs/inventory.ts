@@ -84,7 +84,7 @@ export const inventory: SequentialSpec<InventoryState> = {
   meaning: 'product stock shared by several regions; overselling is an error',
   operations: [
     { f: 'restock', invoked: lot, answered: 'anything' },
-    { f: 'sell', invoked: lot, answered: 'anything; false if stock is insufficient' },
+    { f: 'sell', invoked: lot, answered: 'false if stock is insufficient; any other value means success' },
     {
       f: 'read',
       invoked: '{"producto_id": ID}, or null',

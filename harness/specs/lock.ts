@@ -45,12 +45,12 @@ export const lock: SequentialSpec<LockState> = {
     {
       f: 'acquire',
       invoked: 'the name of the owner, or null',
-      answered: 'the same name; false if the lock was already held',
+      answered: 'the name of the owner, or false if the lock was already held',
     },
     {
       f: 'release',
       invoked: 'the owner name',
-      answered: 'the same name; false if that owner did not hold the lock',
+      answered: 'the name of the owner, or false if that owner did not hold the lock',
     },
   ],
   init: (initial = null) => (initial === null ? free : { by: initial }),

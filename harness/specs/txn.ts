@@ -133,5 +133,5 @@ export const rwRegister = store(
 export const longForkStore: SequentialSpec<Store> = {
   ...rwRegister,
   name: 'long-fork',
-  meaning: 'transactions that write one key (each key only once) or read a group of keys',
+  meaning: 'transactions that either write one new key or read a group of keys',
 };

@@ -136,7 +136,7 @@ export const versionedRegister: SequentialSpec<VersionedState> = {
     {
       f: 'write',
       invoked: 'the new value, or [null, value]',
-      answered: 'the same forms as read, or {"version": N}; just the value if no version is reported',
+      answered: '[version, value], {"version": N}, or just the value if no version is reported',
     },
     {
       f: 'cas',

@@ -18,8 +18,9 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'own-writes-only-as-dependencies',
-    mistake: "a write's dependencies include its own node's earlier writes, but not those from other nodes",
-    revealedBy: 'the writes-know-their-past and ccv checks fail when messages from different nodes are reordered',
+    mistake: "a write's dependencies omit the writes that its node received from other nodes",
+    revealedBy:
+      'the writes-know-their-past and ccv checks fail when messages from different nodes are reordered',
     // With frequent anti-entropy, another node may deliver the dependency first.
     options: { syncInterval: 2000 },
     rules: { dependenciesOf: (applied, self) => ({ [self]: counterOf(applied, self) }) },
@@ -34,13 +35,15 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'lamport-not-advanced-on-receive',
     mistake: 'the Lamport clock advances on local writes only',
-    revealedBy: 'the writes-know-their-past and ccv checks fail when a write loses to a value that its client had read',
+    revealedBy:
+      'the writes-know-their-past and ccv checks fail when a write loses to a value that its client had read',
     rules: { lamportAfter: (lamport) => lamport },
   },
   {
     name: 'applied-vector-not-journaled',
     mistake: 'journal compaction keeps the versions but drops the vector of applied writes',
-    revealedBy: 'the vector-forward and numbered-once checks fail when a restarted node reuses sequence numbers',
+    revealedBy:
+      'the vector-forward and numbered-once checks fail when a restarted node reuses sequence numbers',
     options: { keptWrites: 1 },
     rules: { vectorToJournal: () => ({}) },
   },
@@ -57,7 +60,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'last-arrival-wins',
     mistake: 'among concurrent writes, the last to arrive wins',
-    revealedBy: 'the same-vector-same-state and convergence checks fail when two nodes write a key concurrently',
+    revealedBy:
+      'the same-vector-same-state and convergence checks fail when two nodes write a key concurrently',
     rules: { wins: () => true },
   },
   {

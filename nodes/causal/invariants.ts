@@ -43,7 +43,8 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
   {
     name: 'causally-closed',
     source: 'Lloyd et al. 2011, §3.1; Bailis et al. 2013, §3.1 (causal cut)',
-    meaning: "a node applies a write only after its dependencies and its origin node's earlier writes",
+    meaning:
+      "a node applies a write only after the write's dependencies and all earlier writes from the same origin",
     observer: () => {
       const dependencies = new Map<string, Vector>();
       const shown = new Map<NodeId, Vector>();

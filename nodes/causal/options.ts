@@ -34,7 +34,7 @@ export const optionSpecs = [
     default: 1000,
     vary: [1, 30],
     meaning:
-      "how many of each node's writes are kept for lagging peers; a peer further behind gets the whole state. The journal is not compacted until it holds at least this many writes",
+      'number of writes per node to keep for lagging peers; a peer that is further behind gets the whole state. Journal compaction also waits for this many writes',
   },
 ] as const satisfies readonly OptionSpec[];
 

@@ -54,7 +54,7 @@ export function granting(
 /** Other replicas may hold the rights, so the core waits while it requests them (escrow.ts). */
 export const lacksRights: Refusal = {
   error: 'temporarily-unavailable',
-  why: 'the replicas that hold the necessary rights did not respond',
+  why: "this replica's share of the counter is too small, and no other replica transferred enough in time",
 };
 
 function mutate(

@@ -94,13 +94,15 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'merge-adds',
     mistake: 'merging counters sums their entries instead of taking the maximum',
-    revealedBy: 'the merges-invent-nothing and replica-counter-bounds checks fail as soon as a state is merged twice',
+    revealedBy:
+      'the merges-invent-nothing and replica-counter-bounds checks fail as soon as a state is merged twice',
     rules: { merge: mergedByAdding },
   },
   {
     name: 'decrements-in-same-map',
-    mistake: "a decrement lowers the replica's entry in a map that is merged by maximum",
-    revealedBy: 'the states-inflate and no-lost-writes checks fail when a merge undoes a decrement (type=pn-counter)',
+    mistake: "a decrement lowers the replica's own count, although merges keep the higher count",
+    revealedBy:
+      'the states-inflate and no-lost-writes checks fail when a merge undoes a decrement (type=pn-counter)',
     options: { type: 'pn-counter' },
     rules: {
       apply: (type, state, self, operation) =>
@@ -115,8 +117,9 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'remove-unseen',
-    mistake: 'a remove deletes the element without recording the dots that it observed',
-    revealedBy: 'the states-inflate and set-full checks fail when peers bring a removed element back (type=or-set)',
+    mistake: 'a remove deletes the element without recording which adds it cancels',
+    revealedBy:
+      'the states-inflate and set-full checks fail when peers bring a removed element back (type=or-set)',
     options: { type: 'or-set' },
     rules: {
       apply: (type, state, self, operation) =>
@@ -125,8 +128,9 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'dot-reused-after-restart',
-    mistake: 'a restarted replica continues from the highest dot still in its set, so it reuses dots',
-    revealedBy: 'the states-inflate, stamps-are-unique and set-full checks fail when nodes are killed (type=or-set)',
+    mistake: 'after a restart, a replica reuses the ids (dots) of elements that were removed',
+    revealedBy:
+      'the states-inflate, stamps-are-unique and set-full checks fail when nodes are killed (type=or-set)',
     options: { type: 'or-set' },
     rules: { recovered: withOwnDotsForgotten },
   },
@@ -149,8 +153,9 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'escrow-without-transfer-record',
-    mistake: 'a replica transfers rights without deducting them from its own',
-    revealedBy: 'the never-below-zero, merges-invent-nothing and never-oversold checks fail (type=bounded-counter)',
+    mistake: 'a replica gives part of its share to a peer without deducting it from its own share',
+    revealedBy:
+      'the never-below-zero, merges-invent-nothing and never-oversold checks fail (type=bounded-counter)',
     options: { type: 'bounded-counter' },
     rules: { recordsGifts: false },
   },

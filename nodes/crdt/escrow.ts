@@ -117,7 +117,10 @@ export class Escrow {
   private reasonFor(key: string, amount: number): Refusal {
     const left = netOf(this.stateOf(key));
     if (left >= amount) return lacksRights;
-    return { error: 'precondition-failed', why: `this replica sees only ${left} left` };
+    return {
+      error: 'precondition-failed',
+      why: `the amount exceeds the counter's value on this replica, ${left}`,
+    };
   }
 
   /** The cast is safe, because escrow is used only for bounded counters. */

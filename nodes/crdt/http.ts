@@ -156,7 +156,7 @@ export const routes: readonly Route<CrdtProtocol>[] = [
   counterRoute(
     '/counter/:key/decrement',
     'take',
-    'subtracts if the local value suffices or, for a bounded counter, if enough rights are available',
+    'subtracts if the local value is large enough; a bounded counter needs a large enough share',
   ),
   readRoute('counter', '/counter/:key', "reads a counter and each replica's share"),
   setRoute('add', 'adds an element (a string or a number)'),

@@ -101,7 +101,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
   {
     name: 'stamps-are-unique',
     source: 'Bieniusa et al. 2012, §4 (unique identifiers); Shapiro et al. 2011, §3.2.1',
-    meaning: 'a dot or timestamp identifies one value on all replicas',
+    meaning: 'the id of an update (its dot or timestamp) refers to the same value on all replicas',
     observer: () => {
       const values = new Map<string, string>();
       return ({ node, status: { dataType, changed } }) => {

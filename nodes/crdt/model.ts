@@ -24,7 +24,7 @@ function claim(values: OptionValues): Claim {
   return {
     guarantees: ['convergence', 'no-lost-writes', ...(isBounded ? (['never-oversold'] as const) : [])],
     because: isBounded
-      ? 'merges are commutative, associative and idempotent, and a decrement consumes rights that only its replica holds'
+      ? 'merges are commutative, associative and idempotent, and a replica decrements only its own share of the counter'
       : 'merges are commutative, associative and idempotent, and every operation only grows the state',
     converges: gossipSettling(syncInterval),
     showsOwn: true,

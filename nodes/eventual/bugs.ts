@@ -60,7 +60,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'first-key-tie-break',
     mistake: "a node breaks ties by comparing its own id with the first key of the other version's clock",
-    revealedBy: 'the convergence and one-value-per-version checks fail when three nodes write a key concurrently',
+    revealedBy:
+      'the convergence and one-value-per-version checks fail when three nodes write a key concurrently',
     rules: { merge: mergedByFirstKey },
   },
   {
@@ -72,7 +73,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'receive-ticks-clock',
     mistake:
-      'receiving a version increments the clock, so a copy looks newer than the write that replaced it',
+      'a node increments its clock when it receives a version, so that copy can look newer than a later write',
     revealedBy: 'the counters-grow and no-lost-writes checks fail when a copy is merged with a later write',
     rules: { merge: mergedWithTick },
   },
@@ -86,7 +87,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'tombstone-dropped',
     mistake: 'a delete removes the key without leaving a tombstone',
-    revealedBy: 'the nothing-forgotten and no-lost-writes checks fail when other nodes bring deleted keys back',
+    revealedBy:
+      'the nothing-forgotten and no-lost-writes checks fail when other nodes bring deleted keys back',
     rules: { keep: (versions) => versions.filter(({ value }) => value !== null) },
   },
   {

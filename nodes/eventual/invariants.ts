@@ -75,7 +75,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
           const held = own === undefined ? 0 : counterOf(own.clock, self);
           // After a crash, a write that was journaled but not yet released may or may not be present.
           if (held > (wrote ?? last) && !isFirst)
-            return `${node} holds ${described(key, versions)} with a counter of its own that it never issued`;
+            return `${node} holds ${described(key, versions)} with a counter for ${node} that ${node} never issued`;
           given.set(name, Math.max(last, held, wrote ?? 0));
         }
         return null;

@@ -125,7 +125,7 @@ function mustBeTail(bytes: Buffer, at: number, isKnown: boolean): void {
     intactAt ??= next;
     if (found.frame.durableBytes > at) {
       throw new JournalCorrupt(
-        `${damageAt(bytes, at)}, in data that was synced to disk before the frame at byte ${next} was written`,
+        `${damageAt(bytes, at)}, in data that had been synced to disk, as the later frame at byte ${next} shows`,
       );
     }
     next = found.endBytes;

@@ -20,8 +20,9 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'promise-not-persisted',
-    mistake: 'a promised epoch is kept in memory only',
-    revealedBy: 'the epochs-never-decrease check fails when nodes restart during a failover (failover=highest-log)',
+    mistake: 'a node does not persist its promise to follow a new epoch',
+    revealedBy:
+      'the epochs-never-decrease check fails when nodes restart during a failover (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: { epochRecord: () => null },
   },
@@ -53,7 +54,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'rejoin-keeps-suffix',
     mistake: 'a former leader keeps its unconfirmed entries when it rejoins as a follower',
-    revealedBy: 'the log-matching and safe-entries-agree checks fail when an isolated leader rejoins (failover=highest-log)',
+    revealedBy:
+      'the log-matching and safe-entries-agree checks fail when an isolated leader rejoins (failover=highest-log)',
     options: { failover: 'highest-log' },
     rules: {
       newEntries: (log, { previousIndex, entries }) =>

@@ -52,7 +52,7 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
   {
     name: 'safe-entries-survive',
     source: 'Ongaro 2014, §3.2, §3.6.3 (leader completeness)',
-    meaning: 'an entry that is safe (committed) in an epoch is in the log of every leader of a later epoch',
+    meaning: 'a safe (committed) entry is in the log of every leader of a later epoch',
     observer: () => ofLog(safety.leaderHasCommitted(words)),
   },
   {

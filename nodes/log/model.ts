@@ -44,7 +44,7 @@ export function localReadsClaim(isProxied: boolean, converges: Settling): Claim 
       ...keptByOneLog,
     ],
     because:
-      "each node serves reads from a prefix of the log that only grows, even across restarts, and eventually catches up, but it may lag behind the client's own writes",
+      "each node serves reads from its own copy of the committed log, which never shrinks and eventually catches up, but may lack the client's latest writes",
     sessions: 'reads-at-one-node',
     converges,
   };

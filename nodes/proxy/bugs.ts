@@ -11,7 +11,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'retries-unsafe',
     mistake: 'a proxy drops the Request-Id when it retries a write whose outcome is unknown (proxy=on)',
-    revealedBy: 'the linearizable check fails when a response is lost and the write is applied twice (append workload)',
+    revealedBy:
+      'the linearizable check fails when a response is lost and the write is applied twice (append workload)',
     options: { proxy: 'on' },
     rules: { passedOn: withoutId, mayResend: () => true },
   },

@@ -23,7 +23,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'hint-overwrites-newer',
     mistake: "a delivered hint overwrites the replica's value regardless of timestamps",
-    revealedBy: 'the replica-forward and linearizable checks fail when a node is down or partitioned for a while',
+    revealedBy:
+      'the replica-forward and linearizable checks fail when a node is down or partitioned for a while',
     options: { antiEntropyInterval: 0 },
     nodes: 3,
     rules: {
@@ -67,7 +68,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'definite-error-after-write',
     mistake: 'a write that missed its quorum is reported as failed, although some replicas may have it',
-    revealedBy: 'the linearizable and only-written checks fail during partitions (a read returns the failed write)',
+    revealedBy:
+      'the linearizable and only-written checks fail during partitions (a read returns the failed write)',
     options: { r: 1, w: 3 },
     nodes: 3,
     rules: { outcomeOfIssued: 'temporarily-unavailable' },
@@ -81,7 +83,7 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'last-range-skipped',
-    mistake: 'anti-entropy skips the last range that differs',
+    mistake: 'anti-entropy skips the last key range in which two replicas differ',
     revealedBy: 'the convergence check fails after a partition (handoff=off, readRepair=off, r=1, w=1)',
     options: { level: 'ONE', readRepair: 'off', handoff: 'off' },
     rules: { differing: (places) => places.slice(0, -1) },

@@ -281,5 +281,5 @@ function giveUp(replica: Replica, coordination: Coordination): void {
   const { r, w } = coordination.quorums;
   const have = new Set(coordination.answered).size;
   const need = phase === 'ask' ? r : w;
-  refuse(replica, client, error, `${have} of ${need} replicas responded in time`);
+  refuse(replica, client, error, `the quorum is ${need}, but only ${have} responded in time`);
 }

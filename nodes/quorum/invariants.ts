@@ -82,7 +82,7 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
   },
   {
     name: 'unique-timestamps',
-    source: 'Lynch & Shvartsman 1997: tags are unique, and those of a writer increase',
+    source: 'Lynch & Shvartsman 1997: timestamps are unique, and increase at each writer',
     meaning: "a coordinator's logical timestamps for a key increase, and carry its node number",
     observer: () => {
       const latest = new Map<string, Timestamp>();
@@ -102,9 +102,9 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
   },
   {
     name: 'promise-kept',
-    source: 'ABD 1995, §3: an operation ends when its timestamp is at a quorum',
+    source: 'ABD 1995, §3: an operation ends once a quorum has its timestamp',
     meaning:
-      'a version returned to a client is durable on a write quorum (sloppy quorums are exempt, as are reads unless readRepair=sync)',
+      'with strict quorums, an acknowledged write is durable on a write quorum; with readRepair=sync, so is every value that is read',
     observer: () => {
       const held = new Map<NodeId, Map<string, Timestamp>>();
       const incarnations = new Map<NodeId, number>();

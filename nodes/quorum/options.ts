@@ -70,7 +70,7 @@ export const optionSpecs = [
     choices: ['logical', 'wall'],
     default: 'logical',
     meaning:
-      "how writes are timestamped: above the highest counter in a read quorum (logical), or by the coordinator's clock (wall)",
+      "logical: a write gets a higher counter than any in a read quorum; wall: it gets the time on the coordinator's clock",
   },
   {
     name: 'antiEntropyInterval',

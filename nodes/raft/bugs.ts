@@ -9,7 +9,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'vote-not-persisted',
     mistake: 'the vote is kept in memory only',
-    revealedBy: 'the one-vote-per-term and election-safety checks fail when voters crash and restart during an election',
+    revealedBy:
+      'the one-vote-per-term and election-safety checks fail when voters crash and restart during an election',
     rules: { hardStateRecord: (term) => ({ type: 'hard-state', term, votedFor: null }) },
   },
   {
@@ -80,14 +81,16 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'truncates-always',
     mistake: 'a follower truncates its log after every AppendEntries, even a stale one',
-    revealedBy: 'the state-machine-safety and linearizable checks fail when messages are delayed or duplicated',
+    revealedBy:
+      'the state-machine-safety and linearizable checks fail when messages are delayed or duplicated',
     rules: {
       firstNewEntry: (log, entries) => entries.find(({ index }) => index > log.baseIndex) ?? null,
     },
   },
   {
     name: 'commit-past-last-new-entry',
-    mistake: "a follower adopts the leader's commit index beyond the entries that are known to match",
+    mistake:
+      "a follower commits up to the leader's commit index, even where its own log may differ from the leader's",
     revealedBy: 'the state-machine-safety check fails when a deposed leader receives the new commit index',
     rules: { followerCommit: (leaderCommit, _lastNewIndex, lastIndex) => Math.min(leaderCommit, lastIndex) },
   },
@@ -146,7 +149,8 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'read-confirmed-by-old-acks',
     mistake: 'a read is confirmed by a heartbeat round that started before the read arrived',
-    revealedBy: 'the linearizable check fails when a leader is partitioned and old acknowledgements arrive late',
+    revealedBy:
+      'the linearizable check fails when a leader is partitioned and old acknowledgements arrive late',
     options: { checkQuorum: 'off' },
     rules: { roundOfRead: (_latestRound, confirmedRound) => confirmedRound + 1 },
   },
@@ -203,7 +207,8 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'members-changed-before-own-commit',
     mistake:
       "a leader changes the membership before committing an entry of its own term (Ongaro's 2015 correction)",
-    revealedBy: 'the election-safety and state-machine-safety checks fail when leaders change during membership changes',
+    revealedBy:
+      'the election-safety and state-machine-safety checks fail when leaders change during membership changes',
     rules: { mayChangeMembers: ({ isChanging }) => !isChanging },
   },
   {

@@ -38,7 +38,7 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
   {
     name: 'leader-completeness',
     source: 'Ongaro §3.2, §3.6.3',
-    meaning: 'an entry committed in a term is in the log of every leader of a later term',
+    meaning: 'a committed entry is in the log of every leader of a later term',
     observer: () => ofLog(safety.leaderHasCommitted(words)),
   },
   {
@@ -51,7 +51,7 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     name: 'monotonic-commit',
     source: 'Ongaro §3.5, §3.6',
     meaning:
-      'the commit index stays within the log and never decreases, except that a restart may reset it to its journaled value',
+      'the commit index stays within the log, and decreases only when a restart resets it to the last persisted value',
     observer: () => {
       const compare = safety.sinceBefore<Released<Status>>((current, previous) => {
         const [now, before] = [current.status, previous.status];

@@ -21,7 +21,7 @@ function claimBehindProxies(options: RaftOptions): Claim {
     return {
       guarantees: ['linearizable', 'strict-serializable'],
       because:
-        'every write goes through the log, and a node serves a read only after applying everything that a majority had logged when the read arrived',
+        'every write goes through the log, and before serving a read, a node applies every entry that a majority had when the read arrived',
     };
   }
   if (reads === 'read-index' || reads === 'lease') {

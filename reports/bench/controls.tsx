@@ -72,9 +72,9 @@ export function Controls({ view: { subjects } }: { readonly view: BenchView }): 
         ))}
       </div>
       <p class="note">
-        The mean weights the measured read and write latencies by your share of reads. A staleness of 10 ms
-        means that 99.9 % of reads see a write that was acknowledged 10 ms earlier. Only failures that were
-        measured count.
+        The mean latency combines the measured read and write latencies according to your share of reads. A
+        staleness of 10 ms means that 99.9 % of reads see a write that was acknowledged 10 ms earlier. Only
+        failures that were measured count.
       </p>
     </section>
   );

@@ -11,7 +11,7 @@ import { modeNames, type BenchView } from './view.ts';
 const sentences: readonly (readonly [what: string, how: string])[] = [
   [
     'Best',
-    'The lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % are a tie, which goes to the smaller cluster and then to the linearizable configuration.',
+    'The configuration with the lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % count as equal; the smaller cluster then wins, and after that a linearizable configuration.',
   ],
   [
     'Latency',

@@ -90,7 +90,6 @@ export function repeatedAnswer([first, second]: BenchResults['answers']): Recomm
   return first?.subject && first.subject === second?.subject ? second : undefined;
 }
 
-export const alsoFresh =
-  'It is also the best configuration known to return 99.9 % fresh reads 10 ms after a write.';
+export const alsoFresh = 'It is also the best choice if 99.9 % of reads must be fresh 10 ms after a write.';
 
 export const modeNames = { sim: 'in virtual time', real: 'on real processes' } as const;

@@ -136,5 +136,9 @@ function placeOf(row: Row, order: Order): Child[] {
     return [html('span', { class: 'bad' }, '✗ No order explains it.'), ...states];
   }
   if (row.outcome === 'fail') return ['left out'];
-  return [valid === true ? 'left out: no result depends on it' : 'not in the partial linearization'];
+  return [
+    valid === true
+      ? 'left out of the linearization, because no result depends on it'
+      : 'not in the partial linearization',
+  ];
 }

@@ -30,7 +30,7 @@ export function Checks({
       <NotMeasured view={view} />
       {optional.length > 0 && (
         <details>
-          <summary>{plural(optional.length, 'check')} of guarantees that were not required</summary>
+          <summary>{plural(optional.length, 'check')} of guarantees that this run did not require</summary>
           <CheckTable view={view} anomalies={anomalies} rows={optional} />
         </details>
       )}

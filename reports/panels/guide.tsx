@@ -27,11 +27,11 @@ const entries: readonly (readonly [term: string, meaning: string, section?: stri
   ['ops 12–15', 'One operation, invoked at index 12 of the history and completed at index 15.'],
   [
     'linearization',
-    'An order of the operations on a key that respects real time and explains every result, drawn as a line of green points. If no such order exists, the line shows the longest partial linearization and ends at the operation that cannot come next.',
+    'An order of a key’s operations that respects real time and explains every result. It is drawn as a line of green points. If there is no such order, the line follows the longest valid prefix and ends at the operation that cannot come next.',
   ],
   [
     'minimal counterexample',
-    'The smallest set of operations found that fails the same check without the rest of the history.',
+    'A few operations that fail the same check on their own. It is the smallest such set that Ordeal found.',
   ],
   [
     'implied by, requires',
@@ -42,11 +42,7 @@ const entries: readonly (readonly [term: string, meaning: string, section?: stri
     'Each mark is one operation, placed by its start time and its latency (logarithmic scale). Shaded areas are active faults.',
     'overview',
   ],
-  [
-    'took effect (faults)',
-    'The fault found its target and changed the cluster while clients were active.',
-    'faults',
-  ],
+  ['took effect (faults)', 'The fault changed the state of the cluster while clients were active.', 'faults'],
 ];
 
 export function Guide({ sections }: { readonly sections: Readonly<Record<string, boolean>> }): JSX.Element {

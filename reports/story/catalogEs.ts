@@ -36,7 +36,7 @@ const verdicts: Catalog = [
   ['{a} ({1} failed, {2} unknown)', '{a} ({1} fallidas, {2} desconocidas)'],
   ['{c}: the check ran out of budget{a}', '{c}: se agotó el presupuesto de cálculo de la comprobación'],
   [
-    '{c}: too few final reads through the proxy returned the same value',
+    '{c}: the value read through the proxy changed so close to the end of the run that it may not have settled',
     '{c}: muy pocas lecturas finales a través del proxy devolvieron el mismo valor',
   ],
   ['{c}: the search reached its memory limit', '{c}: la búsqueda alcanzó su límite de memoria'],
@@ -50,7 +50,7 @@ const verdicts: Catalog = [
     '{a}: las lecturas finales devolvieron {b} y {c}, pero hubo muy pocas rondas de lectura para descartar que las réplicas sigan convergiendo',
   ],
   [
-    '{a}: the final reads returned {b} and {c}, which {1} updates with unknown outcomes could still explain',
+    '{a}: the final reads returned {b} and {c}, but {1} updates with unknown outcomes could explain the difference',
     '{a}: las lecturas finales devolvieron {b} y {c}, lo que aún podría deberse a {1} actualizaciones con resultado desconocido',
   ],
   [

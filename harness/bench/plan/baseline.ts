@@ -39,11 +39,11 @@ const modeNames = { sim: 'simulated runs', real: 'real processes' } as const;
 export function checkComparable(earlier: BenchResults, now: Planned, file: string): void {
   const fail = (what: string, then: string, asked: string): never => {
     throw new UsageError(
-      `${file} is not comparable: ${what} ${then}; this benchmark has ${asked}. Its command was\n  ${earlier.repro}`,
+      `${file} is not comparable with this benchmark: ${what} ${then}, not ${asked}. The baseline's command was\n  ${earlier.repro}`,
     );
   };
   if (earlier.network.name !== now.network.name)
-    fail('it used the network', earlier.network.name, now.network.name);
+    fail('its network was', earlier.network.name, now.network.name);
   const loads = new Set(earlier.subjects.flatMap(({ sim, real }) => [sim, real].flatMap(headlineOf)));
   const [asked] = now.loads.map(loadName);
   if (asked !== undefined && loads.size > 0 && !loads.has(asked))

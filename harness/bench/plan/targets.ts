@@ -47,7 +47,7 @@ export async function loadTarget(config: BenchConfig): Promise<SystemUnderTest |
     const [other] = flagWords(config, ['model', 'compare', 'submission', 'latency']);
     if (other !== undefined)
       throw new UsageError(
-        `--system cannot be used with ${other}: Ordeal cannot add network delay between the nodes of such a system, so the system can only be compared with itself. Use --sweep to compare its configurations`,
+        `--system cannot be used with ${other}: Ordeal cannot add network delay to this system, so the results would not be comparable. Use --sweep to compare its own configurations`,
       );
     return (await import('../../targets/index.ts')).openTarget({ system, network: 'loopback' });
   }

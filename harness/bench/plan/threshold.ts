@@ -65,7 +65,10 @@ export function parseThreshold(typed: string): Threshold {
   ) ?? [''];
   const figure = figureOf(name) ?? fail(text.length - text.trimStart().length, unknownFigure(name));
   if (figure.kind === 'fresh' && !probedAfterMs.includes(figure.afterMs))
-    fail(0, `${name} is not measured: reads are probed ${probedAfterMs.join(', ')} ms after a write`);
+    fail(
+      0,
+      `${name} is not available: freshness is measured only ${probedAfterMs.join(', ')} ms after a write`,
+    );
   const [sign = ''] = /^[<>=!]+/.exec(text.slice(whole.length)) ?? [];
   const comparison =
     comparisons.find((one) => one === sign) ??
@@ -84,7 +87,7 @@ export function parseThreshold(typed: string): Threshold {
     unitsOf(figure)[unit] ??
     fail(
       text.indexOf(unit, at),
-      `the unit of ${name} is ${Object.keys(unitsOf(figure)).filter(Boolean).join(' or ')}`,
+      `${name} is measured in ${Object.keys(unitsOf(figure)).filter(Boolean).join(' or ')}`,
     );
   // Parsed from text, because 99.9 · 0.01 exceeds 0.999 in floating point.
   const bound = Number(`${amount}e${power}`);
@@ -115,7 +118,7 @@ function percentileNamed(name: string): number | null {
 
 function unknownFigure(name: string): string {
   if (name === '') return `expected a metric: ${figureNames.join(', ')}`;
-  if (name.startsWith('fresh')) return `give the time since the write, as in ${freshDefault}`;
+  if (name.startsWith('fresh')) return `add the delay after the write, as in ${freshDefault}`;
   const nearest = closest(name.replace(/^(read|write|all)s?[.\s]+/, ''), figureNames);
   return `unknown metric '${name}'. ${nearest === null ? `Metrics: ${figureNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
 }

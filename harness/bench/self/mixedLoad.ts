@@ -1,4 +1,4 @@
-/** The load of the harness benchmark: reads and writes, half and half, over a fixed set of keys. */
+/** The load of the harness benchmark: half reads, half writes, over a fixed set of keys. */
 import { exhausted, fromFunction } from '../../generator/index.ts';
 import type { Workload } from '../../generator/workload.ts';
 
@@ -17,7 +17,7 @@ export function valueOf(number: number): number {
 /** Unthrottled and unchecked. */
 export const mixedLoad: Workload = {
   name: 'bench',
-  meaning: 'reads and writes, half and half',
+  meaning: 'half reads, half writes',
   needs: [['read', 'write']],
   spec: 'register',
   generator: () =>

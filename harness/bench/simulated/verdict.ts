@@ -53,6 +53,6 @@ function judged(
   }
   const undecided = open.find(({ unknown }) => unknown !== null);
   if (undecided === undefined && open.length < seeds) return { valid: true, runs: seeds };
-  const why = undecided?.unknown ?? 'no run had successful operations of every kind';
+  const why = undecided?.unknown ?? 'in every run, at least one kind of operation never succeeded';
   return { valid: 'unknown', runs: seeds, why };
 }

@@ -35,8 +35,8 @@ export interface CausalOptions {
 const meanings: Readonly<Record<CausalLevel, string>> = {
   cc: 'every operation observes its causal past, in causal order',
   ccv: 'causal consistency, with one order of writes for all sessions (causal convergence)',
-  cm: 'each session’s reads are explained by one order of the writes that respects causality (causal memory)',
-  pram: 'each session’s reads are explained by one order of the writes that respects every session’s order (PRAM)',
+  cm: 'each session sees the writes in a single order that respects causality (causal memory)',
+  pram: 'each session sees the writes in a single order that respects every writer’s order (PRAM)',
 };
 
 /**
@@ -116,7 +116,7 @@ function viewAnomalies(input: ViewInput, countsOthersReads: boolean, budget: Bud
       reason = budgetUsedUp;
       break;
     }
-    if (view === 'too-large') reason = 'the view of one session exceeds the memory limit';
+    if (view === 'too-large') reason = 'checking one session would exceed the memory limit';
     else anomalies.push(...explainView({ readsFrom, readers, view, countsOthersReads }));
   }
   return anomalies.length > 0 || reason === undefined ? byLastEvent(anomalies) : reason;

@@ -14,12 +14,12 @@ export type ListLevel = 'sequential' | 'ccv' | SessionLevel;
 
 const meanings: Readonly<Record<ListLevel, string>> = {
   sequential: 'all operations fit one total order that respects each process’s order',
-  ccv: 'one order of all appends that respects causality explains every read',
+  ccv: 'all reads agree on one order of the appends, and that order respects causality',
   'read-your-writes': 'a process sees its own appends',
   'monotonic-reads': 'an element that a process has read appears in all its later reads',
   'monotonic-writes': 'every read lists each process’s appends in order, without gaps',
   'writes-follow-reads':
-    'in every read, an element follows all elements that its writer had read before appending it',
+    'an appended element always comes after the elements that its writer had already read',
 };
 
 /** Whether there is a list checker for this level. */

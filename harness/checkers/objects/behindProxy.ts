@@ -76,5 +76,9 @@ export function compareBehindProxy(
   const late = changes.filter(({ at }) => at > graceReads).length;
   if (last !== undefined && late >= changesMin + openUpdates)
     return { kind: 'alternating', reads: last.reads, changes: late };
-  return { kind: 'undecided', reason: 'too few final reads through the proxy returned the same value' };
+  return {
+    kind: 'undecided',
+    reason:
+      'the value read through the proxy changed so close to the end of the run that it may not have settled',
+  };
 }

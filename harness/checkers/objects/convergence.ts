@@ -173,7 +173,7 @@ function undecidedReason(
   const [one, other] = contrasted(names.answer(reads[0]), names.answer(reads[1]));
   const what = `${placeOf(history, reads)}: the final reads returned ${one} and ${other}`;
   if (rounds >= roundsDefault && rounds <= openUpdates)
-    return `${what}, which ${openUpdates} updates with unknown outcomes could still explain`;
+    return `${what}, but ${openUpdates} updates with unknown outcomes could explain the difference`;
   return rounds === 0
     ? `${what}, but the replicas may still be converging: not every node was read again after a value last changed`
     : `${what}, but there are too few rounds of reads to rule out that the replicas are still converging`;
@@ -190,7 +190,7 @@ function report(
     const [a, b] = contrasted(first, second);
     const proof =
       outcome.kind === 'alternating'
-        ? `the proxy's response changed ${outcome.changes} times after the replicas had had time to converge`
+        ? `the proxy's response changed ${outcome.changes} times after the replicas should have converged`
         : outcome.rounds === 1
           ? 'the history marks both as final reads'
           : `no node changed its value in ${outcome.rounds} rounds of reads`;

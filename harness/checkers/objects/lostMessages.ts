@@ -68,7 +68,7 @@ function judgeLog(
     } else if (silent.length > 0) findings.leaveOpen(silenceReason(silent));
     else
       findings.add('lost-write', [send.row, first, ...rest], (sent, poll, ...others) => {
-        const all = others.length === 0 ? '' : ', as are the final polls of all other nodes';
+        const all = others.length === 0 ? '' : ', and so are the final polls at all other nodes';
         return `${sent} was acknowledged with offset ${send.offset}, but after the last update, ${poll} is missing ${name}${all}`;
       });
   });

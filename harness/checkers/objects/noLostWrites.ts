@@ -58,7 +58,9 @@ export function forSingleCopy(checker: Checker): Checker {
           'an acknowledged write was overwritten by an older one, which may be reordering rather than data loss',
         );
       if (verdict.valid === false && stillServed === lost && neverWritten === 0)
-        return undecided('a final read missed an acknowledged write, but another node may still have it');
+        return undecided(
+          'a final read missed an acknowledged write, but another node may still have that write',
+        );
       return verdict;
     },
   };

@@ -25,7 +25,7 @@ export function onlyConcurrent(spec: SequentialSpec): Checker {
   return objectChecker(
     {
       name: 'only-concurrent',
-      meaning: 'siblings were written by clients that had not seen each other’s values',
+      meaning: 'a read returns several values (siblings) only if their writes were concurrent',
     },
     (history, findings, budget) => check(accessesOf(history, spec), findings, budget),
   );
@@ -52,7 +52,7 @@ function check(accesses: Accesses | undefined, findings: Findings, budget: Budge
       'replaced-sibling',
       [row[read] ?? 0, row[write] ?? 0, row[source] ?? 0, row[replaced] ?? 0],
       (reader, writer) =>
-        `${reader} returned ${shown} as a sibling of ${writer}, but that write superseded ${shown}: its process had already ${learned} ${shown} at the same node (${where})`,
+        `${reader} returned both ${shown} and the value of ${writer}. That write should have replaced ${shown}, because its process had already ${learned} ${shown} at the same node (${where})`,
     );
   };
   let answersWithSiblings = 0;

@@ -22,7 +22,7 @@ export function incoherences(readsFrom: ReadsFrom): Anomaly[] {
     const explainer = new Explainer(readsFrom);
     return explainer.anomaly(
       kind,
-      `${explainer.act(first)}; ${explainer.act(second)}: both matched ${explainer.seen(first)}, which the key held only once`,
+      `${explainer.act(first)}; ${explainer.act(second)}: both replaced ${explainer.seen(first)}, although the key held that value only once`,
       first,
     );
   });

@@ -40,7 +40,7 @@ export function deltaAtomic(
 ): Checker {
   return {
     name: `delta-atomic-${deltaMs}ms`,
-    meaning: `linearizable if every read had started ${deltaMs} ms earlier (${spec.name})`,
+    meaning: `reads are at most ${deltaMs} ms stale (${spec.name})`,
     check: (history, budget) => check(history, budget, spec, { initial: options.initial ?? null, deltaMs }),
   };
 }

@@ -96,7 +96,7 @@ const fraction = (part: number, whole: number): number => (whole === 0 ? 0 : par
 /** Summarises a `staleness` verdict in one line: `2 of 31 reads were stale, by at most 1 version and 12.3 ms; …`. */
 export function stalenessInWords({ stats }: Verdict): string {
   const { reads = 0, staleReads = 0, ageMaxMs, versionsBehindMax = 0, leastK: k, deltaMs, gammaMs } = stats;
-  if (reads === 0) return 'no read could be used to measure staleness';
+  if (reads === 0) return 'the history has no read whose staleness can be measured';
   const behind = [
     `${versionsBehindMax} ${versionsBehindMax === 1 ? 'version' : 'versions'}`,
     ...(ageMaxMs === undefined ? [] : [milliseconds(ageMaxMs)]),
@@ -105,7 +105,7 @@ export function stalenessInWords({ stats }: Verdict): string {
     `${staleReads} of ${reads} reads were stale${staleReads === 0 ? '' : `, by at most ${behind}`}`,
     ...(k === undefined
       ? []
-      : [`all returned ${k === 1 ? 'the last value' : `one of the last ${k} values`}`]),
+      : [`every read returned ${k === 1 ? 'the latest value' : `one of the last ${k} values`}`]),
     ...(deltaMs === undefined ? [] : [`Δ ${milliseconds(deltaMs)}`]),
     ...(gammaMs === undefined ? [] : [`Γ ${milliseconds(gammaMs)}`]),
   ].join('; ');

@@ -107,7 +107,7 @@ function reason(analysis: Analysis, step: Step, name: (txn: number) => string): 
       return `${saw}, ${unaware(analysis, read, micro, name(to))}${evidenceText(analysis, step)}`;
     }
     default:
-      return 'the values they accessed imply it';
+      return 'the values that they read and wrote require this order';
   }
 }
 

@@ -71,7 +71,7 @@ export function benchCommand(): Command {
     .option('--seed <n>', 'random seed (default: random)', wholeNumber(...benchLimits.seed))
     .option('--jobs <n>', 'simulator processes (default: one per core)', wholeNumber(...benchLimits.jobs))
     .optionsGroup('Pass or fail:')
-    .option('--fail-if <condition>', "exit 99 if it holds, such as 'p99>50ms'; repeatable", repeated)
+    .option('--fail-if <condition>', "exit 99 on a condition such as 'p99>50ms'; repeatable", repeated)
     .option('--baseline <file>', 'exit 99 on a regression against this bench.json')
     .optionsGroup('Output:')
     .option('--out <dir>', 'where result folders are created (default: runs)')

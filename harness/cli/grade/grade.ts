@@ -47,13 +47,13 @@ export function gradeCommand(): Command {
       `a YAML or JSON file, or a built-in rubric: ${Object.keys(rubrics).join(', ')} (default: the one for each submission's model)`,
     )
     .option('--only <names>', 'grade only these comma-separated submissions and keep the other grades')
-    .option('--rerun-failed', 'rerun trials that failed without a counterexample')
+    .option('--rerun-failed', 'rerun failed trials, except those that have a counterexample')
     .addOption(shardOption('grade part i of n; combine the parts with merge'))
     .optionsGroup('Execution:')
     .addOption(jobsOption('submissions to grade in parallel'))
     .option(
       '--budget <time>',
-      'finish in this time (90m, 2h) by giving every submission fewer random runs',
+      'time budget, such as 90m or 2h; reduces the random runs for every submission',
       duration,
     )
     .option('--deadline <time>', 'stop after this time and leave unfinished items ungraded', duration)
@@ -101,7 +101,10 @@ function calibrateCommand(): Command {
   return new Command('calibrate')
     .description('Test a rubric against correct and buggy programs')
     .option('--rubric <file>', "rubric to test (default: the model's built-in rubric)")
-    .option('--model <name>', "model that supplies the correct program and the bugs (default: the rubric's)")
+    .option(
+      '--model <name>',
+      "reference model to test, with and without its bugs (default: the rubric's model)",
+    )
     .option('--reference <dir>', 'use this submission as the correct program')
     .option('--runs <n>', 'runs of the correct program', wholeNumber(1, 1000), 10)
     .addOption(jobsOption('runs in parallel'))

@@ -88,7 +88,9 @@ function nodeVersion(): Finding {
 function cores(): Finding {
   const value = availableParallelism();
   const so =
-    value < 2 ? 'nodes and harness share one core: expect slow runs' : 'enough for a cluster and the harness';
+    value < 2
+      ? 'nodes and harness share one core: expect slow runs'
+      : 'enough cores for a cluster and the harness';
   return { name: 'cores', value, state: value < 2 ? 'note' : 'good', so };
 }
 
@@ -97,7 +99,7 @@ function load(): Finding {
   const isHigh = value > availableParallelism();
   const so = isHigh
     ? 'the machine is busy: latency and throughput will be inaccurate'
-    : 'low enough for accurate measurements';
+    : 'the load is low enough for accurate measurements';
   return { name: 'load average', value, state: isHigh ? 'note' : 'good', so };
 }
 
@@ -110,7 +112,7 @@ async function syncLatency(folder: string): Promise<Finding> {
     const isSlow = value > slowSyncMs;
     const so = isSlow
       ? 'the disk is slow: its latency will dominate writes and benchmarks'
-      : 'the minimum latency of a durable write';
+      : 'no durable write can be faster than this';
     return { name, value, state: isSlow ? 'note' : 'good', so };
   } catch (error) {
     return { name, value: null, state: 'bad', so: `cannot be written: ${(error as Error).message}` };
@@ -157,8 +159,8 @@ function processFiles(): Finding {
   const value = stateOf(process.pid) === null ? null : isLinux ? '/proc' : 'ps';
   const so =
     value === null
-      ? 'pauses cannot be confirmed, and processes that leave their group cannot be found'
-      : 'pauses can be confirmed, and runaway processes can be found';
+      ? 'Ordeal cannot confirm that a node is paused, or find processes that leave their process group'
+      : 'Ordeal can confirm that a node is paused, and find processes that leave their process group';
   return { name: '/proc', value, state: value === null ? 'note' : 'good', so };
 }
 

@@ -76,7 +76,7 @@ export function addRunFlags(command: Command): Command {
     .optionsGroup('Maelstrom:')
     .option('--challenge <name>', 'use the settings of a Gossip Glomers challenge')
     .option('--topology <name>', 'which nodes are neighbours (default: grid)')
-    .option('--fail-if <condition>', `exit 99 if it holds, such as 'msgs-per-op>30'`, repeated)
+    .option('--fail-if <condition>', `exit 99 on a condition such as 'msgs-per-op>30'`, repeated)
     .optionsGroup('Output:')
     .option('--out <dir>', 'where run folders are created (default: runs)');
   return addMaelstromAliases(command);

@@ -38,9 +38,7 @@ function describeModel(model: NodeModel): string[] {
     '    options',
     ...model.options.map((option) => `      ${describeOption(option)}`),
     '    planted bugs',
-    ...plantable(model).map(
-      (bug) => `      --bug ${bug.name}  ${bug.mistake}; ${bug.revealedBy}`,
-    ),
+    ...plantable(model).map((bug) => `      --bug ${bug.name}  ${bug.mistake}; ${bug.revealedBy}`),
   ];
 }
 
@@ -83,7 +81,7 @@ function asText(): string {
     ...workloadLines(workloadTable(models)),
     `faults (default: ${faultsDefault.join(', ')}, except any that the system does not claim to survive)`,
     ...named(faults),
-    'directed tests (--test): each catches a program that …',
+    'directed tests (--test), and the mistake in a program that each one catches',
     ...directedTests.map(({ name, mistake, models }) => `  ${name}: ${mistake} (${models.join(', ')})`),
     'sequential specs (check --spec)',
     ...named(specs),

@@ -73,7 +73,7 @@ export const electionTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-confirmations',
-    mistake: 'confirms its leadership for a read using acknowledgements sent before that read',
+    mistake: 'uses old heartbeat acknowledgements to confirm its leadership for a new read',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',

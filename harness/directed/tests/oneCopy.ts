@@ -2,7 +2,7 @@
 import type { AnyOf, Ask, DirectedTest, Step } from '../directedTest.ts';
 
 const isMajority = 'a majority of nodes was up and connected';
-const isMinority = 'the node that received it was partitioned from the majority';
+const isMinority = 'the node that received the request was partitioned from the majority';
 
 /** Majority reads and writes, expressed in each model's own options. */
 export const majority = { r: 0, w: 0, level: 'QUORUM', ack: 'majority' } as const;
@@ -114,7 +114,7 @@ export const oneCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'minority-of-two',
-    mistake: 'treats two of five nodes as a majority, or counts a node twice',
+    mistake: 'treats two of five nodes as a majority, or counts the same node twice',
     models: ['quorum', 'raft', 'leader-follower'],
     nodesMin: 5,
     options: failover,

@@ -5,7 +5,7 @@ import { readsAfterPartialWrite } from './sweeps.ts';
 export const quorumTests: readonly DirectedTest[] = [
   {
     name: 'read-goes-back',
-    mistake: 'does not write back the value that a read found, so the next read may miss it',
+    mistake: 'does not write back the value that it reads, so the next read may return an older one',
     models: ['quorum'],
     workload: 'register',
     level: 'linearizable',
@@ -43,7 +43,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'read-one-write-all',
-    mistake: 'exposes a partially replicated write when reads contact only one node',
+    mistake: 'reads from only one node, and so exposes a partially replicated write',
     models: ['quorum'],
     options: { r: 1, w: 3 },
     workload: 'register',
@@ -56,7 +56,7 @@ export const quorumTests: readonly DirectedTest[] = [
         value: 2,
         at: 1,
         expect: 'refusal',
-        since: 'one of three nodes was partitioned, and w is 3',
+        since: 'writes need all three nodes (w=3), and one was partitioned',
       },
       { ask: 'read', at: 1, expect: 'anything' },
       { ask: 'read', at: 3, expect: 'anything' },

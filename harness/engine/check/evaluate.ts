@@ -127,7 +127,7 @@ function fromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
     anomalyCount(fromZero) - anomalyCount(judgement),
   ];
   if (fromZero.valid === false && (violated || anomalies) >= 0) return { input, judgement };
-  const warning = `${path}: ${startAtZero.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to choose`;
+  const warning = `${path}: ${startAtZero.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to set the initial value`;
   return { input: { ...input, plan, warnings: [...input.warnings, warning] }, judgement: fromZero };
 }
 

@@ -108,8 +108,8 @@ function unlistedAccount({ operations, events }: History): Mismatch | undefined 
     const unlisted = [from, to].find((account) => !accounts.includes(account));
     if (unlisted === undefined) continue;
     const problem =
-      `bank: account ${unlisted} is not among accounts 0 to ${accounts.length - 1}, which the read at event ` +
-      `${completion[listed]} returned as a list; record each read as a map from account name to balance`;
+      `bank: account ${unlisted} is unknown. Balances in a list belong to accounts 0 to ${accounts.length - 1} (see the read at event ` +
+      `${completion[listed]}); to use other names, record each read as a map from account name to balance`;
     return { index: start[row] ?? 0, problem };
   }
   return undefined;

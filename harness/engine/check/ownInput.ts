@@ -31,7 +31,7 @@ export function ownInputOf(recording: Recording, options: InputOptions): OwnInpu
   const common = { recording, options, history, warnings: recording.warnings };
   if (ownChecks === undefined) {
     if (config?.system?.hasOwnChecks !== true || mapping.spec !== undefined) return undefined;
-    const nothing = `this run has custom checks, whose code is never loaded automatically; to run them, pass --spec ${shellQuote(config.system.given)}`;
+    const nothing = `this run has custom checks, and Ordeal runs their code only on request; pass --spec ${shellQuote(config.system.given)}`;
     return { ...common, spec: anySpec(), plan: { ...noChecks, nothing } };
   }
   if (mapping.initial !== undefined)

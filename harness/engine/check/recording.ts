@@ -83,7 +83,7 @@ export function readRecording(source: Source, { reading, mapping, sort }: InputO
   const column = table && possibleOutput(table);
   if (column === undefined) return recording;
   throw new UsageError(
-    `${file}: no ${read} has a result; the column '${column}' is unused. If it holds the results, pass --columns output=${column}. If every ${read} really returned null, remove the column`,
+    `${file}: no ${read} has a result, and the column '${column}' was ignored. If that column holds the results, pass --columns output=${column}. If every ${read} really returned null, remove the column`,
   );
 }
 

@@ -43,7 +43,7 @@ export function distinct(
 /** Why the inferred spec is unreliable for this history, if it is. */
 export function misfit(history: History, spec: SequentialSpec, initial: Json = null): string | undefined {
   if (spec.name === 'write-order')
-    return 'values are written one at a time but read as lists, and it is unclear whether a read lists all writes so far or only concurrent ones (siblings)';
+    return 'reads return lists, but writes store single values; it is unclear whether a list holds all values written so far or only concurrent ones (siblings)';
   if (spec.name === 'lock') return unmatchedOwners(history);
   const flow = flows.get(spec.name);
   if (flow === undefined) return undefined;

@@ -95,7 +95,7 @@ function ruleProblems(rules: ProgramRules): readonly Problem[] {
   const form = formProblems(manifest as unknown as Json);
   if (form.length > 0 || rules.run === undefined) return form;
   if (rules.model === undefined)
-    return ['run is set, so "model" must be set too: a rubric with "run" ignores submission.json'];
+    return ['a rubric that sets "run" must also set "model", because submission.json is then ignored'];
   return models.some(({ name }) => name === rules.model) ? manifestProblems(manifest, models) : [];
 }
 

@@ -285,7 +285,7 @@ export class EdnEvents {
     const isSilent = this.type === okType && this.value === nullId && isObserver(this.f ?? '');
     if (isSilent && this.answer !== null && !isOutcome(this.answer))
       this.reader.cursor.refuse(
-        'expected the result of the read in :value, found nil there and ' +
+        'the result of a read belongs in :value, but :value is nil and there is ' +
           `${JSON.stringify(this.answer)} in another field`,
         line,
       );

@@ -61,7 +61,7 @@ export function retireProcesses(events: Events): Settled {
 function warningOf({ processes }: Events, first: number): string {
   const name = first === unnamedProcess ? 'without a number' : processes.processOf(first);
   return (
-    'some processes continue after an operation with an unknown outcome (first: ' +
+    'some processes continue after an operation with an unknown outcome (for example, ' +
     `process ${name}); their later operations are treated as new processes`
   );
 }

@@ -28,7 +28,7 @@ const documentBytesMax = 256 * 1024 * 1024;
 
 const claim: NonNullable<HistoryRead['claim']> = {
   levels: ['strong-session-serializable'],
-  reason: "the tools that write this format define serializability to preserve each session's order",
+  reason: 'in the tools that write this format, serializability includes the order within each session',
 };
 
 type Micro = readonly [f: 'r' | 'w', key: Json, value: Json];

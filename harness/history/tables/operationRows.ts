@@ -162,7 +162,7 @@ function unclearResponse(
     );
   // Either a fencing token or C's false.
   if (output === 0 && (f === 'acquire' || f === 'release'))
-    return `expected true, false or {"token":0} in ${columns.output} of ${f}, found 0`;
+    return `0 in ${columns.output} of ${f} could mean failure or a fencing token; write true, false or {"token":0}`;
   return undefined;
 }
 

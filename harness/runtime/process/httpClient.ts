@@ -73,7 +73,10 @@ export class HttpClient implements NodeClient {
     const connection: Connection = new Connection(endpoint, {
       onIdle: (isPromised) => {
         if (isPromised || pool.habit === 'keeps') return keep();
-        if (pool.habit === 'onTrial') return connection.break('another one is on trial');
+        if (pool.habit === 'onTrial')
+          return connection.break(
+            'closed while another connection tests whether the server supports keep-alive',
+          );
         pool.habit = 'onTrial';
         trial = setTimeout(keep, trialMs);
       },

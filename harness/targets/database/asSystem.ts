@@ -6,7 +6,8 @@ import type { Database } from './database.ts';
 
 /** Faults that cannot be injected into any database. */
 const unsupportedFaults: Readonly<Partial<Record<FaultKind, string>>> = {
-  'poor-links': 'database nodes connect directly, so traffic can be blocked but not degraded',
+  'poor-links':
+    'database nodes connect directly, so Ordeal can block their traffic but cannot slow or disrupt it',
   disks: 'Ordeal cannot tell which data the server has synced',
   members: 'its cluster membership is fixed',
 };

@@ -59,7 +59,9 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
     port,
     peers,
     ...(data !== undefined && { data }),
-    ...(isFromZero && { note: `ids start at 0 here, so --id ${given} is named ${nodeId(id)}` }),
+    ...(isFromZero && {
+      note: `this cluster's ids start at 0, but node names start at n1, so --id ${given} is ${nodeId(id)}`,
+    }),
   };
 }
 

@@ -161,7 +161,7 @@ export function submissionWarnings(
         ]),
     ...(proxiesOf(manifest) === 1 && claimed.includes('convergence')
       ? [
-          'convergence was checked only on the nodes that the single proxy reads from. Setting "count": 2 in "proxy" may cover more nodes',
+          'convergence was checked only on the nodes that the proxy reads from. A second proxy ("count": 2 in "proxy") may reach other nodes',
         ]
       : []),
     ...(manifest.sharedFolder === true && faultsOf(...ofLinks).some((fault) => faults.includes(fault))

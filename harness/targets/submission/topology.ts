@@ -41,7 +41,7 @@ export function topologyProblems(manifest: Manifest): readonly string[] {
     ...Object.entries({ ports, hosts }).flatMap(([name, list]) =>
       list === undefined || list.length === needed
         ? []
-        : [`${name} has length ${list.length}, but the cluster has ${whose}`],
+        : [`${name} needs one entry per process, but has ${list.length}; the cluster has ${whose}`],
     ),
     ...(hosts !== undefined && ports === undefined
       ? ['hosts needs "ports", with one port for each host']

@@ -51,5 +51,5 @@ function unsupportedIn(manifest: Manifest): string | undefined {
   if (client !== undefined) return 'a client adapter';
   if (sharedFolder === true) return 'a shared folder';
   const addresses = new Set(ports.map((port, index) => `${hosts?.[index]}:${port}`));
-  return addresses.size < ports.length ? 'nodes that share a port, unless their "hosts" differ' : undefined;
+  return addresses.size < ports.length ? 'nodes with the same host and port' : undefined;
 }

@@ -32,7 +32,7 @@ export function rowNumbersOf(
     if (!acts('Insert', cursor)) continue;
     if (isOfManyRows && acts('NewRowid', cursor) && acts('MustBeInt') && acts('Delete', cursor))
       return {
-        refusal: 'rows with an explicit rowid that may replace each other must be written one at a time',
+        refusal: 'a statement that replaces rows by rowid may write only one row; use one statement per row',
         searches: [],
       };
     const name = nameOfNumber(connection, table);

@@ -145,7 +145,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
       const effect = effectOf(statement.sql);
       const program = this.knownProgram(connection, statement.sql);
       passed += checkedRows(connection, program, statement);
-      if (passed > rowsPassedMax) throw tooMuch('rows could be visited', passed, rowsPassedMax);
+      if (passed > rowsPassedMax) throw tooMuch('rows might be visited', passed, rowsPassedMax);
       const rows = runStatement(connection, statement);
       const problem =
         refusalOfRows(connection, program?.searches ?? []) ??
@@ -210,9 +210,10 @@ function checkedRows(
   // A UTF-16 code unit takes at most three bytes in UTF-8.
   const given = 3 * (sql.length + JSON.stringify(params).length);
   const { rows, valueBytes, gatheredBytes } = workOf(connection, program, given);
-  if (valueBytes > valueBytesMax) throw tooMuch('bytes could be in one value', valueBytes, valueBytesMax);
+  if (valueBytes > valueBytesMax)
+    throw tooMuch('bytes might be needed for a single value', valueBytes, valueBytesMax);
   if (gatheredBytes > gatheredBytesMax)
-    throw tooMuch('bytes could be buffered', gatheredBytes, gatheredBytesMax);
+    throw tooMuch('bytes might be needed for intermediate results', gatheredBytes, gatheredBytesMax);
   return rows;
 }
 

@@ -32,7 +32,7 @@ export function refusalOfViews(connection: Connection): string | null {
 
 function refusalOf(length: number): string | null {
   return length > writtenOutMax
-    ? `with its views expanded, it is longer than ${writtenOutMax} characters`
+    ? `the statement, with its views expanded, is longer than ${writtenOutMax} characters`
     : null;
 }
 

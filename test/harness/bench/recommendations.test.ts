@@ -306,7 +306,7 @@ describe('the answers of a benchmark', () => {
       fresh(subject('few', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few }))?.details,
       [
         'Not enough evidence for: few.',
-        'Confirming 99.9 % needs about 4,000 fresh reads and no stale ones, unless a prediction or guarantee supports it.',
+        'Confirming 99.9 % takes about 4,000 reads without a stale one, or fewer if a prediction or guarantee supports that share.',
       ],
     );
     const unmeasured = { subject: dear.subject, claim: dear.claim };

@@ -53,7 +53,7 @@ describe('the summary of a run', () => {
     assert.deepEqual(linesOf(held), [
       '✓ no violation found in 5 operations',
       '  raft, inventory: 5 ok, 0 fail, 0 info',
-      '  held: never-oversold (the part of linearizable that this workload can check)',
+      '  held: never-oversold (this workload can check linearizable only in part)',
       '  replicas converged 120 ms after the last fault was healed',
       '  acknowledged writes lost: none',
       'repeat  npm run jepsen -- --model raft',
@@ -109,7 +109,7 @@ describe('the summary of a run', () => {
     const lines = linesOf({ ...held, guarantee });
     assert.equal(
       lines[2],
-      '  held: convergence, leader-terms (the part of linearizable that this workload can check)',
+      '  held: convergence, leader-terms (this workload can check linearizable only in part)',
     );
     assert.equal(lines.at(-2), '  this workload cannot check: no-lost-writes');
   });

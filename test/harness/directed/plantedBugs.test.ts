@@ -104,8 +104,7 @@ const votes = 'needs a vote that arrives late, or is requested again, in the ter
 const overtaking = 'needs reordered or duplicated messages, which steps cannot produce';
 const moment = 'needs an operation within the few milliseconds of a leader change or an exchange';
 const likely = 'needs two simultaneous events: slow links make that likely, but never certain';
-const members =
-  'membership changes go to the current leader, so none can be left at a partitioned one';
+const members = 'membership changes go to the current leader, so none can be left at a partitioned one';
 
 /** `npm run sim` and random runs find these. */
 const unseen: Readonly<Record<string, Readonly<Record<string, string>>>> = {

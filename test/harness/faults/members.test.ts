@@ -86,7 +86,7 @@ describe('the fault membership', () => {
     assert.match(why(change({ mode: 'remove', target: 'one' }, view({ mayShrink: false }))), /too few/);
     assert.match(
       why(change({ mode: 'add', target: 'new' }, view({ fresh: null }))),
-      /used all its node names/,
+      /names are never reused and none is left/,
     );
   });
 

@@ -25,7 +25,7 @@ describe('clients while a claim is judged', () => {
     assert.equal(sessionsFor(sticky, 'linearizable'), 'roaming');
     assert.match(
       roamingWarnings(sticky, 'linearizable').join(),
-      /^clients moved between nodes; the claim \(ccv\)/,
+      /^the claim \(ccv\) was not checked: .* these clients moved/,
     );
   });
 

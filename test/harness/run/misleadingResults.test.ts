@@ -71,7 +71,7 @@ p1@n2                                                          |- x: read -> nul
     const healed: Op[] = [...ops.slice(0, -2), heal, ...ops.slice(-2)].map((op, index) => ({ ...op, index }));
     const { valid, figures } = resultsOf('register', 'linearizable', healed);
     assert.deepEqual([valid, figures?.lost], [false, null]);
-    assert.match(figures?.whyNot?.lost ?? '', /another node may still have it/);
+    assert.match(figures?.whyNot?.lost ?? '', /another node may still have that write/);
     const neverServed = healed.filter(({ f, node }) => f !== 'read' || node !== 'n1');
     const renumbered = neverServed.map((op, index) => ({ ...op, index }));
     assert.equal(resultsOf('register', 'linearizable', renumbered).figures?.lost, 1);

@@ -13,7 +13,7 @@ import { judge } from './judging.ts';
 export function recordedLogs({ histories }: Place): Work {
   if (histories === undefined)
     throw new UsageError(
-      'the etcd logs are not included with Ordeal: name their folder with --histories DIR',
+      'the etcd logs are not included with Ordeal: pass their folder with --histories DIR',
     );
   const files = readdirSync(histories, { recursive: true, encoding: 'utf8' })
     .filter((file) => /^etcd_.*\.log$/.test(basename(file)))

@@ -44,7 +44,7 @@ export async function runCase(
     if (benchCase.makeFiles) await runPart(settings, { name, place, part: 'files' });
     for (let round = 0; round < rounds; round++) {
       const one = await runPart(settings, { name, place, part: 'round' });
-      if (one === null) throw new HarnessError(`a round of ${name} returned no measurement`);
+      if (one === null) throw new HarnessError(`a round of the benchmark ${name} returned no measurement`);
       onRound(name, one);
       measured.push(one);
     }

@@ -87,7 +87,7 @@ export function foundTwice(
       ? `${describeFact(last)} is known to have taken effect`
       : describeOutcome(operationOf(last));
     const value = valueIn(last.history, last.seen);
-    const sentence = `${took}, but ${describeFact(first)} had also matched ${value}, which was written only once.`;
+    const sentence = `${took}, but ${describeFact(first)} had also replaced ${value}. That value was written only once, so only one cas can replace it.`;
     return { rows: rowsOf(evidence), sentence };
   });
 }

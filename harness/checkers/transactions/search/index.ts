@@ -55,4 +55,4 @@ export function searched(analysis: Analysis, promise: Promised, inferred: Verdic
 const shrinkingPart = 0.2;
 
 const stillOpen =
-  'the check ran out of budget: the reads show no anomaly, but the search for an order of the blind writes did not finish';
+  'the check ran out of budget: the reads show no anomaly, but the search for a valid order of the writes did not finish';

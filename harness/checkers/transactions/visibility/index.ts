@@ -87,8 +87,8 @@ function decided(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budg
 
 /** By the definition of Bailis et al., a superseded version is not read. A list, however, still shows its element. */
 const buried =
-  'a transaction saw only some of another transaction’s appends, but the append that it saw was not the last element of the list; ' +
-  'definitions of read atomic disagree on this case';
+  'a transaction saw one of another transaction’s appends and missed another; since a later element followed the visible append, ' +
+  'only some definitions of read atomic count this as a violation';
 
 interface VisibilityCheck {
   readonly analysis: Analysis;

@@ -115,7 +115,7 @@ function suspectValues({ history, spec }: CheckInput): Map<number, string> {
     else if (id > trueId && echoed.has(id))
       suspects.set(
         id,
-        'this value appears as the result of a write; if it is the value that was written, record it in that write’s invocation',
+        'a write returned this value, so if that write stored it, record the value in the write’s invocation',
       );
   return suspects;
 }

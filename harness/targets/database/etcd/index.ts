@@ -50,7 +50,7 @@ export const etcd: Database<Connection> = {
         };
   },
   judged: (workload) => (workload === 'lock' ? 'mutual-exclusion' : null),
-  immune: { clocks: 'Go programs read the clock without the C library, so libfaketime has no effect' },
+  immune: { clocks: 'etcd is written in Go, which bypasses libfaketime when it reads the clock' },
   command,
   connect,
   close,

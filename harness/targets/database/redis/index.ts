@@ -27,7 +27,7 @@ export const redis: Database<Connection> = {
       min: 0,
       max: 24,
       default: 0,
-      meaning: 'replicas that must acknowledge each write (WAIT)',
+      meaning: 'number of replicas that must acknowledge each write (WAIT)',
     },
     {
       name: 'minReplicas',
@@ -35,7 +35,8 @@ export const redis: Database<Connection> = {
       min: 0,
       max: 24,
       default: 0,
-      meaning: 'replicas that must be connected for the primary to accept writes (min-replicas-to-write)',
+      meaning:
+        'number of replicas that must be connected for the primary to accept writes (min-replicas-to-write)',
     },
   ],
   refuses: ({ wait, minReplicas }, nodes) => {

@@ -128,21 +128,18 @@ describe('a baseline', () => {
     const refuse = (change: Partial<typeof asked>) => (): void =>
       checkComparable(earlier, { ...asked, ...change }, 'old.json');
     assert.doesNotThrow(refuse({}));
-    assert.throws(
-      refuse({ network: { ...earlier.network, name: 'wan' } }),
-      /it used the network lan; this benchmark has wan/,
-    );
+    assert.throws(refuse({ network: { ...earlier.network, name: 'wan' } }), /its network was lan, not wan/);
     assert.throws(
       refuse({ loads: [{ readShare: 0.95, keys: 'uniform' }] }),
-      /its load was 50 % reads of uniform keys; this benchmark has 95 % reads/,
+      /its load was 50 % reads of uniform keys, not 95 % reads/,
     );
     assert.throws(
       refuse({ modes: { sim: false, real: true } }),
-      /it measured simulated runs; this benchmark has real processes/,
+      /it measured simulated runs, not real processes/,
     );
     assert.throws(
       refuse({ subjects: [subject('raft', {}).subject] }),
-      /old.json is not comparable: it compared quorum r=1; this benchmark has raft. Its command was\n {2}npm run bench/,
+      /old.json is not comparable with this benchmark: it compared quorum r=1, not raft. The baseline's command was\n {2}npm run bench/,
     );
   });
 });

@@ -54,7 +54,7 @@ describe('the baseline of a benchmark', () => {
     );
     assert.throws(
       () => baselineFor(plan('timestamps=wall'), earlier),
-      /it compared quorum n=3 r=1 w=1, .* and 31 more; this benchmark has quorum timestamps=wall/,
+      /it compared quorum n=3 r=1 w=1, .* and 31 more, not quorum timestamps=wall/,
     );
   });
 });

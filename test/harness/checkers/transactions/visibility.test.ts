@@ -31,7 +31,7 @@ describe('what transactions on lists see', () => {
     const late = 'p2                                                      |- r x -> [1,3], r y -> [] -|';
     const { valid, reason = '' } = verdictOf('read-atomic', ...lines, late);
     assert.equal(valid, 'unknown');
-    assert.match(reason, /definitions of read atomic disagree/);
+    assert.match(reason, /only some definitions of read atomic count this as a violation/);
     assert.equal(verdictOf('transactional-causal', ...lines, late).valid, false);
   });
 

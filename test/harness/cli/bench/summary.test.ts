@@ -38,7 +38,7 @@ describe('the summary of a benchmark', () => {
     const text = benchSummary({ ...results(subject('raft', { sim: measured() })), answers });
     assert.match(
       stripVTControlCharacters(text),
-      /^raft is linearizable\.\nIt is also the best configuration known/,
+      /^raft is linearizable\.\nIt is also the best choice if 99\.9 % of reads/,
     );
   });
 

@@ -329,7 +329,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.equal(await exitCode(done('acquire', ':resource :x') + done('acquire', ':resource :x')), 1);
     await assert.rejects(
       exitCode(done('read', ':value nil, :result 5')),
-      /expected the result of the read in :value/,
+      /the result of a read belongs in :value/,
     );
     assert.equal(await exitCode(done('enqueue', ':item 5') + done('dequeue', ':item 5')), 0);
     assert.equal(await exitCode(done('enqueue', ':item 5') + done('dequeue', ':item 6')), 1);

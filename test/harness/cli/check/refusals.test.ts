@@ -127,7 +127,7 @@ describe('npm run check', () => {
       'a.jsonl',
       lines(parseDrawing('p0  |- write 1 -|  |- write 2 -|  |- read -> [1,2] -|').history),
     );
-    await assert.rejects(check(path), /written one at a time but read as lists.*--spec/);
+    await assert.rejects(check(path), /reads return lists, but writes store single values.*--spec/);
     assert.equal((await check(path, '--spec', 'register')).exitCode, 1);
     const whole = file('b.jsonl', lines(parseDrawing('p0  |- write [1,2] -|  |- read -> [1,2] -|').history));
     assert.equal((await check(whole)).exitCode, 0);

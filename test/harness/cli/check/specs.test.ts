@@ -101,7 +101,10 @@ describe('npm run check understands what operations act on', () => {
     const read = (answer: string): Step => [1, 'read', 'nil', answer];
     assert.deepEqual(await judged([read('[10 10]'), transfer(0, 1), read('[7 13]')]), ['bank', true]);
     assert.deepEqual(await judged([read('[10 10]'), transfer(0, 1), read('[10 10]')]), ['bank', false]);
-    await asks([read('[10 10]'), transfer(1, 2)], /a\.edn:3: .*account 2 is not among accounts 0 to 1/);
+    await asks(
+      [read('[10 10]'), transfer(1, 2)],
+      /a\.edn:3: .*account 2 is unknown\. Balances in a list belong to accounts 0 to 1/,
+    );
   });
 
   it('banks of which nobody says whether accounts may go below zero', async () => {
@@ -207,7 +210,7 @@ describe('npm run check understands what operations act on', () => {
       [1, 'write', '2'],
       [2, 'read', 'nil', answer],
     ];
-    await asks(seen('[1 2]'), /written one at a time but read as lists.*write-order/);
+    await asks(seen('[1 2]'), /reads return lists, but writes store single values.*write-order/);
     assert.deepEqual(await judged(seen('[1 2]'), '--spec', 'write-order'), ['write-order', true]);
     assert.deepEqual(await judged(seen('[2]'), '--spec', 'write-order'), ['write-order', false]);
   });
