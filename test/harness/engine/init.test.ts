@@ -55,7 +55,7 @@ describe('ordeal init', () => {
     );
   });
 
-  it('splits commands as a shell does, and leaves the rest to one', () => {
+  it('splits simple commands like a shell, and passes the rest to sh -c', () => {
     assert.deepEqual(parseCommand(`A='1 2' ./x --b="c d" 'e|f' {peers} G=1`), {
       command: ['./x', '--b=c d', 'e|f', '{peers}', 'G=1'],
       env: { A: '1 2' },

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messagesIn } from '../../../harness/engine/messageLog.ts';
 
-describe('messages that a run has kept', () => {
+describe('the message log of a run', () => {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-messages-'));
   after(() => rmSync(folder, { recursive: true }));
 
-  it('are found by their time and their text, also where the last line lacks its end', () => {
+  it('finds messages by time and text, and skips a truncated last line', () => {
     const file = join(folder, 'messages.jsonl');
     const lineAt = (timeNs: number): string =>
       `{"timeNs":${timeNs},"from":"n1","to":"n2","sentNs":1,"fate":"arrived","message":{"body":{"is":${timeNs % 2}}}}`;
@@ -26,7 +26,7 @@ describe('messages that a run has kept', () => {
     );
   });
 
-  it('are unknown where nothing was written down', () => {
+  it('is undefined if no messages were logged', () => {
     assert.equal(messagesIn(join(folder, 'nothing')), undefined);
   });
 });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NodeOutput } from '../../../harness/engine/nodeOutput.ts';
 
-describe('what nodes had printed', () => {
+describe('node output', () => {
   let folder = '';
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'ordeal-printed-'));
@@ -15,7 +15,7 @@ describe('what nodes had printed', () => {
 
   const print = (text: string): void => appendFileSync(join(folder, 'n1', 'stdout.log'), text);
 
-  it('is known by the time of the run', () => {
+  it('returns the lines printed up to a given time', () => {
     const printed = new NodeOutput(folder);
     printed.note(0);
     print('one\ntwo\n');
@@ -28,7 +28,7 @@ describe('what nodes had printed', () => {
     assert.equal(printed.by('n2', 3e9), undefined, 'no such node');
   });
 
-  it('is cut to the last lines, each of them whole', () => {
+  it('returns only the last lines, and never a partial one', () => {
     const printed = new NodeOutput(folder);
     print(Array.from({ length: 5_000 }, (_, at) => `line ${at}\n`).join(''));
     printed.note(0);
@@ -39,7 +39,7 @@ describe('what nodes had printed', () => {
     assert.deepEqual(printed.by('n1', 1e9)?.stdout, ['last']);
   });
 
-  it('is nothing where the folder is gone', () => {
+  it('returns nothing if the folder is missing', () => {
     const printed = new NodeOutput(join(folder, 'gone'));
     printed.note(0);
     assert.equal(printed.by('n1', 0), undefined);

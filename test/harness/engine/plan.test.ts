@@ -1,4 +1,4 @@
-/** What a run injects and runs: the usual faults, or those that somebody names; workloads that the options allow. */
+/** The faults and the workload of a planned run. */
 import assert from 'node:assert/strict';
 import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import { planRun, type Plan } from '../../../harness/engine/plan.ts';
@@ -22,13 +22,13 @@ const faultsOf = (more: Partial<RunSettings>): readonly string[] =>
   planRun(referenceTarget({ ...flags, ...more })).config.faults;
 
 describe('the faults of a run', () => {
-  it('are the usual ones, unless somebody chooses', () => {
+  it('default to partition, kill and pause, unless the user chooses others', () => {
     assert.deepEqual(faultsOf({}), ['partition', 'kill', 'pause']);
     assert.deepEqual(faultsOf({ model: 'crdt', set: ['durable=off'] }), ['partition', 'pause']);
     assert.deepEqual(faultsOf({ faults: 'none' }), []);
   });
 
-  it('are all that the model survives with these options', () => {
+  it('include every fault that the model survives with --faults all', () => {
     const survived = ['partition', 'kill', 'pause', 'stop', 'restart-all', 'slow', 'flaky', 'clock', 'disk'];
     assert.deepEqual(faultsOf({ faults: 'all' }), survived);
     assert.deepEqual(
@@ -38,12 +38,12 @@ describe('the faults of a run', () => {
     assert(faultsOf({ faults: 'all', model: 'raft' }).includes('membership'));
   });
 
-  it('may be more than the model survives, if somebody names them', () => {
+  it('may include faults that the model does not survive if they are named', () => {
     assert.deepEqual(faultsOf({ faults: 'clock, disk,clock', set: ['timestamps=wall'] }), ['clock', 'disk']);
     assert.throws(() => faultsOf({ faults: 'clocks' }), /clock/);
   });
 
-  it('are refused where they need members that can be changed, and there are none', () => {
+  it('cannot include membership changes if the membership is fixed', () => {
     const changing = { faults: 'kill,membership,rejoin-empty' };
     assert.throws(
       () => faultsOf(changing),
@@ -58,15 +58,15 @@ describe('the faults of a run', () => {
 });
 
 describe('the workload of a run', () => {
-  it('is the first one that shows something with these options', () => {
+  it('defaults to the first one that can check the claim under these options', () => {
     const workloadOf = (type: string): string =>
       planRun(referenceTarget({ ...flags, model: 'crdt', set: [`type=${type}`] })).config.workload;
     assert.deepEqual(['g-counter', 'or-set', 'lww-register'].map(workloadOf), ['counter', 'set', 'register']);
   });
 });
 
-describe('a workload that the model does not serve with these options', () => {
-  it('is refused with the options that stand in the way', () => {
+describe('a workload that the model does not support with these options', () => {
+  it('is rejected with an error that names the conflicting options', () => {
     const refused = (more: Partial<RunSettings>, message: RegExp): void =>
       assert.throws(() => planRun(referenceTarget({ ...flags, ...more })), message);
     refused(
@@ -80,14 +80,14 @@ describe('a workload that the model does not serve with these options', () => {
   });
 });
 
-describe('a program of others', () => {
+describe('the workload of a submission', () => {
   const planOf = (api: ApiOverrides, workload?: string): Plan => {
     const manifest = { name: 'log', model: 'raft', run: ['node', 'log.js'], api };
     const settings = { ...ofOthers, ...(workload && { workload }), faults: 'none' };
     return planRun(submissionTarget({ folder: '/log', manifest }, settings));
   };
 
-  it('is that of the only thing which the program does', () => {
+  it('defaults to the only one that its operations support', () => {
     const none = { read: null, write: null, cas: null, delete: null, txn: null };
     const asked = { method: 'POST', body: { by: '{owner}' } } as const;
     const acquire = { ...asked, path: '/lock/{key}' };
@@ -98,7 +98,7 @@ describe('a program of others', () => {
     assert.equal(planOf({ operations: { ...none, enqueue, dequeue } }).config.workload, 'queue');
   });
 
-  it('runs workloads that its API serves, though that of its model does not', () => {
+  it('may be one that its API supports but its model does not', () => {
     const log: ApiOverrides = {
       operations: {
         send: { method: 'POST', path: '/{key}', body: { message: '{message}' }, result: 'offset' },

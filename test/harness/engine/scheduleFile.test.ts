@@ -15,7 +15,7 @@ import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 const nodes = [1, 2, 3].map(nodeId);
 const kill = { fault: 'kill', atMs: 1000, durationMs: 500, params: { nodes: ['n1'] } };
 
-describe('a schedule in a file', () => {
+describe('a schedule file', () => {
   let folder = '';
   before(() => {
     folder = mkdtempSync(join(tmpdir(), 'ordeal-schedule-'));
@@ -28,7 +28,7 @@ describe('a schedule in a file', () => {
     return file;
   }
 
-  it('has entries, whose ids and seeds may be left out', () => {
+  it('may omit the ids and seeds of its entries', () => {
     const read = readSchedule(fileWith(JSON.stringify([kill, { ...kill, atMs: 2000 }])), nodes);
     assert.deepEqual(read, [
       { id: 0, seed: '0', ...kill },
@@ -36,7 +36,7 @@ describe('a schedule in a file', () => {
     ]);
   });
 
-  it('may change the members of a cluster of which it knows nothing yet', () => {
+  it('may contain membership changes', () => {
     const change = { ...kill, fault: 'membership', params: { mode: 'replace', nodes: ['n2'] } };
     const loss = { ...kill, fault: 'rejoin-empty', params: { target: 'leader' } };
     assert.equal(readSchedule(fileWith(JSON.stringify([change, loss])), nodes).length, 2);
@@ -50,8 +50,8 @@ describe('a schedule in a file', () => {
   });
 
   for (const [what, text, expected] of [
-    ['no JSON', '{', /not a valid schedule: .*JSON/],
-    ['no list', '{"schedule": 1}', /must be a list/],
+    ['invalid JSON', '{', /not a valid schedule: .*JSON/],
+    ['no list of entries', '{"schedule": 1}', /must be a list/],
     ['an entry without a time', '[{"fault": "kill", "durationMs": 1}]', /0 is missing 'atMs'/],
     ['a misspelt property', JSON.stringify([{ ...kill, atMS: 1 }]), /unknown field 'atMS'/],
     ['a time before the start', JSON.stringify([{ ...kill, atMs: -1 }]), /atMs must be at least 0/],
@@ -67,7 +67,7 @@ describe('a schedule in a file', () => {
     ],
     ['no target', JSON.stringify([{ ...kill, params: {} }]), /"target" of a fault must be .*, not null/],
     [
-      'a target that there is not',
+      'an impossible partition',
       JSON.stringify([{ ...kill, fault: 'partition', params: { shape: 'majorities-ring', mode: 'hold' } }]),
       /a cluster of 3 cannot be partitioned/,
     ],
@@ -80,7 +80,7 @@ describe('a schedule in a file', () => {
       /two entries have the id 1/,
     ],
   ] as const) {
-    it(`is refused with ${what}`, () => {
+    it(`is rejected if it has ${what}`, () => {
       const file = fileWith(text);
       assert.throws(
         () => readSchedule(file, nodes),
@@ -90,14 +90,14 @@ describe('a schedule in a file', () => {
     });
   }
 
-  it('is refused when there is no such file', () => {
+  it('is rejected if it does not exist', () => {
     assert.throws(
       () => readSchedule(join(folder, 'nothing.json'), nodes),
       /there is no file .*nothing\.json/,
     );
   });
 
-  it('takes the place of the drawn one, in real and in simulated runs, and in the lines that repeat them', () => {
+  it('replaces the generated schedule in real runs, simulated runs and their repro commands', () => {
     const schedule = fileWith(JSON.stringify([kill]));
     const flags = {
       model: 'raft',

@@ -1,9 +1,9 @@
-/** Commands are named as they can be typed where a text is read. */
+/** Commands in messages are rewritten to match how the user started Ordeal. */
 import assert from 'node:assert/strict';
 import { relative, resolve } from 'node:path';
 import { spellFor } from '../../../harness/engine/spelling.ts';
 
-describe('the spelling of commands', () => {
+describe('commands in messages', () => {
   const text = 'repeat  npm run jepsen -- --model raft --seed 7, then npm run -s bench:sim';
   const folder = '/home/me';
   const spellings: readonly (readonly [
@@ -14,19 +14,19 @@ describe('the spelling of commands', () => {
   ])[] = [
     ['npm run, in a checkout', '/src/harness/cli/start.js', false, text],
     [
-      'npx, in either',
+      'npx, in a checkout or a package',
       '/src/node_modules/.bin/ordeal',
       false,
       'repeat  npx ordeal jepsen --model raft --seed 7, then npx ordeal bench-sim',
     ],
     [
-      'pnpm, which starts the file of the package itself',
+      'pnpm, which runs the script without a link',
       '/home/me/node_modules/.pnpm/ordeal/node_modules/ordeal/harness/cli/start.js',
       true,
       'repeat  npx ordeal jepsen --model raft --seed 7, then npx ordeal bench-sim',
     ],
     [
-      'an installation for all projects',
+      'a global installation',
       '/usr/bin/ordeal',
       true,
       'repeat  ordeal jepsen --model raft --seed 7, then ordeal bench-sim',
@@ -35,7 +35,7 @@ describe('the spelling of commands', () => {
   for (const [how, program, isPackage, expected] of spellings)
     it(how, () => assert.equal(spellFor(program, text, { folder, isPackage }), expected));
 
-  it('names files as they are reached from there', () => {
+  it('rewrites file paths relative to the current folder', () => {
     const named = ['harness/docs/your-program.md', 'nodes/host/kv.proto', 'test/submissions'];
     const program = '/home/me/node_modules/.bin/ordeal';
     const reached = named.map((file) => relative('/home/me', resolve(file)));

@@ -15,11 +15,11 @@ import { register } from '../../../workloads/register.ts';
 describe('the table of models and workloads', () => {
   const rows = workloadTable(models);
 
-  it('has all that a model is made for, and whatever else its API serves', () => {
+  it('lists the workloads that each model declares, and any others that its API supports', () => {
     const served = Object.fromEntries(
       models.map((model) => [model.name, workloadsOf(model).map(({ name }) => name)]),
     );
-    // Programs of others do these.
+    // Only user programs support these.
     const others = ['kafka', 'echo', 'unique-ids'];
     const all = workloads.map(({ name }) => name).filter((name) => !others.includes(name));
     assert.deepEqual(served, {
@@ -32,18 +32,18 @@ describe('the table of models and workloads', () => {
     });
   });
 
-  it('has a row for every workload that a model runs, and each judges something', () => {
+  it('has a row with at least one checker for every workload that a model runs', () => {
     assert.equal(rows.length, models.flatMap((model) => workloadsOf(model)).length);
     for (const { model, workload, judged } of rows) assert(judged.length > 0, `${model}, ${workload}`);
   });
 
-  it('has no place for names that mean nothing', () => {
+  it('refers only to registered workloads', () => {
     for (const { name, workloads: made, unsuited = {} } of models)
       for (const workload of [...made, ...Object.keys(unsuited)])
         assert(workloadNamed(workload), `${name}: ${workload}`);
   });
 
-  it('runs a workload that is new, unless its needs or its claim stand in the way', () => {
+  it('accepts a new workload, unless it needs unsupported operations or cannot check the claim', () => {
     const quorum = models.find(({ name }) => name === 'quorum') as NodeModel;
     const mine: Workload = { ...register, name: 'mine' };
     assert.equal(whyNot(quorum, mine), null);
@@ -59,7 +59,7 @@ describe('the table of models and workloads', () => {
     assert.match(whyNot(causal, { ...mine, name: 'deletion' }) ?? '', /which hides causal order/);
   });
 
-  it('leaves out what would blame a right model: registers cannot sell at one stroke', () => {
+  it('excludes a workload that would fail a correct model: registers cannot sell stock atomically', () => {
     const [quorum, raft, eventual] = ['quorum', 'raft', 'eventual'].map((one) =>
       models.find(({ name }) => name === one),
     ) as [NodeModel, NodeModel, NodeModel];
@@ -67,7 +67,7 @@ describe('the table of models and workloads', () => {
     assert.deepEqual([whyNot(raft, inventory), whyNot(eventual, inventory)], [null, null]);
   });
 
-  it('says what stands for a claim that a workload cannot judge as such', () => {
+  it('lists the checkers that replace a claim that a workload cannot check directly', () => {
     const judgedOn = (name: string): readonly string[] | undefined =>
       rows.find(({ model, workload }) => model === 'raft' && workload === name)?.judged;
     assert.deepEqual(judgedOn('inventory'), ['never-oversold']);

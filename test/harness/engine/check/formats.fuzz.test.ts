@@ -1,4 +1,4 @@
-/** However a history is written down, `check` never says the opposite of what it says of the plain events. */
+/** Whatever the format of a history, `check` never gives the opposite verdict from the one for its plain events. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
@@ -10,7 +10,7 @@ import { agreesOn } from '../../checkers/fuzz.ts';
 import { behaviours, correctHistory, drawFrom, spoiled, type Draw } from '../../checkers/randomHistory.ts';
 import { fileIn, lines } from '../../cli/check/inProcess.ts';
 
-/** What people call the operations of a spec, and its objects and values. */
+/** Common synonyms for each spec's operations, keys and values. */
 const words: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   register: {
     read: ['read', 'GET', 'leer'],
@@ -49,7 +49,7 @@ const says: ReadonlySet<string> = new Set(['read', 'dequeue', 'contains', 'acqui
 
 type Row = Readonly<Record<string, Json>>;
 
-/** A row for each operation, with its begin and end. */
+/** One row per operation, with its start and end. */
 function rowsOf(history: readonly Op[], named: (word: string) => string, isWords: boolean): readonly Row[] {
   return history.flatMap((asked) => {
     if (asked.type !== 'invoke') return [];
@@ -77,7 +77,7 @@ function rowsOf(history: readonly Op[], named: (word: string) => string, isWords
 const textOf = (value: Json | undefined): string =>
   value === null || value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value);
 
-/** The same rows, where one cell has the operation with its key and its value. */
+/** The same rows, with the operation, key and value in a single cell. */
 const asCalls = (rows: readonly Row[], named: (word: string) => string): readonly Row[] =>
   rows.map(({ op, [named('key')]: key = null, [named('value')]: value = null, ...others }) => {
     const given = [...(key === null ? [] : [key]), ...(value === null ? [] : [value].flat())];
@@ -142,7 +142,7 @@ describe('npm run check on one history in many forms', () => {
         const print = prints[draw(prints.length)];
         const isInWords = draw(2) === 0;
         const correct = correctHistory(behaviour, draw, shape);
-        // Only answers that say something are worth spoiling.
+        // Corrupt only the results that carry information.
         const history = spoiled(correct, draw, draw(3)).map((op) =>
           says.has(op.f) ? op : (correct[op.index] ?? op),
         );

@@ -32,7 +32,7 @@ describe('check on a history from readHistory', () => {
     assert.equal(check(readHistory(fromZero()), { spec: 'register', checkers }).valid, false);
   });
 
-  it('names the choice in an ambiguous table, and takes a mapping', () => {
+  it('explains the ambiguity in a table, and accepts a mapping that resolves it', () => {
     const path = fileIn(folder(), 'a.csv', 'op,value,start,end\nread,-1,1,2\nwrite,1,3,4\n');
     const { valid, checkers } = check(readHistory(path), { spec: 'register' });
     assert.equal(valid, 'unknown');

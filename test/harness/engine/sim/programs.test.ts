@@ -32,7 +32,7 @@ describe('simulating a program', function () {
     return { ...quick, maelstrom, workload: 'echo', nodes: 1, faults: 'none' };
   }
 
-  it('stores a crash with its place in the source, replays it exactly, and passes once it is fixed', async () => {
+  it('stores a crash with its source location, replays it exactly, and passes once it is fixed', async () => {
     const out = join(folder, 'runs');
     const options = echo(
       'crash',
@@ -59,18 +59,18 @@ describe('simulating a program', function () {
     assert.equal((await simulate({ replay, out })).valid, true);
   });
 
-  it('ends a seed that loops forever, and goes on with the next', async () => {
+  it('stops a seed that loops forever, and continues with the next', async () => {
     const { seeds, failures } = await simulate({ ...echo('loop', 'while (busy);'), seeds: 2, shrink: true });
     assert.deepEqual([seeds, ...failures.map(({ kind }) => kind)], [2, 'endless-loop', 'endless-loop']);
     assert.match(failures[0]?.explanation ?? '', /^n0 ran for 3 s without returning to the event loop/);
   });
 
-  it('ends a seed that allocates forever', async () => {
+  it('stops a seed that allocates forever', async () => {
     const { failures } = await simulate(echo('memory', 'const all = []; while (busy) all.push({ body });'));
     assert.equal(failures[0]?.kind, 'out-of-memory');
   });
 
-  it('reports a failure that cannot be repeated as nondeterminism', async () => {
+  it('reports a failure that cannot be reproduced as nondeterminism', async () => {
     // Node's own modules are shared by all runs of a worker.
     const { failures } = await simulate(
       echo('leak', 'if (busy) body.echo = Buffer.leak = (Buffer.leak ?? 0) + 1;'),

@@ -6,7 +6,7 @@ const [right, wrong] = [itemGrade('a', 10), itemGrade('a', 0)];
 const open = itemGrade('a', 0, { status: 'withheld' });
 
 describe('the calibration of an item', () => {
-  it('counts how often a right program is blamed, and which bugs are caught', () => {
+  it('counts false failures and the bugs that are caught', () => {
     const bugs = new Map([
       ['lost', wrong],
       ['late', right],

@@ -5,7 +5,7 @@ import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
 import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { models } from '../../../../nodes/index.ts';
 
-/** The item of the usual rubric that names the mistake. */
+/** The item of the default rubric that should catch each bug. */
 const named: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   quorum: {
     'ack-before-write': 'durable',
@@ -42,9 +42,9 @@ const named: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-describe('the usual rubric', () => {
+describe('the default rubric', () => {
   for (const [name, items] of Object.entries(named))
-    it(`of ${name} takes the points of each planted bug where it names the mistake`, async () => {
+    it(`for ${name} catches each planted bug in the item meant for it`, async () => {
       const model = models.find((one) => one.name === name);
       const rubric = rubrics[name];
       assert(model !== undefined && rubric !== undefined);
@@ -52,7 +52,7 @@ describe('the usual rubric', () => {
       assert.deepEqual(wrong.map((program) => program.name).sort(), Object.keys(items).sort());
       for (const program of wrong) {
         const item = program.items.find(({ id }) => id === items[program.name]);
-        assert(item !== undefined, `${program.name} is asked for ${items[program.name]}`);
+        assert(item !== undefined, `${program.name} has no item ${items[program.name]}`);
         const outcomes: (string | undefined)[] = [];
         for (const trial of trialsOf(rubric, item))
           outcomes.push((await simulateTrial(trial, program.optionsFor(item)))?.outcome);

@@ -11,14 +11,14 @@ const trialOf = (options: PlannedTrial['options']): PlannedTrial => ({
 const directed = trialOf({ test: 'no-majority', seed: 1 });
 
 describe('a trial in virtual time', () => {
-  it('shows a planted bug, and nothing where there is none', async () => {
+  it('catches a planted bug, and passes a correct model', async () => {
     const right = await simulateTrial(directed, { model: 'quorum' });
     const wrong = await simulateTrial(directed, { model: 'quorum', bug: 'quorum-of-live-nodes' });
     assert.deepEqual([right?.outcome, wrong?.outcome], ['held', 'violated']);
     assert.match(wrong?.repeat ?? '', /--test no-majority --bug quorum-of-live-nodes/);
   });
 
-  it('is none for a random run, which takes real processes', async () => {
+  it('is skipped for a random run, which needs real processes', async () => {
     assert.equal(await simulateTrial(trialOf({ seed: 1 }), { model: 'quorum' }), undefined);
   });
 });

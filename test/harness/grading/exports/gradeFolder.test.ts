@@ -13,17 +13,17 @@ const book: Gradebook = {
   submissions: [submissionGrade('ana', [itemGrade('reads', 5, { why: { en: 'old', es: 'viejo' } })])],
 };
 
-describe('the folder of a grading', () => {
+describe('the grading output folder', () => {
   const folder = temporaryFolder();
 
-  it('keeps a gradebook that can be read again, a table and pages', () => {
+  it('stores a readable gradebook, a CSV and HTML pages', () => {
     writeGrades(folder(), book, { language: 'en' });
     assert.deepEqual(readGradebook(folder()), book);
     for (const file of ['grades.csv', 'index.html', 'submissions/ana/report.html'])
       assert(existsSync(join(folder(), file)), file);
   });
 
-  it('refuses a gradebook that somebody has damaged', () => {
+  it('rejects a corrupt gradebook', () => {
     writeFileSync(
       join(folder(), 'gradebook.json'),
       JSON.stringify({ ...book, submissions: [{ name: 'ana' }] }),

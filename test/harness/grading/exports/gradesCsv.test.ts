@@ -35,7 +35,7 @@ describe('grades for a spreadsheet', () => {
     assert.match(gradesCsv([submissionGrade('eva', hidden)], 'en'), /: 0\.3 of 20\r\n$/);
   });
 
-  it('keep the columns and the order of a roster, whatever its separator, and add theirs', () => {
+  it('keep the columns, order and separator of a roster, and append their own columns', () => {
     const csv = graded(
       'Práctica 3;;\r\n\r\nApellidos;Nombre;Teléfono\r\nLee;Bo;+34 600\r\nGarcía;Ana;=1+1\r\nRuiz;Eva;\r\n',
     );
@@ -48,7 +48,7 @@ describe('grades for a spreadsheet', () => {
     );
   });
 
-  it('are numbers of the country whose spreadsheet saved the roster', () => {
+  it('use the decimal separator of the roster', () => {
     const half = submissionGrade('Ana García', [itemGrade('reads', 7.5)]);
     const csv = (text: string): string | undefined => {
       const roster = readRoster(text, 'r');
@@ -59,13 +59,13 @@ describe('grades for a spreadsheet', () => {
     assert.match(csv('Name;Before;Grade\nAna García;6.25;\n') ?? '', /^Ana García;6\.25;7\.5;10;/);
   });
 
-  it('say that nothing was handed in only of those who did not', () => {
+  it('say "no submission" only for students who submitted nothing', () => {
     const roster = readRoster('name,grade\nAna García,\nBo Lee,\nEva Ruiz,\n', 'r');
     const csv = gradesCsv([ana], 'en', { roster, matched: matchRoster(roster, [ana.name, 'Bo Lee']) });
     assert.match(csv, /\r\nBo Lee,,,,,\r\nEva Ruiz,,,,,no submission\r\n$/);
   });
 
-  it('are filled into the columns of a course system, on its scale', () => {
+  it('fill in the columns of a Moodle worksheet, on its scale', () => {
     const moodle =
       'Identifier,Full name,Email address,Grade,Maximum Grade,Feedback comments\n' +
       'Participant 4711,Bo Lee,bo@example.org,,"10,00",\n' +
@@ -127,7 +127,7 @@ describe('a Moodle worksheet', () => {
     assert.deepEqual(matches(text, [upload('Red_3')]), [upload('Red_3'), upload('Red_3'), undefined]);
   });
 
-  it("keeps the teacher's entries where there is no definite grade, and quotes a program as text", () => {
+  it("keeps the teacher's entries if there is no final grade, and escapes program output", () => {
     const open = submissionGrade('Ana', [itemGrade('reads', 0, { status: 'withheld', why: '<b>' })]);
     const text =
       'Identifier,Full name,Grade,Feedback comments\nParticipant 1,Ana,6,\nParticipant 2,Bo,9,Extension\n';
@@ -152,14 +152,14 @@ describe('a roster', () => {
       assert.deepEqual(readRoster(textOf(bytes), 'r').rows, [['José Núñez', '17']]);
   });
 
-  it('tells who handed nothing in, and whose submission nobody knows', () => {
+  it('reports students without a submission, and submissions without a student', () => {
     const roster = readRoster('name,login\nAna García,ag1\nBo Lee,bl2\nEva Ruiz,er3\n', 'r');
     const { submissionOf, unmatched, missing } = matchRoster(roster, ['bl2', 'GARCIA Ana', 'ghost']);
     assert.deepEqual([...submissionOf.values()], ['bl2', 'GARCIA Ana']);
     assert.deepEqual([unmatched, missing], [['ghost'], ['Eva Ruiz']]);
   });
 
-  it('is refused where it has no students', () => {
+  it('is rejected if it has no students', () => {
     assert.throws(() => readRoster('name,login\n', 'class.csv'), /class\.csv has no students/);
   });
 });

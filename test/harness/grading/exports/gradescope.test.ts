@@ -6,14 +6,14 @@ import { autograder } from '../../../../harness/grading/exports/autograder.ts';
 import { gradescopeResults } from '../../../../harness/grading/exports/gradescope.ts';
 import { itemGrade, submissionGrade } from './grades.ts';
 
-/** What the platform documents; it refuses results with other members. */
+/** The fields that Gradescope documents. It rejects results with any others. */
 const members = {
   all: 'score execution_time output output_format visibility stdout_visibility extra_data tests leaderboard',
   test: 'score max_score status name name_format number output output_format tags visibility extra_data',
 };
 
 describe('results for Gradescope', () => {
-  it('have its members, and the score of the items', () => {
+  it('have only documented fields, and the total score of the items', () => {
     const grade = submissionGrade('ana', [
       itemGrade('reads', 0, { why: 'n2 answered 1' }),
       itemGrade('writes', 10, { visibility: 'after-due-date' }),
@@ -45,7 +45,7 @@ describe('results for Gradescope', () => {
     );
   });
 
-  it('come from the same rubric as a local grading, with no run dropped', () => {
+  it('come from the same rubric as local grading, with no run dropped', () => {
     for (const name of Object.keys(rubrics)) {
       const files = autograder({ rubric: loadRubric(name), language: 'en' });
       assert.deepEqual(parse(files['rubric.yaml'] ?? ''), loadRubric(name));
@@ -53,7 +53,7 @@ describe('results for Gradescope', () => {
     }
   });
 
-  it('are there also where the grader fails', () => {
+  it('are written even if the grader fails', () => {
     const { run_autograder: script = '' } = autograder({ rubric: undefined, language: 'en' });
     const [, fallback = ''] = /echo '(.*)' > results\/results\.json/.exec(script) ?? [];
     assert.equal((JSON.parse(fallback.replace(`'$code'`, '255')) as { score: number }).score, 0);

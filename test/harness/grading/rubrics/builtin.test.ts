@@ -10,12 +10,12 @@ import { workloads } from '../../../../workloads/index.ts';
 const namesOf = (items: readonly { readonly name: string }[]): readonly string[] =>
   items.map(({ name }) => name);
 
-describe('the rubrics that need no file', () => {
-  it('are there for each model', () => {
+describe('the built-in rubrics', () => {
+  it('cover every model', () => {
     for (const { name } of models) assert.equal(rubrics[name]?.model, name);
   });
 
-  it('make a hundred points each, and name only what there is', () => {
+  it('are valid and total 100 points each', () => {
     for (const [name, rubric] of Object.entries(rubrics)) {
       assert.equal(
         rubric.items.reduce((sum, { points }) => sum + points, 0),

@@ -27,7 +27,7 @@ function problemsOf(text: string): string {
 describe('a rubric', () => {
   const folder = temporaryFolder();
 
-  it('is YAML, or the same as JSON', () => {
+  it('can be YAML or JSON', () => {
     const yaml = `
 title: Quorums   # a comment
 model: quorum
@@ -43,7 +43,7 @@ items:
     assert.deepEqual(readRubric(JSON.stringify(rubric), 'rubric.json', known), rubric);
   });
 
-  it('can be what the manual shows', () => {
+  it('can be the example from the manual', () => {
     const manual = readFileSync('harness/docs/grading.md', 'utf8');
     const [, example = ''] = /```yaml\n(.*?)```/s.exec(manual) ?? [];
     const file = join(folder(), 'rubric.yaml');
@@ -54,7 +54,7 @@ items:
     );
   });
 
-  it('is told all its mistakes at once, each with its line', () => {
+  it('has all its errors reported at once, with line numbers', () => {
     const message = problemsOf(`title: Quorums
 model: quorom
 items:
@@ -80,7 +80,7 @@ items:
     assert.match(message, /line 8: items\.1 has no trials/);
   });
 
-  it('is told where its form is wrong', () => {
+  it('has its schema and syntax errors reported', () => {
     assert.match(
       problemsOf('title: Q\nitems:\n  - {id: a, title: A, points: many}'),
       /line 3: items\.0\.points must be a number/,

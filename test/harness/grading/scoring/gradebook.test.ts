@@ -11,13 +11,13 @@ const book = (submissions: readonly SubmissionGrade[], release = '1'): Gradebook
 });
 
 describe('gradebooks of shards', () => {
-  it('make the one of a single machine', () => {
+  it('merge into the gradebook that a single machine would produce', () => {
     const all = ['a', 'b', 'c', 'd'].map((name) => grade(name));
     const shards = [0, 1].map((part) => book(all.filter((_, at) => at % 2 === part)));
     assert.deepEqual(mergeGradebooks(shards), book(all));
   });
 
-  it('are refused if they do not belong together', () => {
+  it('are rejected if they conflict, or if there are none', () => {
     assert.throws(
       () => mergeGradebooks([book([grade('a')]), book([grade('a', 'other')])]),
       /a was graded twice/,

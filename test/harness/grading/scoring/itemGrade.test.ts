@@ -22,62 +22,62 @@ const graded = (policy: Policy, ...outcomes: readonly TrialOutcome[]): string =>
 };
 
 describe('the points of an item', () => {
-  it('are all there if every trial held', () => {
+  it('are awarded in full if every trial held', () => {
     assert.equal(graded('all', 'held', 'held'), '10 passed');
   });
 
-  it('are gone after one violation, whatever else is open', () => {
+  it('are lost after one violation, even if other trials are inconclusive', () => {
     assert.equal(graded('all', 'held', 'violated'), '0 failed: violated');
     assert.equal(graded('all', 'undecided', 'violated'), '0 failed: violated');
   });
 
-  it('wait for a person where a trial is undecided, or the machine was busy', () => {
+  it('are withheld if a trial is inconclusive or the machine was overloaded', () => {
     assert.equal(graded('all', 'held', 'undecided'), '0 withheld: undecided');
     assert.equal(graded({ atLeast: 1 }, 'disturbed', 'violated'), '0 withheld: disturbed');
   });
 
-  it('are not earned by runs that proved nothing, or did not start', () => {
+  it('are not awarded for runs that were vacuous or did not start', () => {
     assert.equal(graded('all', 'vacuous', 'vacuous'), '0 vacuous: vacuous');
     assert.equal(graded('all', 'broken'), '0 broken: broken');
   });
 
-  it('are shared out among trials where the rubric says so', () => {
+  it('are divided among the trials under the proportional policy', () => {
     assert.equal(graded('proportional', 'held', 'held', 'violated'), '6.66 failed: violated');
     assert.equal(graded('proportional', 'held', 'undecided'), '0 withheld: undecided');
   });
 
-  it('need only so many trials to hold as luck allows', () => {
+  it('are awarded once enough trials hold under the atLeast policy', () => {
     assert.equal(graded({ atLeast: 2 }, 'held', 'violated', 'held'), '10 passed');
     assert.equal(graded({ atLeast: 2 }, 'held', 'violated', 'violated'), '0 failed: violated');
     assert.equal(graded({ atLeast: 1 }, 'held', 'undecided'), '10 passed');
   });
 });
 
-describe('an item that requires others', () => {
+describe('an item with prerequisites', () => {
   const blocking = (points: number, ...outcomes: readonly TrialOutcome[]): string | undefined =>
     failedPrerequisite({ ...item(), id: 'b', requires: ['a'] }, [
       gradeOfItem({ ...item(), points }, trialsOf(...outcomes), outcomes.length),
     ])?.id;
 
-  it('is not tried where one of them earned nothing, also if it has no points to give', () => {
+  it('is blocked by a failed prerequisite, even one worth 0 points', () => {
     assert.deepEqual([blocking(10, 'violated'), blocking(0, 'violated')], ['a', 'a']);
     assert.deepEqual([blocking(10, 'held'), blocking(0, 'held')], [undefined, undefined]);
   });
 
-  it('is tried while a person has to decide about that', () => {
+  it('is not blocked by a withheld prerequisite', () => {
     assert.equal(blocking(10, 'disturbed'), undefined);
   });
 });
 
-describe('further trials', () => {
-  it('are not run when they cannot change the points', () => {
+describe('the remaining trials of an item', () => {
+  it('are skipped if they cannot change the score', () => {
     assert(isDecided(item(), trialsOf('violated'), 3));
     assert(isDecided(item('proportional'), trialsOf('broken'), 3));
     assert(isDecided(item({ atLeast: 2 }), trialsOf('held', 'held'), 3));
     assert(isDecided(item({ atLeast: 2 }), trialsOf('violated', 'violated'), 3));
   });
 
-  it('are run as long as they can', () => {
+  it('are run if they can still change the score', () => {
     assert(!isDecided(item(), trialsOf('held', 'undecided'), 3));
     assert(!isDecided(item('proportional'), trialsOf('violated'), 3));
     assert(!isDecided(item({ atLeast: 2 }), trialsOf('held', 'violated'), 3));

@@ -4,7 +4,7 @@ import { rubricName } from '../../../../harness/grading/rubrics/identity.ts';
 import { retainedGrades } from '../../../../harness/grading/scoring/gradebook.ts';
 import { itemGrade, submissionGrade } from '../exports/grades.ts';
 
-describe('an earlier grading', () => {
+describe('stored grades', () => {
   const rubric: Rubric = { title: 'R', items: [{ id: 'a', title: 'A', points: 10, tests: ['stale-read'] }] };
   const grade = (name: string, hash: string) => ({
     ...submissionGrade(name, [itemGrade('a', 10)]),
@@ -19,6 +19,6 @@ describe('an earlier grading', () => {
   const names = (keepOthers: boolean): readonly string[] =>
     retainedGrades(earlier, now, { keepOthers }).map(({ name }) => name);
 
-  it('still holds for the same files and rubric', () => assert.deepEqual(names(false), ['same']));
-  it('holds for all that nobody asked for', () => assert.deepEqual(names(true), ['same', 'other']));
+  it('are kept if the files and the rubric are unchanged', () => assert.deepEqual(names(false), ['same']));
+  it('are kept for the others with keepOthers', () => assert.deepEqual(names(true), ['same', 'other']));
 });

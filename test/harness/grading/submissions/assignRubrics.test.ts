@@ -16,7 +16,7 @@ describe('a submission that cannot be read', () => {
   const rubricOf = (one: PreparedSubmission, ...others: readonly PreparedSubmission[]): Rubric | undefined =>
     assignRubrics([one, ...others])[0]?.rubric;
 
-  it('can earn what the others of its class can, by the model that it seems to be', () => {
+  it('gets the most common rubric of its likely model, or else of its class', () => {
     const others = [read(counter), read(store), read(store)];
     assert.equal(rubricOf(unread('crdt'), ...others), counter);
     assert.equal(rubricOf(unread(), ...others), store);
@@ -24,7 +24,7 @@ describe('a submission that cannot be read', () => {
     assert.equal(rubricOf(unread(), unread('raft')), rubrics['raft']);
   });
 
-  it('loses a hundred points where nobody knows what it should be', () => {
+  it('gets a 100-point fallback rubric if no model is known', () => {
     assert.deepEqual(
       rubricOf(unread())?.items.map(({ points }) => points),
       [100],

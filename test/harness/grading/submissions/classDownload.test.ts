@@ -99,7 +99,7 @@ describe('a submission from a Mac', () => {
   });
 });
 
-describe('a class that hands in only code', () => {
+describe('a class that submits only code', () => {
   const folder = temporaryFolder();
 
   it("is recognised by the files in the rubric's commands", () => {

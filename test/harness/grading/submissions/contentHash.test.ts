@@ -1,14 +1,14 @@
-/** Links in what was handed in: they may lead to what every program sees, and to no file of who grades. */
+/** Symlinks in a submission may point to system files, but never to the grader's files. */
 import assert from 'node:assert/strict';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hashFolder } from '../../../../harness/grading/submissions/contentHash.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
-describe('what a submission consists of', () => {
+describe('symlinks in a submission', () => {
   const folder = temporaryFolder();
 
-  /** The hash of a submission with a link to a place beside it, or anywhere. */
+  /** Hashes a submission that contains a symlink to `target`. */
   function hashWith(target: string): string {
     const [ana, eva] = ['ana', 'eva'].map((name) => join(folder(), 'class', name));
     assert(ana !== undefined && eva !== undefined);
@@ -22,20 +22,20 @@ describe('what a submission consists of', () => {
     return hashFolder(eva);
   }
 
-  it('may have the Python of the machine in a virtual environment', () => {
+  it('may point to a system interpreter, as in a virtual environment', () => {
     assert.match(hashWith('/usr/bin/env'), /^[0-9a-f]{64}$/);
   });
 
-  it('may share the files of the program beside it, of which it is a variant', () => {
+  it('may point to a file in a sibling submission', () => {
     assert.match(hashWith('../ana/node.py'), /^[0-9a-f]{64}$/);
   });
 
-  it('may have links that lead nowhere here', () => {
+  it('may be dangling', () => {
     assert.match(hashWith('/opt/homebrew/bin/python3.99'), /^[0-9a-f]{64}$/);
   });
 
   for (const target of ['../rubric.yaml', '../..', '/etc/hostname'])
-    it(`has no link to ${target}, which is of who grades`, () => {
+    it(`may not point to ${target}, which belongs to the grader`, () => {
       assert.throws(() => hashWith(target), /outside the submission/);
     });
 });

@@ -33,8 +33,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-describe('the submissions of a command line', () => {
-  it('are known by their folder or archive, and other files are passed over', () => {
+describe('submission discovery', () => {
+  it('names submissions after their folder or archive, and skips other files', () => {
     const paths = [
       makeSubmission('ana'),
       path('bea.tar.gz'),
@@ -53,18 +53,18 @@ describe('the submissions of a command line', () => {
     assert.deepEqual(skipped, [path('README.md')]);
   });
 
-  it('may all lie in one folder, unless its folders are the programs of one submission', () => {
+  it('finds submissions in a class folder, unless its subfolders are the programs of one submission', () => {
     for (const name of ['quorum', 'eventual']) makeSubmission('class', name);
     assert.deepEqual(namesIn([path('class')]), ['eventual', 'quorum']);
     assert.deepEqual(namesIn([path('class')], ['quorum']), ['class']);
   });
 
-  it('may all lie in one folder, also if each holds several programs', () => {
+  it('finds submissions with several programs in a class folder', () => {
     for (const name of ['ana', 'bea']) makeSubmission('class', name, 'quorum');
     assert.deepEqual(namesIn([path('class')], ['quorum']), ['ana', 'bea']);
   });
 
-  it('may be the only one of a class, packed or not, beside what cannot be used', () => {
+  it('recognises a class folder with a single usable submission or archive', () => {
     makeSubmission('class', 'ana');
     mkdirSync(path('class', 'bo'));
     assert.deepEqual(namesIn([path('class')]), ['ana', 'bo']);
@@ -73,7 +73,7 @@ describe('the submissions of a command line', () => {
     assert.deepEqual(namesIn([path('packed')]), ['eva']);
   });
 
-  it('is one where a platform has made its folder, whatever lies beside the program', () => {
+  it('treats a folder as one submission in single mode, whatever else it contains', () => {
     makeSubmission('submission', 'project');
     mkdirSync(path('submission', 'notes'));
     const { submissions } = discoverSubmissions([path('submission')], [], true);
@@ -83,7 +83,7 @@ describe('the submissions of a command line', () => {
     );
   });
 
-  it('have the names of their folders where an archive was packed or unpacked into one', () => {
+  it('names a nested project or archive after its enclosing folder', () => {
     makeSubmission('class', 'ana', 'my project');
     mkdirSync(path('class', 'Bo_123_file'));
     writeFileSync(path('class', 'Bo_123_file', 'work.zip'), '');
@@ -99,7 +99,7 @@ describe('the submissions of a command line', () => {
     );
   });
 
-  it('are not the folders that the harness has made beside them', () => {
+  it('skips the output folders of grade and jepsen', () => {
     makeSubmission('class', 'ana');
     mkdirSync(path('class', 'grades', 'submissions'), { recursive: true });
     writeFileSync(path('class', 'grades', 'gradebook.json'), '{}');
@@ -111,7 +111,7 @@ describe('the submissions of a command line', () => {
     assert.deepEqual(namesIn(each), ['ana']);
   });
 
-  it('are chosen by name, also if a name has a comma', () => {
+  it('selects submissions by name, even if a name contains a comma', () => {
     const { submissions } = discoverSubmissions([makeSubmission('García, Ana'), makeSubmission('bo')], []);
     const chosen = (list: string): readonly string[] =>
       selectByName(list, submissions).map(({ name }) => name);
@@ -120,24 +120,24 @@ describe('the submissions of a command line', () => {
     assert.throws(() => chosen('bo,García'), /--only García: no such submission/);
   });
 
-  it('keep apart what has the same name', () => {
+  it('disambiguates duplicate names', () => {
     const paths = [makeSubmission('ana', 'node'), makeSubmission('bea', 'node')];
     assert.deepEqual(namesIn(paths), ['ana-node', 'bea-node']);
   });
 
-  it('are also those that cannot be unpacked, so that nobody is left out', () => {
+  it('includes archives that cannot be unpacked, so that no student is left out', () => {
     makeSubmission('class', 'ana');
     writeFileSync(path('class', 'pedro.rar'), '');
     assert.deepEqual(namesIn([path('class')]), ['ana', 'pedro']);
   });
 
-  it('are refused where they are not there', () => {
+  it('rejects a missing path', () => {
     assert.throws(() => namesIn([path('nobody')]), /no such file or folder: /);
   });
 });
 
 describe('an archive', () => {
-  it('becomes the folder that it was made of', async () => {
+  it('unpacks to the original files', async () => {
     makeSubmission('ana');
     const run = 'import shutil, sys; shutil.make_archive(sys.argv[1], sys.argv[2], sys.argv[3])';
     for (const [format, ending] of [
@@ -150,7 +150,7 @@ describe('an archive', () => {
     }
   });
 
-  it('writes nothing outside of its folder', async () => {
+  it('writes nothing outside its folder', async () => {
     const run = 'import sys, zipfile; zipfile.ZipFile(sys.argv[1], "w").writestr("../outside", "x")';
     execFileSync('python3', ['-c', run, path('bad.zip')]);
     await assert.rejects(unpack(path('bad.zip'), path('into')), BadArchive);
@@ -167,14 +167,14 @@ describe('an archive', () => {
       "i = zipfile.ZipInfo('python3'); i.create_system = 3; i.external_attr = 0o120777 << 16; zipfile.ZipFile(file, 'w').writestr(i, to)",
     ],
   ] as const)
-    it(`keeps the links of a virtual environment as they are: ${ending}`, async () => {
+    it(`preserves the symlinks of a virtual environment: ${ending}`, async () => {
       const run = `import sys, tarfile, zipfile; _, file, to = sys.argv; ${pack}`;
       execFileSync('python3', ['-c', run, path(`a.${ending}`), '/usr/bin/env']);
       await unpack(path(`a.${ending}`), path('into'));
       assert.equal(readlinkSync(path('into', 'python3')), '/usr/bin/env');
     });
 
-  it('writes nothing through a link that it brings', async () => {
+  it('writes nothing through a symlink that it contains', async () => {
     const run = `import sys, tarfile
 t = tarfile.open(sys.argv[1], 'w')
 for name, to in (('out', sys.argv[2]), ('out/more', 'x')):
@@ -186,19 +186,19 @@ t.close()`;
     assert.deepEqual(readdirSync(path('outside')), []);
   });
 
-  it('of another kind is refused with those that can be unpacked', async () => {
+  it('in an unsupported format is rejected with a list of the supported formats', async () => {
     writeFileSync(path('a.rar'), '');
     await assert.rejects(unpack(path('a.rar'), path('into')), /Submit a \.zip/);
   });
 
-  it('that is none is refused with a reason', async () => {
+  it('that is corrupt is rejected with a reason', async () => {
     writeFileSync(path('page.zip'), '<html>log in first</html>');
     await assert.rejects(unpack(path('page.zip'), path('into')), /cannot unpack the archive: /);
   });
 });
 
 describe('the hash of a submission', () => {
-  it('changes with names and contents, not with the place', () => {
+  it('depends on file contents, not on the location of the folder', () => {
     const [ana, bea] = [makeSubmission('ana'), makeSubmission('bea')];
     assert.equal(hashFolder(ana), hashFolder(bea));
     writeFileSync(join(bea, 'node.py'), `${readFileSync(join(ana, 'node.py'), 'utf8')} `);

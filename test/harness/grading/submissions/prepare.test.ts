@@ -6,10 +6,10 @@ import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
-describe('a submission, before it runs', () => {
+describe('a prepared submission', () => {
   const folder = temporaryFolder();
 
-  it('lies in a folder of its name, also if it was an archive: that is what repeating lines say', async () => {
+  it('is unpacked into a folder with its own name, which repro commands use', async () => {
     const place = folder();
     writeFileSync(join(place, 'node.py'), '');
     const path = join(place, 'ana.tar');
@@ -18,7 +18,7 @@ describe('a submission, before it runs', () => {
     assert.equal(basename((await prepareSubmission(found, undefined, join(place, 'out'))).folder), 'ana');
   });
 
-  it('may hold several programs if the rubric is `course`', async () => {
+  it('may contain several programs if the rubric is `course`', async () => {
     for (const model of ['eventual', 'quorum']) {
       mkdirSync(join(folder(), model));
       writeFileSync(
@@ -31,7 +31,7 @@ describe('a submission, before it runs', () => {
     assert.deepEqual([problem, rubric], [undefined, rubrics['course']]);
   });
 
-  it('is refused in words for its author, who has no use for paths of who grades', async () => {
+  it('reports an invalid manifest without the paths of the grader', async () => {
     const path = join(folder(), 'eva');
     mkdirSync(path, { recursive: true });
     writeFileSync(join(path, 'submission.json'), '{"rnu": 1 "model": "quorrum"}');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Trial, TrialOutcome } from '../../../../harness/contract/grading.ts';
 import { Journal } from '../../../../harness/grading/trials/journal.ts';
 
-describe('the journal of a grading', () => {
+describe('the grading journal', () => {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-journal-'));
   const file = join(folder, 'journal.jsonl');
   const keep = (journal: Journal, key: string, outcome: TrialOutcome, more: Partial<Trial> = {}): void => {
@@ -14,7 +14,7 @@ describe('the journal of a grading', () => {
   };
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('knows what was decided, also after a line that was cut off', () => {
+  it('recovers conclusive trials, even after a truncated line', () => {
     const first = new Journal(file);
     keep(first, 'a', 'held');
     keep(first, 'b', 'violated');
@@ -41,7 +41,7 @@ describe('the journal of a grading', () => {
     second.close();
   });
 
-  it('tries again what did not hold, but no violation that was proven', () => {
+  it('reruns failed trials with rerunFailed, except proven violations', () => {
     const first = new Journal(file);
     keep(first, 'e', 'broken');
     keep(first, 'f', 'violated', { isLate: true });

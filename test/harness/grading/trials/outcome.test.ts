@@ -25,13 +25,13 @@ const anomaly = (kind: string): object => ({
 });
 
 describe('the outcome of a trial', () => {
-  it('is that of the judge where something was shown', () => {
+  it('follows the verdict if the run was not vacuous', () => {
     assert.equal(outcome({}), 'held');
     assert.equal(outcome({ valid: 'unknown' }), 'undecided');
     assert.equal(outcome(anomaly('lost-write')), 'violated');
   });
 
-  it('is vacuous where nothing was shown', () => {
+  it('is vacuous if the run tested too little', () => {
     assert.equal(outcome({ operations: { ok: 3 } }), 'vacuous');
     assert.equal(outcome({}, { sawWritten: false }), 'vacuous');
     assert.equal(outcome({ faults: { kill: { ...fault, effective: false } } }), 'vacuous');
@@ -45,7 +45,7 @@ describe('the outcome of a trial', () => {
     assert.equal(after('bwrap: execvp ./server: No such file or directory'), 'broken');
   });
 
-  it('blames a busy machine for what came late, never for a proof', () => {
+  it('blames an overloaded machine for missed deadlines, but never for a proven violation', () => {
     assert.equal(outcome(anomaly('diverged'), { isDisturbed: true }), 'disturbed');
     assert.equal(outcome(anomaly('lost-write'), { isDisturbed: true }), 'violated');
     assert.equal(
@@ -66,12 +66,12 @@ describe('whether a read saw a written value', () => {
       ]),
     );
 
-  it('is known from any answer that is more than nothing', () => {
+  it('is true for any non-empty result', () => {
     assert.deepEqual([reading(5), reading('x'), reading([1])], [true, true, true]);
     assert.deepEqual([reading(null), reading(0), reading([])], [false, false, false]);
   });
 
-  it('is not asked where nobody reads', () => {
+  it('is null if there are no reads', () => {
     assert.equal(reading(5, 'acquire'), null);
   });
 });

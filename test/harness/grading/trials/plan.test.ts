@@ -18,7 +18,7 @@ const rubric: Rubric = {
 const [one, two] = rubric.items.map((item) => trialsOf(rubric, item));
 
 describe('the trials of a rubric', () => {
-  it('are runs that anybody can repeat', () => {
+  it('have flags that reproduce them', () => {
     // The test sets r and w itself, and would reject other values.
     assert.deepEqual(flagsOf(one?.[0]?.options ?? {}), [
       '--test',
@@ -34,7 +34,7 @@ describe('the trials of a rubric', () => {
     ]);
   });
 
-  it('are trimmed for a whole class alike where there is less time, and each item keeps one', () => {
+  it('are trimmed equally for the whole class to fit a budget, down to one run per item', () => {
     const short = { ...rubric, items: rubric.items.slice(2) };
     const within = (budget: number) => runsWithin([rubric, short], 2, budget);
     const seconds = secondsOfAll([rubric, short], 2);
@@ -45,7 +45,7 @@ describe('the trials of a rubric', () => {
       withRuns(rubric, 2).items.map(({ random }) => random?.runs),
       [undefined, 2, 2],
     );
-    // It takes longer than it may, and says so.
+    // The estimate exceeds the budget, and is reported as it is.
     assert.deepEqual(within(1), { runsMax: 1, seconds: (5 + 3 * 11) / 2 });
   });
 });

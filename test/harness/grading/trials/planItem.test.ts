@@ -72,7 +72,7 @@ describe('the plan of an item', () => {
         assert.deepEqual(await randomRunOf(loadRubric(model)), plain);
       });
 
-    it('keeps options that claim as much, and a weaker claim that the rubric allows', async () => {
+    it('keeps options with an equally strong claim, and a weaker claim that the rubric allows', async () => {
       submit({ model: 'quorum', options: { r: 1, w: 3, readRepair: 'sync' } });
       assert.equal((await planOf(loadRubric('quorum'), 'faults')).program.rules, undefined);
       submit({ model: 'raft', durable: false });
@@ -97,7 +97,7 @@ describe('the plan of an item', () => {
         );
     });
 
-    it('does not spare a program partitions because it names no peers', async () => {
+    it('does not exempt a program from partitions because it has no peer placeholder', async () => {
       submit({ model: 'quorum', run: ['node', 'node.mjs'] });
       await assert.rejects(randomRunOf(loadRubric('quorum')), /partition cannot be injected/);
     });

@@ -10,7 +10,7 @@ describe('a trial', () => {
   const folder = temporaryFolder();
   const trial = { name: 'seed 1', options: { timeLimit: 600 }, hasFaults: true, seconds: 1 };
 
-  it('that has no end is stopped, and left to a person: the others go on', async () => {
+  it('that hangs is stopped, and does not count against the program', async () => {
     const out = folder();
     const done = await runTrial(trial, {
       ...{ program: { model: 'eventual' }, out, runs: join(out, 'runs') },
@@ -32,7 +32,7 @@ describe('a trial', () => {
     assert.deepEqual(readdirSync(out), []);
   });
 
-  it('keeps the namespaces in its repeat command only if the student needs them', async () => {
+  it('keeps the namespaces in its repro command only if the student needs them', async () => {
     const out = folder();
     const program = { submission: join(out, 'ana'), network: 'netns', sandbox: true };
     const repeat = async (studentOptions: TrialOptions): Promise<string | undefined> =>
@@ -42,7 +42,7 @@ describe('a trial', () => {
     assert.match((await repeat({ network: 'netns' })) ?? '', /--submission ana --network netns --time-limit/);
   });
 
-  it('that cannot start has a repeat command in which a shell expands nothing', async () => {
+  it('that cannot start has a repro command that is safe from shell expansion', async () => {
     const out = folder();
     const name = "ana's $HOME $& `id`";
     const program = { submission: join(out, name), rules: '{"api":"$PATH"}' };

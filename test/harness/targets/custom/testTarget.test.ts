@@ -54,7 +54,7 @@ describe('a user’s test', () => {
     return { ...resultsOf(planned, outcome), history: outcome.history };
   }
 
-  it('holds on a correct system, with fresh keys for a repeated seed, and ends with the final reads', async () => {
+  it('passes on a correct system, uses fresh keys for a repeated seed, and ends with the final reads', async () => {
     const last = new Map<string, number>();
     for (let round = 0; round < 2; round++) {
       const { valid, reasons, history, model } = await run(tickets(last));
@@ -63,7 +63,7 @@ describe('a user’s test', () => {
     assert.equal(new Set([...last.keys()].map((key) => key.split('_')[1])).size, 2);
   });
 
-  it('is violated by a fault of its own, which appears in the history', async () => {
+  it('finds a violation caused by a custom fault, which appears in the history', async () => {
     const last = new Map<string, number>();
     const calls: string[] = [];
     const wipe = {
@@ -117,7 +117,7 @@ describe('a user’s test', () => {
     assert.match(warnings.join(), /your operation take on n\d threw: x is not defined/);
   });
 
-  it('warns of a result that is not JSON, instead of checking what JSON would make of it', async () => {
+  it('warns of a result that is not JSON, instead of checking its lossy conversion', async () => {
     const { valid, warnings } = await run({
       ...tickets(),
       operations: { take: () => new Set([1]) },
@@ -130,7 +130,7 @@ describe('a user’s test', () => {
     );
   });
 
-  it('is decided by its checkers, with or without a spec', async () => {
+  it('gets its verdict from its checkers, with or without a spec', async () => {
     const atMostTwo: HistoryCheck = (history) =>
       history.flatMap((op) =>
         op.f === 'take' && op.result === 3 ? [{ message: 'a third ticket', operations: [op] }] : [],
@@ -165,7 +165,7 @@ describe('a user’s test', () => {
     assert.ok(history.some(({ f, type }) => f === 'cas' && type === 'fail'));
   });
 
-  it('waits as long as timeoutMs says, and otherwise suggests it', async () => {
+  it('honours timeoutMs, and suggests raising it if operations time out', async () => {
     const slow = {
       ...tickets(),
       spec: 'counter',
@@ -195,7 +195,7 @@ describe('a user’s test', () => {
     );
   });
 
-  it('ends with a usage error if its generator is wrong', async () => {
+  it('fails with a usage error if its generator is faulty', async () => {
     const generating = (generate: () => unknown) => run({ ...tickets(), generate });
     await assert.rejects(
       generating(() => ({ f: 'taek' })),
@@ -221,7 +221,7 @@ describe('a user’s test', () => {
     assert.throws(() => plan({ ...tickets(), nodes }, { nodes: 2 }), /needs from 3 to 25 nodes/);
   });
 
-  it('names faults in the reproduce command unless they are its own default', async () => {
+  it('names faults in the repro command unless they are its own default', async () => {
     const test = { ...tickets(), faults: [{ name: 'noop', start: () => undefined }] };
     assert.doesNotMatch((await run(test)).repro, /--faults/);
     assert.match((await run(test, { faults: 'none' })).repro, /--faults none/);

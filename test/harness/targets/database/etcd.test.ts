@@ -19,14 +19,14 @@ const done: JsonObject = { succeeded: true, header: { revision: '9' } };
 const failure: JsonObject = { error: 'etcdserver: request timed out', code: 14 };
 const append: JsonObject = { txn: [['append', 'l', 2]] };
 
-/** The first of them has a server; nobody listens at the second. */
+/** Only the first address has a server. */
 const addresses = ['127.0.0.1', '127.0.0.2'] as const;
 
-describe('the client of etcd', () => {
+describe('the etcd client', () => {
   let server: Server;
   let nodes: readonly DatabaseNode[];
   let client: UserClient<Connection, DatabaseNode>;
-  /** What the server answers, request after request; the last one again and again. */
+  /** The server's responses, in order. The last one repeats. */
   let answers: readonly JsonObject[];
   let asked: { readonly path: string; readonly body: JsonObject }[];
 
@@ -64,14 +64,14 @@ describe('the client of etcd', () => {
     const port = nodes[0]?.port ?? 0;
     return client.send({ host, port }, { method: 'POST', path: `/${kind}`, body }, 10_000);
   }
-  /** The status that the operation ends with; that it may have happened is `broken`. */
+  /** The final status of an operation, or `broken` if its outcome is unknown. */
   async function endOf(kind: string, body: JsonObject, given: readonly JsonObject[]): Promise<unknown> {
     [answers, asked] = [given, []];
     const outcome = await ask(kind, body);
     return outcome.kind === 'answer' ? outcome.status : outcome.kind;
   }
 
-  it('promises no mutual exclusion to those who use leases as locks', () => {
+  it('does not claim mutual exclusion for lease-based locks', () => {
     const options = { reads: 'linearizable', ttl: 10 };
     assert.deepEqual(etcd.claim(options, 'lock').guarantees, []);
     assert.deepEqual(etcd.claim(options, 'register').guarantees, ['linearizable', 'strict-serializable']);
@@ -86,7 +86,7 @@ describe('the client of etcd', () => {
     assert.equal(await endOf('txn', append, [found([1]), {}]), 409);
   });
 
-  it('knows that nothing happened as long as it only reads, and no longer', async () => {
+  it('reports a failed read as definite, and a failed commit as unknown', async () => {
     assert.equal(await endOf('txn', append, [failure]), 503);
     assert.equal(await endOf('txn', append, [found([1]), failure]), 'broken');
     assert.equal(await endOf('transfer', { from: 'a', to: 'b', amount: 3 }, [found(2, 9)]), 409);
@@ -100,7 +100,7 @@ describe('the client of etcd', () => {
     const granted = { ID: '5', TTL: '3' };
     assert.equal(await endOf('acquire', lock, [granted, done, { result: granted }]), 200);
     const renewals = (): number => asked.filter(({ path }) => path === '/v3/lease/keepalive').length;
-    // Nobody hears of that, so it holds the lock still.
+    // This release never reaches a server, so the lock is still held.
     await ask('release', lock, addresses[1]);
     await eventually('renewals', () => renewals() > 0);
     assert.equal(await endOf('release', lock, [granted]), 200);
@@ -118,7 +118,7 @@ describe('the client of etcd', () => {
     }
   });
 
-  it('starts servers that know each other', () => {
+  it('gives each server the addresses of its peers', () => {
     const command = etcd.command(nodes[1] as DatabaseNode);
     assert.ok(command.includes('--name=n2'));
     assert.ok(command.includes('--initial-cluster=n1=http://127.0.0.1:2380,n2=http://127.0.0.2:2380'));

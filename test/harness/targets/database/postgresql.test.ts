@@ -5,7 +5,7 @@ import type { DatabaseNode } from '../../../../harness/targets/database/database
 import { Connection } from '../../../../harness/targets/database/postgresql/connection.ts';
 import { type NotApplied, Rejected } from '../../../../harness/contract/definiteErrors.ts';
 
-/** Answers every statement alike: with the name of a command, or an error of this SQLSTATE. */
+/** Responds to every statement in the same way: with a command tag, or with an error of this SQLSTATE. */
 class Server extends EventEmitter {
   command = 'COMMIT';
   code: string | null = null;
@@ -19,7 +19,7 @@ class Server extends EventEmitter {
   }
 }
 
-describe('a commit of PostgreSQL', () => {
+describe('a PostgreSQL commit', () => {
   let server = new Server();
   let connection = new Connection(server as unknown as Client);
   const isOpen = (error: Error): boolean => !('applied' in error);
@@ -31,17 +31,17 @@ describe('a commit of PostgreSQL', () => {
 
   it('succeeds on a COMMIT response', () => connection.commit());
 
-  it('has not happened after an error in its transaction, or a conflict', async () => {
+  it('fails definitely after a conflict or an earlier error in its transaction', async () => {
     server.command = 'ROLLBACK';
     await assert.rejects(connection.commit(), Rejected);
     for (server.code of ['40001', '40P01']) await assert.rejects(connection.commit(), Rejected);
   });
 
-  it('is unknown after a shutdown or an indefinite error', async () => {
+  it('has an unknown outcome after a shutdown or an indefinite error', async () => {
     for (server.code of ['57P01', '40003', '']) await assert.rejects(connection.commit(), isOpen);
   });
 
-  it('may be lost when the wait for the standby was cancelled', async () => {
+  it('has an unknown outcome if the wait for the standby was cancelled', async () => {
     server.warning = 'canceling wait for synchronous replication due to user request';
     await assert.rejects(connection.commit(), isOpen);
   });

@@ -6,24 +6,24 @@ import { databaseOf } from '../../../../harness/targets/database/index.ts';
 import { operations } from '../../../../harness/targets/database/redis/operations.ts';
 import { Rejected } from '../../../../harness/contract/definiteErrors.ts';
 
-describe('a write of Redis that waits for replicas', () => {
+describe('a Redis write that waits for replicas', () => {
   const node = { options: { wait: 1 } } as unknown as DatabaseNode;
-  /** A primary without replicas, where scripts answer this. */
+  /** A primary without replicas, on which every script returns this value. */
   const connectionTo = (answer: number): Connection =>
     ({ server: { eval: () => Promise.resolve(answer), wait: () => Promise.resolve(0) } }) as never;
   const cas = (answer: number): Promise<unknown> =>
     operations.cas?.(connectionTo(answer), { kind: 'cas', key: 'k', from: 1, to: 2 }, node) ??
     Promise.resolve();
 
-  it('may be lost where they do not have it', async () => {
+  it('has an unknown outcome if too few replicas acknowledge it', async () => {
     await assert.rejects(cas(1), (error: Error) => !('applied' in error));
   });
 
-  it('has certainly not happened where it was refused', async () => {
+  it('fails definitely if it was rejected', async () => {
     await assert.rejects(cas(0), Rejected);
   });
 
-  it('needs as many as there are', () => {
+  it('cannot wait for more replicas than the cluster has', () => {
     const system = systemOf(databaseOf('redis') as Database, 'netns');
     const sized = (wait: number): unknown => system.sized?.({ wait, minReplicas: 0 }, 3);
     assert.deepEqual(sized(2), { wait: 2, minReplicas: 0 });

@@ -6,7 +6,7 @@ import { operations, type SqlConnection } from '../../../../harness/targets/data
 
 const node = {} as DatabaseNode;
 
-/** Keeps values, and what was asked of it; `fails` says where it throws what. */
+/** A fake connection that stores values and records its calls. `fails` maps a method to the error that it throws. */
 function connection(
   fails: Readonly<Record<string, Error>> = {},
 ): SqlConnection & { readonly asked: string[] } {
@@ -53,7 +53,7 @@ describe('the SQL operations', () => {
     ]);
   });
 
-  it('moves money that is there', async () => {
+  it('transfer money only if the balance covers it', async () => {
     const bank = connection();
     await transfer(bank, { kind: 'transfer', from: 'a', to: 'b', amount: 3 }, node);
     const accounts = ['a', 'b'];
@@ -62,7 +62,7 @@ describe('the SQL operations', () => {
     assert.equal(bank.asked.at(-1), 'rollback');
   });
 
-  it('knows that nothing has happened where nothing was committed', async () => {
+  it('report a definite failure if nothing was committed', async () => {
     const outcomes = [
       [{ begin: new NotApplied('it is a standby', '10.0.0.2') }, NotApplied],
       [{ write: new Error('connection lost') }, NotApplied],

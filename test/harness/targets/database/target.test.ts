@@ -11,10 +11,10 @@ const described = `module.exports = {
   operations: { read: () => 0, write: () => 0, acquire: () => 0, release: () => 0 },
 };`;
 
-describe('the plan of a run of a database', () => {
+describe('the plan of a database run', () => {
   const folder = temporaryFolder();
 
-  it('holds what is promised to those who use it for this workload', async () => {
+  it('uses the claim for the chosen workload', async () => {
     writeFileSync(join(folder(), 'index.js'), described);
     const { model, config } = await planTest({ system: folder(), network: 'loopback', workload: 'lock' });
     assert.deepEqual(model.claim(config.options).guarantees, []);

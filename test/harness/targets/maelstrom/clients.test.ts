@@ -22,7 +22,7 @@ describe("Maelstrom's clients", () => {
     assert.deepEqual(senders, ['c0/1', 'c1/1', 'c2/1', 'c0/2', 'c1/2', 'c3/1']);
   });
 
-  it('have one request open at a time, and do not reuse the client of init', () => {
+  it('have one request in flight at a time, and do not reuse the client that sent init', () => {
     const clients = clientsOf('unique-ids', 1);
     assert.equal(clients.setUp(n0, { type: 'init' }).src, 'c0');
     assert.deepEqual([clients.call(n0, generate), clients.call(n0, generate)].map(sender), ['c1/1', 'c2/1']);

@@ -9,7 +9,7 @@ import { dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
 import { MaelstromNodes } from '../../../../harness/targets/maelstrom/maelstromNodes.ts';
 
 describe('the response of a Maelstrom node', () => {
-  /** What a client makes of an answer to this action. */
+  /** The outcome that a client derives from this response to this action. */
   async function outcomeOf(workload: string, action: Action, answer: Json): Promise<AttemptOutcome> {
     const dialect = dialects.find(({ name }) => name === workload);
     assert.ok(dialect);
@@ -35,11 +35,11 @@ describe('the response of a Maelstrom node', () => {
     [{ type: 'error', code: 1001 }, '500 error with code 1001'],
     [null, 'timeout'],
   ] as const)
-    it(`is unclear: ${JSON.stringify(answer)}`, async () => {
+    it(`has an unknown outcome: ${JSON.stringify(answer)}`, async () => {
       assert.deepEqual(await outcomeOf('broadcast', read, answer), { kind: 'unclear', error });
     });
 
-  it('is unclear where the result has another form', async () => {
+  it('has an unknown outcome if the result has the wrong type', async () => {
     const offset = { type: 'send_ok', offset: '3' };
     assert.deepEqual(await outcomeOf('kafka', { kind: 'send', key: 'k1', message: 1 }, offset), {
       kind: 'unclear',
@@ -57,7 +57,7 @@ describe('the response of a Maelstrom node', () => {
     );
   });
 
-  it('is never asked for with another value than a number', async () => {
+  it('is requested with 0 instead of null as the expected value of a cas', async () => {
     const dialect = dialects.find(({ name }) => name === 'lin-kv');
     assert.ok(dialect);
     const asked: unknown[] = [];
@@ -71,7 +71,7 @@ describe('the response of a Maelstrom node', () => {
     assert.deepEqual(asked, [{ type: 'cas', key: 3, from: 0, to: 1, msg_id: 1 }]);
   });
 
-  it('is a key without a value', async () => {
+  it('with error code 20 is read as a missing key', async () => {
     const missing = { type: 'error', code: 20, text: 'no k1' };
     assert.deepEqual(await outcomeOf('lin-kv', { kind: 'read', key: 'k1' }, missing), {
       kind: 'ok',

@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 describe('a script for Maelstrom', () => {
   const folder = temporaryFolder();
 
-  it('is started by its language where it cannot start itself', () => {
+  it('runs through its interpreter unless it is executable and has a shebang', () => {
     const [script, plain] = [join(folder(), 'echo.py'), join(folder(), 'echo')];
     writeFileSync(script, '#!/usr/bin/env python3\n');
     writeFileSync(plain, '');

@@ -56,12 +56,12 @@ describe('the plan for a Maelstrom program', () => {
     assert.equal((await configOf({ bin: 'true', latency: '0', latencyDist: 'uniform' })).latency, undefined);
   });
 
-  it('is reproduced with the settings that other targets have by default', async () => {
+  it('has a repro command that includes settings that are defaults only for other targets', async () => {
     const { config, model } = await planTest({ bin: 'true', rate: 500, faults: 'partition,pause', seed: 1 });
     assert.match(reproLine(config, model), /--bin true .*--rate 500 .*--faults partition,pause/);
   });
 
-  it('shapes transactions as its options say', async () => {
+  it('generates transactions according to its options', async () => {
     const set = ['keyCount=1', 'maxTxnLength=1', 'maxWritesPerKey=2'];
     const { workload, config } = await planTest({ bin: 'true', workload: 'txn-list-append', set });
     let generator = workload.generator({ nodes: 1, concurrency: 1, options: config.options });
@@ -86,7 +86,7 @@ describe('the plan for a Maelstrom program', () => {
     [{ topology: 'line' }, '--topology'],
     [{ failIf: ['availability<1'] }, '--fail-if'],
   ] as const)
-    it(`is the only one that takes ${flag}`, async () => {
+    it(`is the only one that accepts ${flag}`, async () => {
       await assert.rejects(
         planTest({ model: 'raft', ...settings }),
         new RegExp(`${flag} applies only to Maelstrom`),

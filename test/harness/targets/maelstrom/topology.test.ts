@@ -6,7 +6,7 @@ const nodes = (count: number): readonly ReturnType<typeof nodeId>[] =>
   Array.from({ length: count }, (_, at) => nodeId(at + 1));
 
 describe('topologies', () => {
-  it('are those that have names', () => {
+  it('give each node the expected neighbours in a line, a grid and a tree', () => {
     assert.deepEqual(neighboursIn('line', nodes(3)), { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] });
     assert.deepEqual(neighboursIn('grid', nodes(5)), {
       n1: ['n2', 'n4'],
@@ -24,7 +24,7 @@ describe('topologies', () => {
     });
   });
 
-  it('join all nodes, and both sides of a way know it', () => {
+  it('are connected and symmetric', () => {
     for (const topology of topologies)
       for (const count of [1, 2, 5, 25]) {
         const neighbours = neighboursIn(topology, nodes(count));

@@ -1,4 +1,4 @@
-/** A cluster as the course starts it: by the environment of each terminal. */
+/** Starts a cluster as the course does, with environment variables in each terminal. */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import { courseSettings, type Environment } from '../../../../harness/targets/reference/courseEnvironment.ts';
@@ -8,8 +8,8 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 import { startCommand, type RunningCommand } from '../../../command.ts';
 import { eventually } from '../../../eventually.ts';
 
-describe('the environment of the course', () => {
-  it('makes a leader of node 1, with its followers in the order of their list', () => {
+describe('the environment variables of the course', () => {
+  it('make node 1 the leader, and number its followers in list order', () => {
     const settings = courseSettings({
       NODE_ID: 'node_1',
       ES_LIDER: '1',
@@ -29,7 +29,7 @@ describe('the environment of the course', () => {
     });
   });
 
-  it('makes a follower that knows its leader alone', () => {
+  it('give a follower its leader as its only peer', () => {
     const settings = courseSettings({
       NODE_ID: 'node_3',
       ES_LIDER: '0',
@@ -40,13 +40,13 @@ describe('the environment of the course', () => {
     assert.deepEqual(settings, { id: 3, peers: { n1: 'http://127.0.0.1:5000' }, set: ['ack=none'] });
   });
 
-  it('says nothing where nothing is said', () => {
+  it('set nothing if they are unset or empty', () => {
     assert.deepEqual(courseSettings({ NODE_ID: '', PUERTO: ' ' }), { set: [] });
     assert.deepEqual(courseSettings({ ES_LIDER: '1' }), { id: 1, set: [] });
     assert.deepEqual(courseSettings({ ES_LIDER: '0', NODE_ID: '2' }, true), { id: 2, set: [] });
   });
 
-  it('is refused with all that is wrong', () => {
+  it('are rejected with all their problems listed', () => {
     const cases: [Environment, RegExp][] = [
       [{ NODE_ID: 'node_2', ES_LIDER: '1' }, /^the leader must be node 1/],
       [{ NODE_ID: 'node_1', ES_LIDER: '0', URL_LIDER: 'http://a' }, /^the leader must be node 1/],
@@ -70,7 +70,7 @@ describe('the environment of the course', () => {
   });
 });
 
-describe('three terminals of the course', () => {
+describe('three nodes started as in the course', () => {
   let running: RunningCommand[] = [];
 
   async function endAll(): Promise<void> {
@@ -81,7 +81,7 @@ describe('three terminals of the course', () => {
   afterEach(endAll);
   const data = temporaryFolder();
 
-  /** A leader and its followers, on ports that somebody else may take before they do: then on others. */
+  /** Starts a leader and two followers. Retries on other ports if another process takes one first. */
   async function startThree(): Promise<readonly [number, number, number]> {
     const ports = [await freePort(), await freePort(), await freePort()] as const;
     const [leader, ...followers] = ports.map((port) => `http://localhost:${port}`);
@@ -101,7 +101,7 @@ describe('three terminals of the course', () => {
       const index = await ask(ports[0], '/').catch(() => null);
       return JSON.stringify(index?.body)?.includes('"alive":["n1","n2","n3"]') === true;
     };
-    await eventually('the leader hears its followers', async () => hasEnded() || (await isUp()));
+    await eventually('the leader sees both followers', async () => hasEnded() || (await isUp()));
     if (!hasEnded()) return ports;
     const said = await Promise.all(
       running.filter(({ child }) => child.exitCode !== null).map(({ ended }) => ended),
@@ -117,9 +117,9 @@ describe('three terminals of the course', () => {
     return { status: response.status, body: await response.json() };
   }
 
-  it('are a cluster that writes, copies, and refuses what it must', async () => {
+  it('replicate writes, reject misdirected ones, and report a write with too few acknowledgements', async () => {
     const [leader, second, third] = await startThree();
-    // On a busy machine heartbeats come late, and nodes count as dead meanwhile.
+    // On a busy machine heartbeats are late, so nodes may briefly count as dead.
     await eventually('both followers confirm a write', async () => {
       const { status, body } = await ask(leader, '/escribir', { clave: 'valor' });
       return status === 200 && Object.keys(body as object).join() === 'success';
@@ -130,12 +130,12 @@ describe('three terminals of the course', () => {
       status: 200,
       body: { key: 'clave', value: 'valor' },
     });
-    await eventually('a follower knows who leads', async () =>
+    await eventually('a follower knows the leader', async () =>
       isDeepStrictEqual((await ask(third, '/leader')).body, { leader: 'n1', term: 1 }),
     );
     running[2]?.child.kill('SIGKILL');
     await running[2]?.ended;
-    // Two confirmations are wanted, and one follower is left: the outcome stays open.
+    // Two acknowledgements are required, but only one follower is left, so the outcome is unknown.
     const lacking = await ask(leader, '/escribir', { clave: 'nuevo' });
     assert.deepEqual([lacking.status, (lacking.body as { code: number }).code], [500, 0]);
   });

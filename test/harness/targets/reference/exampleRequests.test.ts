@@ -16,7 +16,7 @@ describe('curl lines', () => {
     for (const { example } of quorum.routes) assert(lines.includes(`:5001${example.path}'`), example.path);
   });
 
-  it('show the routes of the chosen type alone, since the others would refuse', () => {
+  it('show only the routes of the chosen type, since the others would be rejected', () => {
     const linesFor = (type: string): string => curlLines(named('crdt'), { type }, 5001).join('\n');
     assert.match(linesFor('g-counter'), /\/counter\//);
     assert.doesNotMatch(linesFor('g-counter'), /\/set\/|\/register\//);

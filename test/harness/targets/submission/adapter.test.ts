@@ -41,7 +41,7 @@ describe('a client adapter', () => {
     assert.ok(!existsSync(mark));
   });
 
-  it('and a shared folder are accepted in grading only if the teacher asks for them', () => {
+  it('is accepted in grading only from the teacher, as is a shared folder', () => {
     writeManifest({ client: 'adapter.ts', sharedFolder: true });
     const own = readSubmission(folder(), models);
     assert.throws(() => requireGradable(own), /grading does not load an adapter/);
@@ -53,13 +53,13 @@ describe('a client adapter', () => {
     assert.equal(adapterFile(supplied), resolve('test/submissions/shape-log/adapter.ts'));
   });
 
-  it('gets as long to respond as the manifest allows', async () => {
+  it('gets its timeouts from the manifest', async () => {
     writeManifest({ timeoutMs: 4000 });
     const { timings } = (await openTarget({ submission: folder() })).runnerOptions?.({} as never) ?? {};
     assert.deepEqual([timings?.attemptTimeoutMs, timings?.operationTimeoutMs], [4000, 12_000]);
   });
 
-  it('has its mistakes listed', () => {
+  it('has all its errors listed', () => {
     assert.deepEqual(adapterProblems({ setUp() {}, operations: { read: 1, wirte() {} } }), [
       'setUp is unknown; did you mean setup?',
       'operations.read must be a function',
@@ -76,7 +76,7 @@ describe('a client adapter', () => {
     assert.equal(adapterProfile({ setup() {} }, crdtProfile), crdtProfile);
   });
 
-  it('learns from a gRPC call that nothing happened only if the request never left', async () => {
+  it('gets a definite failure from a gRPC call only if the request was never sent', async () => {
     assert.deepEqual(await nodeWith({ kind: 'answer', status: 200, body: { a: 1 } }).call('/Store/Get'), {
       a: 1,
     });

@@ -35,7 +35,7 @@ const submitted = (model: string, more: Partial<Manifest> = {}): NodeModel =>
 const optionsOf = (model: NodeModel): OptionValues => defaultOptions(model);
 
 describe('a submission as a model', () => {
-  it('has the defaults of the exercise, and what it states goes first', () => {
+  it('has the defaults of the exercise, unless its manifest overrides them', () => {
     assert.equal(optionsOf(submitted('eventual'))['syncInterval'], 5000);
     assert.equal(
       optionsOf(submitted('eventual', { options: { syncInterval: '700ms' } }))['syncInterval'],
@@ -55,7 +55,7 @@ describe('a submission as a model', () => {
     assert.equal(isHeld({ api: { operations: { write } } }), false);
   });
 
-  it('of a quorum claims a regular register where quorums meet, more with read repair, and less where they do not', () => {
+  it('with quorums claims a regular register if they overlap, more with read repair, and less otherwise', () => {
     const claimOf = (options: OptionValues): readonly string[] => {
       const model = submitted('quorum', { options });
       return model.claim(model.sized?.(optionsOf(model), 3) ?? {}).guarantees;
@@ -67,7 +67,7 @@ describe('a submission as a model', () => {
     assert.deepEqual(claimOf({ r: 1, w: 1, handoff: 'on' }), ['convergence']);
   });
 
-  it('behind proxies claims nothing for clients that stay with one node: they cannot', () => {
+  it('behind proxies claims no guarantee that needs sticky sessions', () => {
     const claimOf = (more: Partial<Manifest>): readonly string[] => {
       const model = submitted('leader-follower', { options: { reads: 'any' }, ...more });
       return model.claim(optionsOf(model)).guarantees;
@@ -84,7 +84,7 @@ describe('a submission as a model', () => {
     assert.equal(eventual.claim(optionsOf(eventual)).showsOwn, undefined);
   });
 
-  it('is subjected only to what can be done to it', () => {
+  it('gets only the faults that can be injected and that it claims to survive', () => {
     const survives = (more: Partial<Manifest>, model = 'eventual'): readonly string[] => {
       const it = submitted(model, more);
       return survivedBy(it, optionsOf(it));
@@ -92,7 +92,7 @@ describe('a submission as a model', () => {
     assert.ok(['partition', 'kill', 'pause'].every((fault) => survives({}).includes(fault)));
     assert.ok(!possibleFaults(manifestOf('eventual'), 'links').includes('disk'));
     assert.ok(survives({}).includes('clock'));
-    assert.ok(!survives({}, 'quorum').includes('clock'), 'who orders by the time of day claims no more');
+    assert.ok(!survives({}, 'quorum').includes('clock'), 'wall-clock timestamps are the default');
     assert.ok(survives({ options: { timestamps: 'logical' } }, 'quorum').includes('clock'));
     assert.ok(!survives({ options: { timestamps: 'wall' } }, 'quorum').includes('clock'));
     for (const model of ['eventual', 'crdt', 'quorum']) {
@@ -116,11 +116,11 @@ describe('a submission as a model', () => {
       const { invocations } = simulateGenerator(generator, { operationsMax: 300 });
       return Math.min(...invocations.map(({ value }) => Number(value)));
     };
-    assert.equal(leastAmount('g-counter'), 0, 'reads have none');
+    assert.equal(leastAmount('g-counter'), 0, 'reads have no amount');
     assert.ok(leastAmount('pn-counter') < 0);
   });
 
-  it('has nothing that only our nodes have', () => {
+  it('lacks the features that only reference nodes have', () => {
     for (const model of ['raft', 'leader-follower']) {
       const { membership, front } = submitted(model);
       assert.deepEqual({ membership, front }, { membership: undefined, front: undefined });
@@ -129,7 +129,7 @@ describe('a submission as a model', () => {
     assert.equal(proxied.front?.of(optionsOf(proxied))?.count, 2);
   });
 
-  it('warns of what no run of it can show', () => {
+  it('warns about what a run cannot test', () => {
     assert.deepEqual(submissionWarnings(manifestOf('eventual'), ['kill']), []);
     assert.match(
       submissionWarnings(manifestOf('eventual', { durable: false }), ['kill'])[0] ?? '',
@@ -189,7 +189,7 @@ describe('the API of a submission', () => {
   } as const;
   const profile = profileOf(manifestOf('raft', { api }), named('raft'), {});
 
-  it('is that of its model, operation by operation and part by part', () => {
+  it('overrides the API of its model field by field', () => {
     assert.equal(profile.operations.cas, undefined);
     assert.equal(profile.leader, undefined);
     assert.deepEqual(toWire(profile, { kind: 'read', key: 'a' }), { method: 'GET', path: '/v1/a' });
@@ -202,7 +202,7 @@ describe('the API of a submission', () => {
     assert.equal(profile.operations.txn?.path, '/txn');
   });
 
-  it('has nothing that would go by the route of what it does not have', () => {
+  it('drops the operations that share a route with a removed operation', () => {
     const acquire = { method: 'POST', path: '/lock', body: { lock: '{key}', by: '{owner}' } } as const;
     const operations = { read: null, write: null, cas: null, delete: null, txn: null, acquire };
     const spoken = spokenProfile({ api: { operations } }, keyValueProfile);

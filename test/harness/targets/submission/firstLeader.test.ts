@@ -6,7 +6,7 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 
 const response = (status: number, body: Json): WireOutcome => ({ kind: 'answer', status, body });
 
-/** How many of these outcomes the wait uses up. */
+/** The number of these outcomes that the wait consumes. */
 async function probes(...outcomes: readonly WireOutcome[]): Promise<number> {
   let sent = 0;
   const client = {
@@ -18,7 +18,7 @@ async function probes(...outcomes: readonly WireOutcome[]): Promise<number> {
 }
 
 describe('waiting for the first election', () => {
-  it('lasts while nodes report that there is no leader', async () => {
+  it('continues while nodes report that there is no leader', async () => {
     const redirect: WireOutcome = {
       kind: 'answer',
       status: 302,
@@ -28,11 +28,11 @@ describe('waiting for the first election', () => {
     assert.equal(await probes(response(200, { status: 'ERROR: no leader' }), redirect, response(404, {})), 3);
   });
 
-  it('lasts while nodes fail and have no leader to name', async () => {
+  it('continues while nodes fail without naming a leader', async () => {
     assert.equal(await probes(response(200, { success: false, leader_id: -1 }), response(404, {})), 2);
   });
 
-  it('ends on any other trouble, which the run will report', async () => {
+  it('ends on any other error, which the run will report', async () => {
     for (const outcome of [
       response(500, { error: 'oops' }),
       response(200, { leader: 2 }),

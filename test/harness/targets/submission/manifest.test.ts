@@ -23,7 +23,7 @@ describe('submission.json', () => {
       assert.ok(error instanceof UsageError, String(error));
       return error.message;
     }
-    return assert.fail('nothing was refused');
+    return assert.fail('the manifest was accepted');
   };
 
   it('needs a name, a model and a command', () => {
@@ -39,11 +39,11 @@ describe('submission.json', () => {
     }
   });
 
-  it('of a program for Maelstrom has no rubric, and says what to do instead', () => {
+  it('for a Maelstrom program cannot be graded, and the error suggests jepsen', () => {
     assert.match(refusalOf({ name: 'gossip', transport: 'Maelstrom' }), /npm run jepsen -- --submission \//);
   });
 
-  it('where it is missing, the message has an example and what was found', () => {
+  it('that is missing is reported with an example and the files found', () => {
     mkdirSync(join(folder(), 'src'));
     writeFileSync(join(folder(), 'main.py'), '');
     assert.match(refusal(folder()), /has no submission\.json; found: main\.py, src\n.*\n.*"team-7"/);
@@ -115,7 +115,7 @@ describe('submission.json', () => {
     }
   });
 
-  it('names the nearest model, and what would be wrong with it', () => {
+  it('suggests the closest model, and validates the rest against it', () => {
     const message = refusalOf({ ...needed, model: 'quorums', options: { s: 1 }, run: ['x', '{option.q}'] });
     assert.match(
       message,
@@ -220,7 +220,7 @@ describe('submission.json', () => {
       }
     });
 
-    it('names every method and field that is not there, and what cannot be carried', () => {
+    it('reports every missing method and field, and every unsuitable type', () => {
       const message = refusalOf({
         ...spoken,
         options: { x: 1 },
@@ -267,7 +267,7 @@ describe('submission.json', () => {
     });
   });
 
-  it('may name another API than that of its model', () => {
+  it('may name an API profile other than that of its model', () => {
     const storage = { ...needed, model: 'leader-follower' };
     const nearly = { profile: 'escribir', operations: { read: { path: '/valor/{key}' } } };
     for (const api of ['escribir', 'quorum', nearly] as const)

@@ -6,13 +6,13 @@ import { copyFolder } from '../../../../harness/targets/submission/workingCopies
 import { keepPackageScope } from '../../../../harness/targets/submission/packageScope.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
-describe('how Node takes the files of a working copy', () => {
+describe('the package scope of a working copy', () => {
   const folder = temporaryFolder();
   const at = (...names: string[]): string => join(folder(), ...names);
   const common = "console.log(typeof require('node:fs'));";
   const module = "import fs from 'node:fs'; console.log(typeof fs);";
 
-  /** Runs `node.js` of the submission in a copy that lies inside of a project of modules, or of none. */
+  /** Runs the submission's `node.js` in a copy that is inside an ES module or CommonJS project. */
   function runCopy(source: string, around: 'module' | 'commonjs', own?: object): string {
     mkdirSync(at('handed-in', 'team'), { recursive: true });
     mkdirSync(at('project', 'nodes', 'n1'), { recursive: true });
@@ -25,11 +25,11 @@ describe('how Node takes the files of a working copy', () => {
     return spawnSync(process.execPath, ['node.js'], { cwd, encoding: 'utf8' }).stdout;
   }
 
-  it('is not decided by the project in which the run is kept', () => {
+  it('ignores the project that contains the run folder', () => {
     assert.equal(runCopy(common, 'module'), 'object\n');
   });
 
-  it('is decided by what lies above the submission', () => {
+  it('is inherited from the parent folders of the submission', () => {
     mkdirSync(at('handed-in'));
     writeFileSync(at('handed-in', 'package.json'), '{"type":"module"}');
     assert.equal(runCopy(module, 'commonjs'), 'object\n');
@@ -42,12 +42,12 @@ describe('how Node takes the files of a working copy', () => {
     assert.equal(runCopy(common, 'module'), 'object\n');
   });
 
-  it('is decided by a package.json of its own', () => {
+  it('comes from the package.json of the submission, if it has one', () => {
     assert.equal(runCopy(module, 'commonjs', { type: 'module' }), 'object\n');
     assert.equal(runCopy(common, 'module', { name: 'team' }), 'object\n');
   });
 
-  it('finds the packages that lie above the submission, as it does there', () => {
+  it('includes the packages in the parent folders of the submission', () => {
     mkdirSync(at('handed-in', 'node_modules', 'greeting'), { recursive: true });
     writeFileSync(at('handed-in', 'node_modules', 'greeting', 'index.js'), "module.exports = 'hello';");
     assert.equal(runCopy("console.log(require('greeting'));", 'module'), 'hello\n');

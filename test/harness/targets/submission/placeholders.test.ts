@@ -42,11 +42,11 @@ describe('placeholders of submissions', () => {
       assert.equal(second(text), expected);
   });
 
-  it('give the first node its own address as that of the leader', () => {
+  it('give the first node its own address as the leader URL', () => {
     assert.equal(filled('{leaderUrl} {isLeader}', placeOf(1), {}), 'http://127.0.0.1:5001 1');
   });
 
-  it('are not looked for in what was filled in', () => {
+  it('are not expanded in substituted text', () => {
     assert.equal(filled('{dataDir}', { ...placeOf(1), dataDirectory: '{port}' }, {}), '{port}');
   });
 

@@ -1,4 +1,4 @@
-/** `npm run jepsen -- --submission DIR`: programs of others on real processes, whole runs at their smallest. */
+/** `npm run jepsen -- --submission DIR`: minimal end-to-end runs of user programs on real processes. */
 import assert from 'node:assert/strict';
 import { chmodSync, copyFileSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -21,7 +21,7 @@ interface Ran {
 
 const examples = 'test/submissions';
 
-/** What looks for mistakes in several seeds is a part of the long tests. */
+/** Tests that search several seeds for a bug run only with the long tests. */
 const atLength = (title: string, test: Mocha.AsyncFunc): void => {
   if (process.env['ORDEAL_LONG'] === 'yes') it(title, test);
 };
@@ -47,14 +47,14 @@ describe('a run of a submission', () => {
     return runCommand(['jepsen', '--submission', folder(), ...args, '--time-limit', '2', '--out', out()]);
   };
 
-  /** A correct one holds its claims under partitions, kills and pauses. */
+  /** Asserts that a correct program is valid under partitions, kills and pauses. */
   async function holds(example: string, ...args: string[]): Promise<Printed> {
     const { code, results } = await jepsen(resolve(examples, example), ...args);
     assert.equal(code, 0, JSON.stringify([results.reasons, results.warnings]));
     assert.ok(results.operations.ok > 30, `only ${results.operations.ok} acknowledged operations`);
     return results;
   }
-  /** A wrong one is found in one of a few seeds. */
+  /** Asserts that a buggy program is caught within a few seeds. */
   async function isFound(example: string, kinds: readonly string[], ...args: string[]): Promise<void> {
     for (const seed of ['1', '2', '3', '4']) {
       const { code, results } = await jepsen(resolve(examples, example), ...args, '--seed', seed);
@@ -66,10 +66,10 @@ describe('a run of a submission', () => {
       );
       return;
     }
-    assert.fail(`${example} was not found in four seeds`);
+    assert.fail(`${example} was not caught in four seeds`);
   }
 
-  it('in plain Node holds its claims, and its folder records what was run', async () => {
+  it('in plain Node is valid, and its folder records what was run', async () => {
     const results = await holds('eventual-node', '--time-limit', '3', '--seed', '1');
     assert.equal(results.submission, 'eventual-node');
     assert.match(results.repro, /--submission \S+\/test\/submissions\/eventual-node /);
@@ -79,22 +79,22 @@ describe('a run of a submission', () => {
     assert.equal(config.submission?.manifest.name, 'eventual-node');
     assert.match(readFileSync(join(results.folder, 'report.html'), 'utf8'), /eventual-node/);
     assert.ok(results.faults['kill'] !== undefined && results.faults['partition'] !== undefined);
-    assert.ok((results.probes['messages-passed'] ?? 0) > 0, 'peers reach each other by the links');
+    assert.ok((results.probes['messages-passed'] ?? 0) > 0, 'peers reach each other via the links');
     for (const file of ['n1/copy/store.mjs', 'n3/data/journal', 'n2/stderr.log'])
       assert.ok(existsSync(join(results.folder, 'nodes', file)), file);
   });
 
-  it('that takes whatever arrives is found to lose writes', () =>
+  it('that accepts every incoming update is caught losing writes', () =>
     isFound('eventual-node-wrong', ['lost-write', 'diverged'], '--faults', 'none', '--time-limit', '2'));
 
-  it('in plain Python holds its claims, and is caught when one node counts as a quorum', async function () {
+  it('in plain Python is valid, and is caught when one node counts as a quorum', async function () {
     needs(this, lackingProgram('python3'));
     await holds('quorum-python', '--time-limit', '3', '--seed', '1');
     await isFound('quorum-python-wrong', ['non-linearizable'], '--faults', 'none', '--time-limit', '2');
   });
 
   atLength(
-    'keeps its order under wrong clocks, unless that is the order of its clocks, which is found',
+    'is valid under clock skew, and is caught if it orders writes by wall-clock time',
     async function () {
       needs(this, [...lackingForFaketime(), ...lackingProgram('python3')]);
       const clocks = ['--faults', 'clock', '--fault-interval', '1', '--time-limit', '4'];
@@ -110,14 +110,14 @@ describe('a run of a submission', () => {
   );
 
   atLength(
-    'in C is built and holds its claims; where it keeps nothing on its disk, that is found',
+    'in C is built and is valid, and is caught if it persists nothing',
     async function () {
       needs(this, lackingProgram('cc'));
       const results = await holds('counter-c', '--time-limit', '3', '--seed', '1');
       assert.ok(existsSync(join(results.folder, 'nodes', 'n2', 'copy', 'counter')));
       assert.ok(
         !existsSync(join(examples, 'counter-c', 'counter')),
-        'a build leaves the submission as it was',
+        'a build leaves the submission unchanged',
       );
       await isFound(
         'counter-c-wrong',
@@ -131,17 +131,17 @@ describe('a run of a submission', () => {
   );
 
   atLength(
-    'over gRPC holds its claims; where it takes whatever arrives, it is found to lose writes',
+    'over gRPC is valid, and is caught losing writes if it accepts every incoming update',
     async () => {
       const results = await holds('eventual-grpc', '--time-limit', '4', '--seed', '1');
       assert.ok(results.faults['kill'] !== undefined && results.faults['partition'] !== undefined);
-      assert.ok((results.probes['messages-passed'] ?? 0) > 0, 'peers reach each other by the links');
+      assert.ok((results.probes['messages-passed'] ?? 0) > 0, 'peers reach each other via the links');
       const calm = ['--faults', 'none', '--time-limit', '2'];
       await isFound('eventual-grpc-wrong', ['lost-write', 'diverged'], ...calm);
     },
   );
 
-  it('over gRPC with a custom .proto: operations are mapped to its methods', async () => {
+  it('over gRPC with a custom .proto maps operations to its methods', async () => {
     const proto = `syntax = "proto3"; package tienda;
       service Almacen { rpc Leer(Clave) returns (Respuesta); rpc Guardar(Dato) returns (Respuesta); }
       message Clave { string nombre = 1; } message Dato { Clave clave = 1; int64 valor = 2; }
@@ -175,7 +175,7 @@ describe('a run of a submission', () => {
     );
   });
 
-  it('with a proxy: it starts after the nodes, and clients talk only to it', async () => {
+  it('with a proxy starts the proxy after the nodes, and sends clients only to it', async () => {
     const proxy = `
       import http from 'node:http';
       const [id, nodes, port, peers] = process.argv.slice(2);
@@ -206,7 +206,7 @@ describe('a run of a submission', () => {
     assert.deepEqual([...new Set(ops.map(({ node }) => node))].sort(), ['n4', 'n5']);
   });
 
-  it('builds it in a copy, and explains a failed build', async () => {
+  it('builds the program in a copy, and explains a failed build', async () => {
     const built = await refused({
       build: ['sh', '-c', 'printf "the compiler \\033[2Jis not amused" >&2; touch made; exit 4'],
       run: ['./made'],
@@ -219,7 +219,7 @@ describe('a run of a submission', () => {
     assert.match(absent.stderr, /no-such-compiler could not be started/);
   });
 
-  it('reports as data why a program could not be checked: start-up or wrong routes', async () => {
+  it('reports a failed start or wrong routes as a structured problem', async () => {
     const tried = async (program: string): Promise<Ran> => {
       writeFileSync(join(folder(), 'node.mjs'), program);
       const manifest = { name: 'x', model: 'eventual', run: ['node', 'node.mjs', '{port}'] };
@@ -253,7 +253,7 @@ describe('a run of a submission', () => {
     const history = readFileSync(join(results.folder, 'history.jsonl'), 'utf8').trimEnd().split('\n');
     assert.equal(results.valid, 'unknown');
     assert.ok(history.length >= results.operations.fail + results.operations.info);
-    assert.ok((JSON.parse(history.at(-1) ?? '') as Op).timeNs < 5e9, 'ends long before its time');
+    assert.ok((JSON.parse(history.at(-1) ?? '') as Op).timeNs < 5e9, 'ends well before the limit');
   });
 
   it('stops at once, with all its processes, when the build is interrupted', async () => {

@@ -8,7 +8,7 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 import { lackingProgram, needs } from '../../../programs.ts';
 import { needsNamespaces } from '../../runtime/netns/needsNamespaces.ts';
 
-describe('a submission with its own shape', () => {
+describe('a submission with a non-standard layout or API', () => {
   const folder = temporaryFolder();
   beforeEach(function () {
     needs(this, lackingProgram('python3'));

@@ -34,20 +34,20 @@ describe('packages in working copies', () => {
   const at = (...names: string[]): string => join(folder(), ...names);
   const runs = (): string => at('runs');
 
-  /** Copies for two nodes of a run; `isOurs`: as after a build. */
+  /** Creates working copies for two nodes of a run. The flag is true if the files come from a build. */
   function copies(run: string, isOurs = false): readonly [string, string] {
     const packages = new SharedPackages(runs(), isOurs);
     const nodes = [at('runs', run, 'n1'), at('runs', run, 'n2')] as const;
     for (const node of nodes) copyFolder(at('program'), node, [runs()], packages);
     return nodes;
   }
-  /** As root does, for whom nothing is read-only. */
+  /** Writes to a read-only file, as root can. */
   function force(file: string): void {
     chmodSync(file, 0o644);
     appendFileSync(file, 'written');
   }
   const text = (copy: string, name: string): string => readFileSync(join(copy, name), 'utf8');
-  /** Whether two files take the room of one; file systems that clone do that without showing it. */
+  /** Whether two files share storage. Assumed on file systems that clone, where sharing is not visible. */
   const isOne = (a: string, b: string): boolean => statSync(a).ino === statSync(b).ino || clones(a);
 
   beforeEach(() => {
@@ -99,7 +99,7 @@ describe('packages in working copies', () => {
     assert.equal(text(at('program'), 'data.txt'), large);
   });
 
-  it('never change the submission, and are shared no more once a program has written to them', () => {
+  it('never change the submission, and are no longer shared once a program has written to them', () => {
     const [first] = copies('a');
     force(join(first, library));
     assert.equal(text(at('program'), library), large);
@@ -109,13 +109,13 @@ describe('packages in working copies', () => {
     assert.equal(text(other, library), large);
   });
 
-  it('are those of today when the submission has changed', () => {
+  it('are refreshed when the submission changes', () => {
     copies('a');
     writeFileSync(at('program', library), large.replaceAll('x', 'y'));
     assert.equal(text(copies('b')[0], library), large.replaceAll('x', 'y'));
   });
 
-  it('are gone soon after the runs that had them', () => {
+  it('are evicted once no recent run has used them', () => {
     copies('a');
     rmSync(at('runs', 'a'), { recursive: true });
     const kept = (): string[] => readdirSync(runs()).flatMap((name) => readdirSync(at('runs', name)));

@@ -3,7 +3,7 @@ import { programOf } from '../../../../harness/targets/submission/start.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
 
-describe('what runs at a place of a submission', () => {
+describe('the commands of a submission', () => {
   const manifest: Manifest = {
     name: 'x',
     model: 'leader-follower',
@@ -32,7 +32,7 @@ describe('what runs at a place of a submission', () => {
       {},
     );
 
-  it('the first node is started as the leader, the others as followers', () => {
+  it('start the first node as the leader, and the others as followers', () => {
     assert.deepEqual(at(1, [2]), {
       command: ['leader', '["http://127.0.0.1:7002"]'],
       env: { NODE_ID: 'node_1', ES_LIDER: '1' },
@@ -45,7 +45,7 @@ describe('what runs at a place of a submission', () => {
     });
   });
 
-  it('processes after the nodes are proxies, and get all nodes as peers', () => {
+  it('start the processes after the nodes as proxies, with all nodes as peers', () => {
     assert.deepEqual(at(3, [1, 2]).command, ['proxy', '3', '7001,7002']);
     assert.deepEqual(at(4, [1, 2]).command, ['proxy', '4', '7001,7002']);
   });

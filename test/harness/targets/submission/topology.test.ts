@@ -46,7 +46,7 @@ describe('the topology of a submission', () => {
     );
   });
 
-  it('reports hosts that do not fit', () => {
+  it('reports invalid hosts and an invalid start order', () => {
     assert.deepEqual(
       topologyProblems({ ...base, hosts: ['10.77.0.1', '300.1.1.1'], startOrder: ['proxy'] }),
       [
@@ -59,7 +59,7 @@ describe('the topology of a submission', () => {
     );
   });
 
-  it('is suspected if no link was ever used', () => {
+  it('gets a warning if no link was ever used', () => {
     const idle = {
       from: nodeId(1),
       to: nodeId(2),

@@ -64,7 +64,7 @@ describe('working copies', () => {
     assert.equal(readFileSync(at('copy', 'src', 'around', 'a.txt'), 'utf8'), 'changed');
   });
 
-  it('leave out where they lie, also when the folder is known by another name', () => {
+  it('exclude the run folder, even if the source is reached through a symlink', () => {
     symlinkSync('program', at('alias'));
     const run = at('program', 'runs', 'first');
     copyFolder(at('alias'), join(run, 'work'), [run]);
@@ -72,7 +72,7 @@ describe('working copies', () => {
     assert.ok(!existsSync(join(run, 'work', 'runs', 'first')));
   });
 
-  it('may be made inside of what is copied', () => {
+  it('may be created inside the source folder', () => {
     const run = at('program', 'runs', 'first');
     copyFolder(at('program'), join(run, 'work'), [run]);
     assert.equal(readFileSync(join(run, 'work', 'src', 'a.txt'), 'utf8'), 'a');
