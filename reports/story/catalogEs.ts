@@ -37,7 +37,7 @@ const verdicts: Catalog = [
   ['{c}: the check ran out of budget{a}', '{c}: se agotó el presupuesto de cálculo de la comprobación'],
   [
     '{c}: the value read through the proxy changed so close to the end of the run that it may not have settled',
-    '{c}: muy pocas lecturas finales a través del proxy devolvieron el mismo valor',
+    '{c}: el valor leído a través del proxy cambió tan cerca del final de la ejecución que puede no haberse estabilizado',
   ],
   ['{c}: the search reached its memory limit', '{c}: la búsqueda alcanzó su límite de memoria'],
   ['{c}: unknown, with no reason given', '{c}: resultado desconocido, sin motivo indicado'],
