@@ -7,7 +7,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 const read: Action = { kind: 'read', key: 'k1' };
 const write: Action = { kind: 'write', key: 'k1', value: 1 };
 
-/** What an answer with status 200 and this body means. */
+/** Classifies a response with status 200 and this body. */
 function meant(
   action: Action,
   body: Json,
@@ -24,8 +24,8 @@ function meant(
 }
 const found = (result: Json): AttemptOutcome => ({ kind: 'ok', result });
 
-describe('what an answer means by its members', () => {
-  it('is up to the profile: an empty text, or nothing', () => {
+describe('the meaning of response fields', () => {
+  it('the profile decides between an empty string and a missing key', () => {
     const answers = { nothing: { ok: false } };
     assert.deepEqual(meant(read, { ok: true, valor: '' }, answers), found(''));
     assert.deepEqual(meant(read, { ok: false, valor: '' }, answers), found(null));
@@ -58,7 +58,7 @@ describe('what an answer means by its members', () => {
     assert.equal(meant(read, { ok: false, valor: '' }, { ok: { ok: true } }, proto).kind, 'unclear');
   });
 
-  it('with `ok`, all others are unclear; `fail` did nothing', () => {
+  it('with an `ok` rule, unmatched responses are indeterminate; a `fail` match had no effect', () => {
     const answers = { ok: { 'data.code': 0, status: 'HECHO' }, fail: { 'data.code': 7 } };
     assert.equal(meant(write, { status: 'HECHO', data: { code: 0 } }, answers).kind, 'ok');
     assert.equal(meant(write, { status: 'HECHO', data: { code: 1 } }, answers).kind, 'unclear');
@@ -66,7 +66,7 @@ describe('what an answer means by its members', () => {
     assert.equal(meant(write, { data: { code: 7 } }, answers).kind, 'noEffect');
   });
 
-  it('in a message that cannot leave out a field, what is empty is not there, and no is no success', () => {
+  it('in protobuf messages, an empty value is a missing key and a false flag is not a success', () => {
     const own = { isOwnProto: true };
     assert.deepEqual(meant(read, { ok: false, valor: '', error: '' }, undefined, own), found(null));
     for (const valor of [0, 'None', '<nil>', 'Key not found', 'La clave no existe'])

@@ -1,4 +1,4 @@
-/** A client: attempts, retries and redirects, and what they come to in the history. */
+/** The client: attempts, retries and redirects, and the completions that it records for them. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ClientOperation, ClientResult } from '../../../harness/client/client.ts';
@@ -25,10 +25,14 @@ import {
   write,
 } from './clientBench.ts';
 
-/** What becomes of an attempt: it is carried out and answered, or the answer is lost, or it is carried out long after. */
+/**
+ * What happens to an attempt. `lost`: it is executed, but the response is lost. `late`: it is executed much later.
+ */
 type Fate = 'answered' | 'lost' | 'late' | 'never' | 'refused' | 'redirected' | 'unknown';
 
-/** Plays an operation against a system that deduplicates; its one execution has an effect, or decides against one. */
+/**
+ * Runs an operation and checks its completion. If it is executed, it either takes effect or fails its precondition.
+ */
 function isHonest(plan: {
   fates: readonly Fate[];
   effect: boolean;
@@ -43,7 +47,7 @@ function isHonest(plan: {
     if (fate === 'redirected') return leads(n2);
     return fate === 'unknown' ? unknown : timeout;
   });
-  // Attempts are drawn up front, so some may never be made: only those that were made count.
+  // The attempts are generated up front, so count only those that were made.
   const result = bench.play(write, outcomes);
   const made = plan.fates.slice(0, bench.sent.length);
   const isCarriedOut = made.some((fate) => fate === 'answered' || fate === 'lost' || fate === 'late');
@@ -62,7 +66,7 @@ function completion(
 }
 
 describe('a client', () => {
-  it('one attempt: ok, fail and info of a write that must not be sent again', () => {
+  it('completes a write as ok, fail or info after one attempt if it cannot be retried', () => {
     const cases: [WireOutcome, string][] = [
       [success, 'ok'],
       [mismatch, 'fail'],
@@ -80,7 +84,7 @@ describe('a client', () => {
     }
   });
 
-  it('an unclear read is a fail, and is not sent again', () => {
+  it('fails an indeterminate read without retrying it', () => {
     for (const outcome of [timeout, broken, unknown, refused, unavailable]) {
       const bench = new Bench();
       const result = bench.play(read, [outcome]);
@@ -90,7 +94,7 @@ describe('a client', () => {
     assert.equal(completion(read, [success]), 'ok');
   });
 
-  it('sends writes under a Request-Id only where the system deduplicates, each under its own, reads without', () => {
+  it('gives each write its own Request-Id if the system deduplicates, and reads none', () => {
     const bench = new Bench();
     bench.play(write, [success]);
     bench.play(read, [success]);
@@ -107,11 +111,11 @@ describe('a client', () => {
     );
   });
 
-  it('after an unclear attempt, only a decided answer or a success ends the write', () => {
+  it('after an indeterminate attempt, ends a write only on success or a decided rejection', () => {
     for (const unclear of [timeout, broken, unknown]) {
       assert.equal(completion(write, [unclear, success]), 'ok');
       assert.equal(completion(write, [unclear, mismatch]), 'fail');
-      // These say nothing about the first attempt, which may still take effect.
+      // Rejections prove nothing about the first attempt, which may still take effect.
       for (const refusal of refusals) {
         assert.equal(completion(write, [unclear, refusal]), 'waits');
         assert.equal(completion(write, [unclear, refusal, refusal, success]), 'ok');
@@ -119,7 +123,7 @@ describe('a client', () => {
     }
   });
 
-  it('an unclear write that nothing clears up is info when its time is over, never fail', () => {
+  it('completes a write that is still indeterminate at its deadline as info, never fail', () => {
     for (const refusal of [refused, unavailable, nobodyLeads, timeout]) {
       const bench = new Bench();
       const result = bench.play(write, [timeout, ...Array.from({ length: 300 }, () => refusal)]);
@@ -129,16 +133,16 @@ describe('a client', () => {
     }
   });
 
-  it('follows a redirect for free, also where nothing is deduplicated, and remembers the leader', () => {
+  it('follows a redirect even without deduplication, and remembers the leader', () => {
     const bench = new Bench({ deduplicates: false });
     const result = bench.play(write, [leads(n3), success]);
     assert.deepEqual(result, { type: 'ok', result: null, node: n3 });
     assert.deepEqual(bench.asked, [n1, n3]);
     assert.equal(bench.client.entryNode(false), n3);
-    assert.equal(bench.client.entryNode(true), n1, 'reads may be answered elsewhere');
+    assert.equal(bench.client.entryNode(true), n1, 'reads may be served by another node');
   });
 
-  it('follows redirects anew at each later attempt', () => {
+  it('resets the redirect limit on each retry', () => {
     const bench = new Bench();
     const circle = Array.from({ length: 4 }, (_, at) => leads(at % 2 === 0 ? n2 : n1));
     bench.play(write, [timeout, ...circle, ...circle]);
@@ -150,7 +154,7 @@ describe('a client', () => {
     );
   });
 
-  it('takes any 404 for an absent key from a node that has answered such reads, and from no other', () => {
+  it('treats any 404 as a missing key only from a node that has served such a read', () => {
     const bench = new Bench();
     const pageNotFound: WireOutcome = { kind: 'answer', status: 404, body: undefined };
     const typeOf = (operation: ClientOperation, outcome: WireOutcome): string => {
@@ -179,7 +183,7 @@ describe('a client', () => {
     assert(Number(bench.sent.at(-1)?.timeoutMs) < 1000);
   });
 
-  it('gives up on redirects that lead in circles', () => {
+  it('gives up on a redirect loop', () => {
     const bench = new Bench({ deduplicates: false });
     const circle = Array.from({ length: 20 }, (_, at) => leads(at % 2 === 0 ? n2 : n1));
     const result = bench.play(write, circle);
@@ -191,7 +195,7 @@ describe('a client', () => {
     for (const hint of [nodeId(9), n1]) assert.equal(completion(write, [leads(hint)], false), 'fail');
   });
 
-  it('goes home when the remembered node fails, and then around', () => {
+  it('falls back to its home node when the remembered node fails, then tries the others', () => {
     const bench = new Bench();
     bench.play(write, [leads(n3), success]);
     bench.play({ ...write, node: n3 }, [refused]);
@@ -200,13 +204,13 @@ describe('a client', () => {
     assert.equal(bench.client.entryNode(false), n2);
   });
 
-  it('keeps a failed operation open for a while, longer and longer, instead of asking in a tight loop', () => {
+  it('backs off before completing a failed operation, to avoid a tight loop', () => {
     const bench = new Bench();
     for (let round = 0; round < 20; round++) bench.play(write, [refused]);
     assert(bench.nowNs > 2e9, `20 refused operations took ${bench.nowNs / 1e6} ms`);
   });
 
-  it('does not wait for ever for an outcome that the world forgot', () => {
+  it('times out if the runtime never delivers an outcome', () => {
     const bench = new Bench();
     bench.client.invoke(read, 0);
     assert.equal(bench.client.timerNs, 1500e6);
@@ -214,7 +218,7 @@ describe('a client', () => {
     assert.equal(bench.client.onTimer(1505e6)?.type, 'fail');
   });
 
-  it('never lies: fail means that no attempt took or will take effect, ok that one did, whatever happens', () => {
+  it('is sound: fail means that no attempt took or will take effect, and ok that one did', () => {
     const fate = fc.constantFrom<Fate>(
       'answered',
       'lost',
@@ -233,10 +237,10 @@ describe('a client', () => {
     fc.assert(fc.property(plan, isHonest), { seed: 1, numRuns: 3000 });
   });
 
-  describe('sends some writes twice on purpose', () => {
+  describe('deliberate duplicates of writes', () => {
     const together = { prng: fixedPrng(true, 0) };
 
-    it('together: the first definite outcome counts', () => {
+    it('sent together: the first definite outcome counts', () => {
       assert.equal(completionTwice([success]), 'ok');
       assert.equal(completionTwice([mismatch]), 'fail');
       assert.equal(completionTwice([timeout, success]), 'ok');
@@ -247,7 +251,7 @@ describe('a client', () => {
       assert.equal(completionTwice([timeout, refused]), 'waits');
     });
 
-    it('together: what became of one says nothing while the other one is open', () => {
+    it('sent together: a failed attempt decides nothing while the other is in flight', () => {
       for (const first of [refused, unavailable, timeout, leads(n2)]) {
         const bench = new Bench(together);
         bench.client.invoke(write, 0);
@@ -265,7 +269,7 @@ describe('a client', () => {
       return result === 'waits' ? result : result.type;
     }
 
-    it('after it was acknowledged, under the same id; nobody waits for that outcome', () => {
+    it('sent after the acknowledgement: the id is reused and the outcome is ignored', () => {
       const bench = new Bench({ prng: fixedPrng(true, 1) });
       assert.equal(bench.play(write, [success]) !== 'waits', true);
       assert.equal(bench.sent.length, 2);
@@ -274,7 +278,7 @@ describe('a client', () => {
       assert.equal(bench.client.timerNs, null);
     });
 
-    it('late: when the next write was acknowledged', () => {
+    it('sent late: the duplicate follows the acknowledgement of the next write', () => {
       const bench = new Bench({ prng: fixedPrng(true, 2) });
       bench.play(write, [success]);
       assert.equal(bench.sent.length, 1);
@@ -285,7 +289,7 @@ describe('a client', () => {
       );
     });
 
-    it('never a write that was not acknowledged, nor one of a system that does not deduplicate', () => {
+    it('are not sent after a failed write, or to a system that does not deduplicate', () => {
       const failed = new Bench({ prng: fixedPrng(true, 1) });
       failed.play(write, [mismatch]);
       assert.equal(failed.sent.length, 1);

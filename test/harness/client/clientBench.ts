@@ -1,4 +1,4 @@
-/** A client at a bench: it sends to nobody, is handed outcomes, and a clock that the test moves. */
+/** A test bench for a client: it records requests, feeds in outcomes and advances a fake clock. */
 import assert from 'node:assert/strict';
 import { Client, type ClientOperation, type ClientResult } from '../../../harness/client/client.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
@@ -42,7 +42,7 @@ export function leads(leader: NodeId): WireOutcome {
   return answer(421, { error: 'not me', leader });
 }
 
-/** A stream that never takes the rare branch, or (`sure`) always takes it and picks the item at `pick`. */
+/** A PRNG that never takes the rare branch, or (`sure`) always takes it and picks the item at `pick`. */
 export function fixedPrng(sure: boolean, pick = 0): Prng {
   const prng: Prng = {
     ...createPrng(1),
@@ -87,7 +87,9 @@ export class Bench {
     });
   }
 
-  /** Hands in these outcomes, each for the next attempt, 10 ms apart; pauses pass. The result, or what it waits for. */
+  /**
+   * Delivers one outcome per attempt, 10 ms apart, skipping pauses. Returns the result, or `waits` if there is none.
+   */
   play(operation: ClientOperation, outcomes: readonly WireOutcome[]): ClientResult | 'waits' {
     const first = this.sent.length;
     this.client.invoke(operation, this.nowNs);
@@ -100,7 +102,7 @@ export class Bench {
     return 'waits';
   }
 
-  /** Lets pauses pass until the result is there or the next attempt is made. */
+  /** Fires timers until there is a result or another attempt is made. */
   private pass(attempts: number): ClientResult | null {
     while (this.sent.length <= attempts && this.client.timerNs !== null) {
       if (this.client.timerNs - this.nowNs > 500e6) return null;

@@ -14,7 +14,7 @@ import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 const nodes = [1, 2, 3].map(nodeId);
 const converges = { intervalMs: 100, deadlineMs: 1000 };
 
-/** Sells by looking at the stock, writing what is left, and looking again; a gift is written twice. */
+/** A sale reads the stock, writes the remainder and reads again. A gift is two writes. */
 const shop = (operations: readonly Invocation[], final: readonly Invocation[] = []): Workload => ({
   name: 'shop',
   meaning: 'steps',
@@ -39,7 +39,7 @@ interface Played {
   readonly sent: readonly { readonly node: NodeId; readonly request: WireRequest }[];
 }
 
-/** Plays one thread's operations with these outcomes, each for the next request. */
+/** Runs one thread's operations, delivering one outcome per request. */
 function play(workload: Workload, outcomes: readonly WireOutcome[], sessions: Sessions = 'roaming'): Played {
   const history: Op[] = [];
   const sent: { node: NodeId; request: WireRequest }[] = [];
@@ -73,7 +73,7 @@ function play(workload: Workload, outcomes: readonly WireOutcome[], sessions: Se
     const outcome = outcomes[answered];
     if (answered < sent.length && outcome !== undefined) pool.onOutcome(answered++, outcome, nowNs);
     else {
-      assert(timerNs !== null, 'it waits for something');
+      assert(timerNs !== null, 'a timer must be set');
       nowNs = timerNs;
       pool.onTimer(0, nowNs);
     }
@@ -91,7 +91,7 @@ describe('an operation of several actions', () => {
   const endOf = (outcomes: readonly WireOutcome[], operation = sale): string | undefined =>
     play(shop([operation]), outcomes).history.at(-1)?.type;
 
-  it('is done when nothing follows', () => {
+  it('completes when no action follows', () => {
     assert.equal(endOf([units(0)]), 'ok');
     const { history, sent } = play(shop([sale]), [units(3), written, units(2)]);
     assert.deepEqual(
@@ -106,22 +106,22 @@ describe('an operation of several actions', () => {
     assert.equal(new Set(sent.map(({ node }) => node)).size, 1, 'all at one node');
   });
 
-  it('fails when nothing was changed: a look that came to nothing, a change that was refused', () => {
+  it('fails if nothing changed: after a failed read or a rejected write', () => {
     assert.equal(endOf([unavailable]), 'fail');
     assert.equal(endOf([timeout]), 'fail');
     assert.equal(endOf([units(3), unavailable]), 'fail');
   });
 
-  it('is unclear when something may have been changed', () => {
+  it('is indeterminate if something may have changed', () => {
     assert.equal(endOf([units(3), timeout]), 'info');
-    assert.equal(endOf([units(3), written, timeout]), 'info', 'a look after a change');
+    assert.equal(endOf([units(3), written, timeout]), 'info', 'a read after a write');
     assert.equal(endOf([units(3), written, unavailable]), 'info');
     assert.equal(endOf([written, unavailable], { f: 'give', key: 'p', value: null }), 'info');
   });
 });
 
 describe('operations that name a node', () => {
-  it('ask that one alone, or that one first', () => {
+  it('go only to that node, or to that node first', () => {
     const look = { f: 'look', key: 'p', value: null };
     const away: WireOutcome = { kind: 'answer', status: 421, body: { error: 'not me', leader: 'n1' } };
     const pinned = play(shop([{ ...look, node: nodeId(3) }]), [away]);
@@ -148,7 +148,7 @@ describe('operations that name a node', () => {
 });
 
 describe('final reads at every node', () => {
-  it('are made by processes of their own where sessions stay', () => {
+  it('use new processes if sessions are sticky', () => {
     const look = { f: 'look', key: 'p', value: null };
     const processes = (sessions: Sessions): Op['process'][] =>
       play(shop([look], [look]), [units(1), units(1)], sessions).history.map(({ process }) => process);

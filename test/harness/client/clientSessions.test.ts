@@ -1,4 +1,4 @@
-/** Where a client goes, and what it takes along: processes that stay at a node, operations about one, contexts. */
+/** Node choice and client state: sticky sessions, pinned operations and contexts. */
 import assert from 'node:assert/strict';
 import type { ClientOperation } from '../../../harness/client/client.ts';
 import { keysMax } from '../../../harness/client/contexts.ts';
@@ -19,14 +19,14 @@ import {
   write,
 } from './clientBench.ts';
 
-/** The operation at the node that the client itself would ask. */
+/** The operation, addressed to the node that the client would choose. */
 const next = (bench: Bench, operation: ClientOperation): ClientOperation => ({
   ...operation,
   node: bench.client.entryNode(operation.isObserver),
 });
 
-describe('a client whose process stays at one node', () => {
-  it('is led to the leader once, and then asks it alone', () => {
+describe('a client with a sticky session', () => {
+  it('follows one redirect to the leader, and then uses only that node', () => {
     const bench = new Bench({ sessions: 'one-node' });
     bench.play(next(bench, write), [leads(n2), success]);
     bench.play(next(bench, read), [success]);
@@ -48,7 +48,7 @@ describe('a client whose process stays at one node', () => {
     }
   });
 
-  it('takes no write elsewhere that it may have done there, and gives up unclear', () => {
+  it('does not retry an indeterminate write at another node, and completes it as info', () => {
     const bench = new Bench({ sessions: 'one-node' });
     bench.play(next(bench, write), [success]);
     const outcomes = [timeout, ...Array.from({ length: 60 }, () => leads(n2))];
@@ -56,10 +56,10 @@ describe('a client whose process stays at one node', () => {
     assert(result !== 'waits' && result.type === 'info');
     assert(bench.asked.every((node) => node === n1));
     bench.play(next(bench, read), [success]);
-    assert.equal(bench.asked.at(-1), n2, 'another process is free again');
+    assert.equal(bench.asked.at(-1), n2, 'the next process is not bound');
   });
 
-  it('reads at home alone, and writes anywhere, where only reads stay', () => {
+  it('reads only from its home node, but writes anywhere, if only reads are sticky', () => {
     const bench = new Bench({ sessions: 'reads-at-one-node' });
     bench.play(next(bench, write), [leads(n2), success]);
     bench.play(next(bench, read), [timeout]);
@@ -71,30 +71,30 @@ describe('a client whose process stays at one node', () => {
   });
 });
 
-describe('an operation that is about one node', () => {
+describe('an operation that is pinned to a node', () => {
   const pinned = (operation: ClientOperation): ClientOperation => ({
     ...operation,
     node: n2,
     isPinned: true,
   });
 
-  it('asks no other node, whoever leads', () => {
+  it('does not follow a redirect', () => {
     const bench = new Bench();
     const result = bench.play(pinned(read), [leads(n3)]);
     assert(result !== 'waits' && result.type === 'fail' && result.node === n2);
     assert.deepEqual(bench.asked, [n2]);
     bench.play(next(bench, read), [success]);
-    assert.deepEqual(bench.asked, [n2, n1], 'where other operations go is as before');
+    assert.deepEqual(bench.asked, [n2, n1], 'other operations are routed as before');
   });
 
-  it('is repeated there alone, where it may have had an effect', () => {
+  it('is retried only at that node after an indeterminate attempt', () => {
     const bench = new Bench();
     const result = bench.play(pinned(write), [timeout, leads(n1), success]);
     assert(result !== 'waits' && result.type === 'ok');
     assert.deepEqual(bench.asked, [n2, n2, n2]);
   });
 
-  it('is unclear in the end, or refused', () => {
+  it('completes as info after a timeout, and as fail after a rejection', () => {
     const careful = new Bench({ deduplicates: false });
     const unclear = careful.play(pinned(write), [timeout]);
     assert(unclear !== 'waits' && unclear.type === 'info');
@@ -115,7 +115,7 @@ describe('contexts', () => {
   });
   const bodyOf = (bench: Bench): Json => bench.sent.at(-1)?.request.body ?? null;
 
-  it('of a key go back with requests for that key, the newest one', () => {
+  it('send the latest context of a key with requests for that key', () => {
     const bench = new Bench();
     bench.play(put('k'), [holding({ vector_clock: { 1: 1 } })]);
     bench.play(put('k'), [holding({ vector_clock: { 1: 2 } })]);
@@ -126,7 +126,7 @@ describe('contexts', () => {
     assert.deepEqual(bodyOf(bench), { key: 'k', value: 1, vector_clock: { 1: 2 } });
   });
 
-  it('of a session go back with all requests, to any node', () => {
+  it('send the session context with every request, to any node', () => {
     const bench = new Bench();
     bench.play(put('k'), [holding({ session: 's1' })]);
     bench.play({ ...read, node: n3 }, [holding({ session: 's2' })]);
@@ -135,14 +135,14 @@ describe('contexts', () => {
     assert.deepEqual(bodyOf(bench), { key: 'other', value: 1, session: 's2' });
   });
 
-  it('are those of one process', () => {
+  it('belong to one process', () => {
     const bench = new Bench();
     bench.play(put('k'), [holding({ vector_clock: { 1: 1 }, session: 's' })]);
     bench.play(put('k', 14), [holding({})]);
     assert.deepEqual(bodyOf(bench), { key: 'k', value: 1 });
   });
 
-  it('are learned from the absence of a value too, and forgotten after many keys', () => {
+  it('are also taken from a 404, and are evicted after many other keys', () => {
     const bench = new Bench();
     bench.play(read, [answer(404, { error: 'deleted', vector_clock: { 2: 1 } })]);
     bench.play(put('k'), [holding({})]);

@@ -23,8 +23,8 @@ function meant(action: Action, body: Json): AttemptOutcome {
   return attemptOutcome(profile, action, { kind: 'answer', status: 200, body });
 }
 
-describe('the answers of programs of others', () => {
-  it('to a write say in the body of a 200 that it was not done: it may have been, in part', () => {
+describe('responses of third-party programs', () => {
+  it('make a write indeterminate if the body of a 200 reports a failure', () => {
     for (const body of [
       { success: false },
       { ok: false, value: 1 },
@@ -38,7 +38,7 @@ describe('the answers of programs of others', () => {
       assert.equal(meant(write, body).kind, 'unclear', JSON.stringify(body));
   });
 
-  it('to a write are a success if they say nothing else, whatever they tell beside it', () => {
+  it('make a write succeed unless they report a failure, whatever other fields they have', () => {
     for (const body of [
       {},
       { ok: true, replicated: false },
@@ -53,14 +53,14 @@ describe('the answers of programs of others', () => {
       assert.equal(meant(write, body).kind, 'ok', JSON.stringify(body));
   });
 
-  it('say that a condition did not hold, so that nothing was done', () => {
+  it('mean no effect if they report a failed precondition', () => {
     const cas: Action = { kind: 'cas', key: 'k', from: 1, to: 2 };
     assert.equal(meant(cas, { swapped: false }).kind, 'noEffect');
-    assert.equal(meant(cas, { ok: false }).kind, 'unclear', 'why is not known');
+    assert.equal(meant(cas, { ok: false }).kind, 'unclear', 'the cause is unknown');
     assert.equal(meant(cas, { swapped: true }).kind, 'ok');
   });
 
-  it('have texts for numbers, in lists as well', () => {
+  it('may encode numbers as strings, including in lists', () => {
     assert.deepEqual(meant(read, { value: '17' }), { kind: 'ok', result: 17 });
     assert.deepEqual(meant(read, { value: '17 apples' }), { kind: 'ok', result: '17 apples' });
     assert.deepEqual(meant({ kind: 'count', key: 'k' }, { value: '-4' }), { kind: 'ok', result: -4 });
@@ -70,7 +70,7 @@ describe('the answers of programs of others', () => {
     });
   });
 
-  it('tell in many words that nothing is there', () => {
+  it('may report a missing key in many ways', () => {
     for (const body of [
       { value: '' },
       { value: 'None' },
@@ -84,7 +84,7 @@ describe('the answers of programs of others', () => {
     assert.deepEqual(meant({ kind: 'count', key: 'k' }, { value: 0 }), { kind: 'ok', result: 0 });
   });
 
-  it('without content tell who looks something up that nothing is there, but not with a 200', () => {
+  it('mean a missing key if a lookup has no body, unless the status is 200', () => {
     const empty = (action: Action, status: number): AttemptOutcome =>
       attemptOutcome(profile, action, { kind: 'answer', status, body: undefined, isEmpty: true });
     assert.deepEqual(empty({ kind: 'dequeue', key: 'k' }, 204), { kind: 'ok', result: null });
@@ -92,7 +92,7 @@ describe('the answers of programs of others', () => {
     assert.equal(empty(read, 200).kind, 'unclear');
   });
 
-  it('do not tell who looks something up what is there where they could not find out', () => {
+  it('make a lookup indeterminate if they report a failure, even with a value', () => {
     for (const body of [
       { success: false, value: null },
       { exito: false, valor: 0, value: 0, mensaje: 'sin quorum' },

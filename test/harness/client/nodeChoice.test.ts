@@ -1,4 +1,4 @@
-/** Where a client asks while nodes come and go; the rest of its ways is tested with the client. */
+/** Node choice under membership changes. The client's tests cover the rest. */
 import assert from 'node:assert/strict';
 import { NodeChoice } from '../../../harness/client/nodeChoice.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
@@ -11,8 +11,8 @@ function routes(sessions: Sessions = 'roaming'): NodeChoice {
   return new NodeChoice([n1, n2, n3], n1, createPrng(1), sessions);
 }
 
-describe('the choice of a node, when nodes come and go', () => {
-  it('keep what they remember, as long as it is there', () => {
+describe('node choice under membership changes', () => {
+  it('keeps the remembered nodes while they are members', () => {
     const one = routes();
     one.answered(true, n2);
     one.answered(false, n3);
@@ -22,7 +22,7 @@ describe('the choice of a node, when nodes come and go', () => {
     assert.deepEqual([one.next(true), one.next(false)], [n2, n4]);
   });
 
-  it('lead around the ring of those that are there', () => {
+  it('cycles through the current members', () => {
     const one = routes();
     one.setNodes([n2, n4], n2);
     one.failed(false, n2);
@@ -31,14 +31,14 @@ describe('the choice of a node, when nodes come and go', () => {
     assert.equal(one.next(false), n2);
   });
 
-  it('say when a process has lost the node with which it must stay', () => {
+  it('reports when the node that a process is bound to has left', () => {
     const reader = routes('reads-at-one-node');
     assert.equal(reader.setNodes([n1, n3], n3), false);
     assert.equal(reader.setNodes([n3], n3), true);
     assert.equal(reader.next(true), n3);
     const settled = routes('one-node');
     settled.answered(false, n2);
-    assert.equal(settled.setNodes([n2, n3], n3), false, 'its home is gone, but it stays elsewhere');
+    assert.equal(settled.setNodes([n2, n3], n3), false, 'its home node left, but it is bound to another');
     assert.equal(settled.setNodes([n3], n3), true);
     assert.equal(settled.next(true), n3);
     assert.equal(settled.setNodes([n3, n4], n4), false);

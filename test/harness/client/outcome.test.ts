@@ -42,7 +42,9 @@ const actions = {
 } as const satisfies { readonly [kind in ActionKind]: Action };
 const kinds = Object.keys(actions) as ActionKind[];
 
-/** Every kind of action is spelled: most as transactions, `remove` as CRDTs do, `open` as in a relational model. */
+/**
+ * Supports every kind of action: most as transactions, `remove` from the CRDT profile, `open` from the SQL profile.
+ */
 const profile: ApiProfile = {
   ...keyValueProfile,
   operations: {
@@ -53,7 +55,7 @@ const profile: ApiProfile = {
   },
 };
 
-/** In a word: `ok`, `unclear`, `noEffect` (this attempt did nothing) or `decided` (the operation did nothing). */
+/** `ok`, `unclear`, `noEffect` (this attempt had no effect) or `decided` (the whole operation had none). */
 function wordFor(kind: ActionKind, outcome: WireOutcome): string {
   const meaning = attemptOutcome(profile, actions[kind], outcome);
   return meaning.kind === 'noEffect' && meaning.decided ? 'decided' : meaning.kind;
@@ -68,7 +70,7 @@ function check(outcome: WireOutcome, expected: Partial<Record<ActionKind, string
     assert.equal(wordFor(kind, outcome), expected[kind] ?? otherwise, `${kind}: ${JSON.stringify(outcome)}`);
 }
 
-/** What every code means, whatever the status (but 200): the table of errors decides. */
+/** The meaning of each error code, with any status other than 200. */
 const byCode: Record<number, string> = {
   0: 'unclear',
   1: 'noEffect',
@@ -83,7 +85,7 @@ const byCode: Record<number, string> = {
   30: 'decided',
 };
 type Words = Partial<Record<ActionKind, string>>;
-/** Looking something up, and taking it out, find that nothing is there. */
+/** Lookups and dequeues, for which a missing key is a result. */
 const nothingThere: Words = {
   read: 'ok',
   elements: 'ok',
@@ -94,7 +96,7 @@ const nothingThere: Words = {
   poll: 'ok',
   committed: 'ok',
 };
-/** What does nothing about something that does not exist. */
+/** Actions that have no effect if their target does not exist. */
 const noSuchThing: Words = {
   cas: 'decided',
   delete: 'decided',
@@ -103,7 +105,7 @@ const noSuchThing: Words = {
   transfer: 'decided',
   sell: 'decided',
 };
-/** What does nothing where its condition does not hold. */
+/** Actions that have no effect if their precondition fails. */
 const conditionFails: Words = {
   cas: 'decided',
   txn: 'decided',
@@ -117,14 +119,14 @@ const conditionFails: Words = {
 const statuses = [100, 202, 301, 400, 401, 403, 404, 405, 409, 418, 421, 429, 500, 502, 503, 504];
 const definiteStatuses = [400, 403, 405, 421];
 
-describe('what the end of an attempt means', () => {
-  it('no answer: a refused connection did nothing, everything else is unclear', () => {
+describe('the outcome of an attempt', () => {
+  it('without a response, is indeterminate unless the connection was refused', () => {
     check({ kind: 'refused' }, {}, 'noEffect');
     check({ kind: 'broken', why: 'reset' }, {}, 'unclear');
     check({ kind: 'timeout' }, {}, 'unclear');
   });
 
-  it('every status with every code of the error table, for every operation', () => {
+  it('follows the error table for every status, code and operation', () => {
     assert.deepEqual(
       Object.keys(byCode).map(Number),
       errorKinds.map(({ code }) => code),
@@ -138,7 +140,7 @@ describe('what the end of an attempt means', () => {
       }
   });
 
-  it('every status with JSON but without a code that the table knows', () => {
+  it('follows the status if the JSON body has no known code', () => {
     for (const body of [{ error: 'e' }, { error: 'e', code: 77 }, { error: 'e', code: '11' }, {}])
       for (const status of statuses) {
         if (status === 404) check(answer(404, body), { ...nothingThere, ...noSuchThing }, 'unclear');
@@ -147,12 +149,12 @@ describe('what the end of an attempt means', () => {
       }
   });
 
-  it('every status without JSON: a 404 says nothing then', () => {
+  it('without JSON, is indeterminate unless the status is definite, even for a 404', () => {
     for (const status of [...statuses, 200])
       check(answer(status), {}, definiteStatuses.includes(status) ? 'noEffect' : 'unclear');
   });
 
-  it('a 404 with JSON is the value null of what looks something up, or takes it out', () => {
+  it('is null for a lookup or dequeue that gets a 404 with JSON', () => {
     for (const kind of Object.keys(nothingThere) as ActionKind[])
       assert.deepEqual(attemptOutcome(profile, actions[kind], answer(404, { error: 'no such key' })), {
         kind: 'ok',
@@ -160,7 +162,7 @@ describe('what the end of an attempt means', () => {
       });
   });
 
-  it('a 409 with JSON is the value false of a sale: sold out', () => {
+  it('is false (sold out) for a sale that gets a 409 with JSON', () => {
     for (const body of [{ error: 'e', code: 30 }, { error: 'e', code: 22 }, { error: 'e' }])
       assert.deepEqual(attemptOutcome(profile, actions.sell, answer(409, body)), {
         kind: 'ok',
@@ -171,7 +173,7 @@ describe('what the end of an attempt means', () => {
     assert.equal(wordFor('sell', answer(409)), 'unclear');
   });
 
-  it('a success without content is one for whatever has no result', () => {
+  it('is ok for an empty success response only if the action has no result', () => {
     const empty = (status: number): WireOutcome => ({
       kind: 'answer',
       status,
@@ -199,7 +201,7 @@ describe('what the end of an attempt means', () => {
     });
   });
 
-  it('statuses that a profile calls a success: with and without content', () => {
+  it('follows the success statuses of a profile, with and without a body', () => {
     const own: ApiProfile = {
       name: 'own',
       operations: {
@@ -211,7 +213,7 @@ describe('what the end of an attempt means', () => {
     const empty = { body: undefined, isEmpty: true } as const;
     assert.deepEqual(attemptOutcome(own, actions.write, answer(202, { id: 7 })), done);
     assert.deepEqual(attemptOutcome(own, actions.write, { kind: 'answer', status: 202, ...empty }), done);
-    // Nothing under that key; a 200 has to say so.
+    // A 204 means that the key is missing, but a 200 needs a body.
     assert.deepEqual(attemptOutcome(own, actions.read, { kind: 'answer', status: 204, ...empty }), done);
     assert.deepEqual(attemptOutcome(own, actions.read, { kind: 'answer', status: 200, ...empty }), {
       kind: 'unclear',
@@ -223,8 +225,8 @@ describe('what the end of an attempt means', () => {
     });
   });
 
-  it('a 200 is only worth what its body says', () => {
-    // What an answer to each kind must hold; the other kinds take any object.
+  it('is ok for a 200 only if the body agrees', () => {
+    // What the response to each kind must contain. The other kinds accept any object.
     const holds = (body: Readonly<Record<string, Json>>): Words => {
       const { value, txn } = body;
       const micros = Array.isArray(txn) ? (txn as readonly Json[]) : [];
@@ -280,7 +282,7 @@ describe('what the end of an attempt means', () => {
     for (const body of worthless) check(answer(200, body), {}, 'unclear');
   });
 
-  it('gives the result: the value that was read, the transaction with its reads filled in', () => {
+  it('includes the result: the value read, or the transaction with its reads filled in', () => {
     const read = attemptOutcome(profile, actions.read, answer(200, { key: 'k', value: { deep: [1] } }));
     assert.deepEqual(read, { kind: 'ok', result: { deep: [1] } });
     const txn = attemptOutcome(profile, actions.txn, answer(200, { txn: [['r', 'k', 3]] }));
@@ -301,7 +303,7 @@ describe('what the end of an attempt means', () => {
     });
   });
 
-  it('a refusal may name the node to ask instead: 421, and 403 in old routes', () => {
+  it('includes the leader that a 421 or 403 names', () => {
     for (const status of [421, 403]) {
       const meaning = attemptOutcome(profile, actions.write, answer(status, { error: 'e', leader: 'n3' }));
       assert.deepEqual(meaning, { kind: 'noEffect', decided: false, error: `${status} e`, leader: 'n3' });
@@ -310,7 +312,7 @@ describe('what the end of an attempt means', () => {
     assert.deepEqual(odd, { kind: 'noEffect', decided: false, error: '421 e' });
   });
 
-  it('cuts the text that a node sent', () => {
+  it('truncates long error messages', () => {
     const meaning = attemptOutcome(profile, actions.write, answer(500, { error: 'x'.repeat(100_000) }));
     assert(meaning.kind === 'unclear' && meaning.error.length < 300);
   });

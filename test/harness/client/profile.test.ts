@@ -9,7 +9,7 @@ import type { Action } from '../../../harness/contract/action.ts';
 import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
 
 describe('the built-in API profile', () => {
-  it('spells every operation as the table of the key–value models', () => {
+  it('encodes each operation as a route of the key–value models', () => {
     assert.deepEqual(toWire(keyValueProfile, { kind: 'read', key: 'a/b c' }), {
       method: 'GET',
       path: '/get/a%2Fb%20c',
@@ -30,7 +30,7 @@ describe('the built-in API profile', () => {
     assert.deepEqual(toWire(keyValueProfile, { kind: 'txn', txn }).body, { txn });
   });
 
-  it('spells what has no route of its own as a transaction', () => {
+  it('encodes actions without their own route as transactions', () => {
     const txnOf = (action: Action): Json | undefined =>
       (toWire(keyValueProfile, action).body as { readonly txn: Json } | undefined)?.txn;
     assert.deepEqual(txnOf({ kind: 'add', key: 's', element: [1] }), [['append', 's', [1]]]);
@@ -54,7 +54,7 @@ describe('the built-in API profile', () => {
     assert.deepEqual(toWire(keyValueProfile, { kind: 'leader' }), { method: 'GET', path: '/leader' });
   });
 
-  it('spells the accounts of a bank as statements, and reads their rows', () => {
+  it('encodes bank actions as SQL statements, and parses the rows', () => {
     const { sql } = profiles;
     const { body } = toWire(sql, { kind: 'open', accounts: ['a', 'b'], balance: 20 });
     const { statements } = body as { readonly statements: readonly { readonly params?: Json }[] };
@@ -78,7 +78,7 @@ describe('the built-in API profile', () => {
     assert.deepEqual([nameWith('sql'), nameWith('kv')], ['sql', 'key-value']);
   });
 
-  it('asks a quorum for the level that the model’s option says, if any', () => {
+  it('sends the quorum level from the model’s options, if it is set', () => {
     const level = { ...profiles.quorum, options: { level: 'ONE' } };
     assert.equal(toWire(level, { kind: 'read', key: 'k' }).path, '/client_read/k?level=ONE');
     assert.equal(toWire(profiles.quorum, { kind: 'read', key: 'k' }).path, '/client_read/k');
@@ -87,7 +87,7 @@ describe('the built-in API profile', () => {
     assert.deepEqual(toWire(profiles.quorum, write).body, { key: 'k', value: null });
   });
 
-  it('gives contexts back, in bodies and in queries, once there are some', () => {
+  it('sends contexts in bodies and queries once they are set', () => {
     const contexts = { vector_clock: { 1: 2 }, session: 'a&b' };
     const read = toWire(keyValueProfile, { kind: 'read', key: 'k' }, undefined, contexts);
     assert.equal(read.path, '/get/k?session=a%26b');
@@ -98,12 +98,12 @@ describe('the built-in API profile', () => {
     });
   });
 
-  it('every one survives a round trip through JSON', () => {
+  it('survives a round trip through JSON, for every API', () => {
     for (const profile of Object.values(profiles))
       assert.deepEqual(JSON.parse(JSON.stringify(profile)), profile);
   });
 
-  it('of a model knows only what the model has routes for', () => {
+  it('supports only the actions that the model has routes for', () => {
     const { api, routes } = raft;
     const whole = apiProfileOf({ api, routes }, {});
     assert.deepEqual(Object.keys(whole.operations), Object.keys(keyValueProfile.operations));
@@ -123,13 +123,13 @@ describe('the built-in API profile', () => {
     assert.ok(serviceOf(some).knows('write') && !serviceOf(some).knows('cas'));
   });
 
-  it('tells several objects of a kind apart, or has only one', () => {
+  it('reports which actions take a key', () => {
     const [keyValue, crdt] = [serviceOf(keyValueProfile), serviceOf(profiles.crdt)];
     assert.ok(keyValue.hasKeys('increment') && keyValue.hasKeys('read') && crdt.hasKeys('sell'));
     assert.ok(!crdt.hasKeys('increment') && !crdt.hasKeys('count'));
   });
 
-  it('does not fill in placeholders that a value brings along', () => {
+  it('does not expand placeholders inside values', () => {
     const { body } = toWire(keyValueProfile, { kind: 'write', key: '{value}', value: '{key}' });
     assert.deepEqual(body, { key: '{value}', value: '{key}' });
   });
@@ -157,7 +157,7 @@ describe('an API profile', () => {
     assert.equal(toWire(odd, { kind: 'read', key: 'k' }).path, '/items/k?level=ONE');
   });
 
-  it('finds a result deep in the answer, and calls everything else malformed', () => {
+  it('finds a nested result, and treats a response without it as malformed', () => {
     const read = { kind: 'read', key: 'k' } as const;
     assert.deepEqual(resultOf(odd, read, { data: { items: [] } }), []);
     assert.equal(resultOf(odd, read, { data: { items: null } }), null);
@@ -177,7 +177,7 @@ describe('an API profile', () => {
     assert.equal(resultOf(keyValueProfile, read, hostile), malformed);
   });
 
-  it('shows values that replicas did not decide between as such, and a single one as itself', () => {
+  it('returns conflicting values as siblings, and unwraps a single one', () => {
     const read = { kind: 'read', key: 'k' } as const;
     const seen = (body: Json): unknown => resultOf(keyValueProfile, read, body);
     assert.deepEqual(seen({ key: 'k', values: [1, 2] }), { values: [1, 2] });
@@ -187,7 +187,7 @@ describe('an API profile', () => {
     assert.equal(seen({ key: 'k', value: 3, values: [1, 2] }), 3);
   });
 
-  it('names the operation that it does not know', () => {
+  it('names an unsupported action in its error', () => {
     assert.throws(() => toWire(odd, { kind: 'delete', key: 'k' }), /odd has no delete/);
   });
 });

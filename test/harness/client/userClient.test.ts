@@ -72,7 +72,7 @@ describe('the client of a database', () => {
     assert.deepEqual(await ask('/read', { key: 'l' }), { ...answer, body: { result: [1, 'l'] } });
   });
 
-  it('leaves open what an error does not deny, and throws the connection away', async () => {
+  it('treats an ordinary error as indeterminate, and discards the connection', async () => {
     assert.deepEqual(await outcomeOf(new Error('reset')), { kind: 'broken', why: 'reset' });
     assert.deepEqual(
       lines.map(({ isClosed }) => isClosed),
@@ -91,10 +91,10 @@ describe('the client of a database', () => {
       status: 409,
       body: { error: 'taken', code: 22 },
     });
-    // As somebody says it who imports nothing.
+    // A plain error works too, so that a client need not import anything.
     const plain = Object.assign(new Error('no leader'), { applied: false });
     assert.deepEqual(await outcomeOf(plain), { ...unavailable, body: { error: 'no leader', code: 11 } });
-    assert.equal(lines.length, 1, 'the connection was good');
+    assert.equal(lines.length, 1, 'the connection is reused');
   });
 
   it('distinguishes a status without a leader field from one during an election', async () => {
@@ -118,7 +118,7 @@ describe('the client of a database', () => {
     assert.equal(lines[0]?.isClosed, true);
   });
 
-  it('has sent nothing where it was never connected', async () => {
+  it('reports a refused connection if connecting fails or times out', async () => {
     connecting = () => Promise.reject(new Error('ECONNREFUSED'));
     assert.deepEqual(await ask('/write'), { kind: 'refused' });
     let connect: () => void = () => undefined;
@@ -126,7 +126,7 @@ describe('the client of a database', () => {
     assert.deepEqual(await ask('/write', {}, 5), { kind: 'refused' });
     connect();
     await new Promise((resolve) => setImmediate(resolve));
-    assert.equal(lines[0]?.isClosed, true, 'who is connected too late is sent away');
+    assert.equal(lines[0]?.isClosed, true, 'a late connection is closed');
   });
 
   it('does not reuse a connection that has closed', async () => {

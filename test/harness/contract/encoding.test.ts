@@ -1,4 +1,4 @@
-/** Small files that people write: the same text, however their editor saves it. */
+/** Hand-written files decode to the same text in every encoding that editors use. */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,8 +14,8 @@ const savings: Readonly<Record<string, (text: string) => Buffer>> = {
   'as UTF-8': (text) => Buffer.from(text),
   'with a byte order mark': (text) => Buffer.from(`\uFEFF${text}`),
   'in UTF-16': (text) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
-  'in UTF-16, big end first': (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
-  'in UTF-16 without a mark': (text) => Buffer.from(text, 'utf16le'),
+  'in big-endian UTF-16': (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
+  'in UTF-16 without a byte order mark': (text) => Buffer.from(text, 'utf16le'),
 };
 
 describe('a text file', () => {
@@ -27,7 +27,7 @@ describe('a text file', () => {
   };
 
   for (const [how, save] of Object.entries(savings))
-    it(`${how}: submission.json, schedules and config.json are what they say`, () => {
+    it(`${how}: submission.json, schedules and config.json are decoded correctly`, () => {
       assert.equal(textOf(save('{"a":"é😀"}')), '{"a":"é😀"}');
       const manifest = { name: 'team-é', model: 'eventual', run: ['./node', '{port}'] };
       saved('submission.json', manifest, save);

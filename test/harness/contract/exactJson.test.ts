@@ -4,7 +4,7 @@ import { DuplicateName, exactText, parseExactly } from '../../../harness/contrac
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { agreesOn } from '../checkers/fuzz.ts';
 
-/** Numbers in all spellings, many of them equal or neighbours. */
+/** Numbers in every notation, many of them equal or adjacent. */
 const number = fc
   .tuple(
     fc.constantFrom('', '-'),
@@ -40,8 +40,8 @@ const value: fc.Arbitrary<Json> = fc.letrec<{ value: Json }>((tie) => ({
   ),
 })).value;
 
-describe('JSON without loss', () => {
-  agreesOn('takes two numbers for one exactly if they are equal', fc.tuple(number, number), ([a, b]) => {
+describe('lossless JSON', () => {
+  agreesOn('parses two numbers to the same value if and only if they are equal', fc.tuple(number, number), ([a, b]) => {
     assert.equal(parseExactly(a) === parseExactly(b), scaled(a) === scaled(b));
   });
 
@@ -53,14 +53,14 @@ describe('JSON without loss', () => {
     assert.deepEqual(parseExactly(exactText(given)), given);
   });
 
-  agreesOn('takes strings for what they are', fc.tuple(value, value), ([a, b]) => {
+  agreesOn('keeps distinct values distinct, even strings that look like numbers', fc.tuple(value, value), ([a, b]) => {
     const [first, second] = [a, b].map((each) => JSON.stringify(each));
     const [read, other] = [first, second].map((text) => JSON.stringify(parseExactly(text ?? '')));
     assert.equal(read === other, first === second);
   });
 
   agreesOn(
-    'refuses what JSON.parse refuses, and nothing else',
+    'rejects the same syntax errors as JSON.parse',
     fc
       .tuple(
         value,
@@ -87,7 +87,7 @@ describe('JSON without loss', () => {
     },
   );
 
-  it('keeps digits that a double loses, with the letter that Clojure writes behind them', () => {
+  it('keeps digits that a double would lose, with a Clojure suffix', () => {
     const cases: readonly (readonly [string, Json])[] = [
       ['9007199254740993', '9007199254740993N'],
       ['-9007199254740993.0', '-9007199254740993N'],
@@ -102,12 +102,12 @@ describe('JSON without loss', () => {
     for (const [text, expected] of cases) assert.equal(parseExactly(text), expected);
   });
 
-  it('refuses an object that names a member twice', () => {
+  it('rejects an object with a duplicate field', () => {
     for (const text of ['{"a":1,"a":1}', '[{"b":{"a":1,"\\u0061":2}}]', '{"__proto__":1,"__proto__":2}'])
       assert.throws(() => parseExactly(text), DuplicateName);
   });
 
-  it('reads only the members without loss that it is asked for', () => {
+  it('parses only the requested fields losslessly', () => {
     const text = '{"a":9007199254740993,"b":[9007199254740993,"9007199254740993N"],"c":"9007199254740993N"}';
     const members = new Set(['b']);
     const read = parseExactly(text, members);

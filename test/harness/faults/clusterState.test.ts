@@ -1,4 +1,4 @@
-/** The state that faults want a cluster to be in, and the way there. */
+/** The cluster state that faults require, and the transitions that reach it. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
@@ -44,8 +44,8 @@ const arbitraryEffect: fc.Arbitrary<FaultEffect> = fc
   })
   .map((effect) => ({ ...effect, links: effect.links.filter(({ from, to }) => from !== to), resolved: {} }));
 
-describe('the wanted state of a cluster', () => {
-  it('is the union of all effects, in whatever order they are taken', () => {
+describe('the desired state of a cluster', () => {
+  it('is the union of all effects, in any order', () => {
     fc.assert(
       fc.property(fc.array(arbitraryEffect, { maxLength: 4 }), (effects) => {
         const state = unionOf(effects);
@@ -65,7 +65,7 @@ describe('the wanted state of a cluster', () => {
     );
   });
 
-  it('on one link: the strictest mode wins, delays add, mishaps are independent, the narrower band counts', () => {
+  it('combines link rules: strictest mode, summed delays, independent ratios, lowest bandwidth', () => {
     const link = (rule: Partial<LinkRule>): FaultEffect => ({
       links: [{ from: n1, to: n2, rule }],
       resolved: {},
@@ -106,7 +106,7 @@ describe('the wanted state of a cluster', () => {
     );
   });
 
-  it('sets a link anew whatever it is about its rule that changes', () => {
+  it('updates a link when any field of its rule changes', () => {
     const fast: LinkRule = { ...openLink, delayMs: 1 };
     const others: Partial<LinkRule>[] = [
       { mode: 'hold' },
@@ -125,7 +125,7 @@ describe('the wanted state of a cluster', () => {
     assert.deepEqual(transition(withRule(fast), withRule({ ...fast }), nodes).actions, []);
   });
 
-  it('kills a paused node as it is, but resumes it before it is asked to stop', () => {
+  it('kills a paused node directly, but resumes it before stopping it', () => {
     const paused: ClusterState = { ...healthy, paused: new Set([n1]) };
     const kill = transition(paused, { ...healthy, down: new Map([[n1, 'kill' as const]]) }, nodes);
     assert.deepEqual(kill.actions, [{ kind: 'kill', node: n1 }]);
@@ -142,20 +142,20 @@ describe('a hit on the leader', () => {
     resolved: {},
   });
 
-  it('is a leader that is down, paused, slowed down, or without a majority that hears it and is heard', () => {
+  it('includes a leader that is paused, slowed or without two-way links to a majority', () => {
     const three = nodes.slice(0, 3);
     assert.equal(hitsLeader({ paused: [n1], resolved: {} }, nodes, n1), true);
     assert.equal(hitsLeader({ paused: [n2], resolved: {} }, nodes, n1), false);
     assert.equal(hitsLeader({ paused: [n2], resolved: {} }, nodes, null), false);
     assert.equal(hitsLeader(cut([n1, n2]), three, n1), false);
     assert.equal(hitsLeader(cut([n1, n2], [n3, n1]), three, n1), true);
-    assert.equal(hitsLeader(cut([n1, n2], [n1, n3]), nodes.slice(0, 4), n1), true, 'half is no majority');
+    assert.equal(hitsLeader(cut([n1, n2], [n1, n3]), nodes.slice(0, 4), n1), true, 'half is not a majority');
     const slow: FaultEffect = { links: [{ from: n2, to: n1, rule: { delayMs: 9 } }], resolved: {} };
     assert.equal(hitsLeader(slow, nodes, n1), true);
     assert.equal(hitsLeader(slow, nodes, n3), false);
   });
 
-  it('is a leader that is taken out', () => {
+  it('includes a leader that is removed', () => {
     const members = { leaves: n1, joins: null, isLasting: false, isLost: false };
     assert.equal(hitsLeader({ members, resolved: {} }, nodes, n1), true);
     assert.equal(hitsLeader({ members, resolved: {} }, nodes, n2), false);

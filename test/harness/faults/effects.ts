@@ -28,7 +28,7 @@ export function effectOf(
   return effect;
 }
 
-/** The groups of nodes that hear each other both ways, directly or through others. */
+/** The connected components, counting only links that are open in both directions. */
 export function islands(links: readonly (readonly [NodeId, NodeId])[], nodes: readonly NodeId[]): NodeId[][] {
   const cut = new Set(links.map(([from, to]) => `${from}>${to}`));
   const hears = (a: NodeId, b: NodeId): boolean => !cut.has(`${a}>${b}`) && !cut.has(`${b}>${a}`);

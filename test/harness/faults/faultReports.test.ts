@@ -32,7 +32,7 @@ describe('the report of a fault', () => {
     });
   });
 
-  it('is not effective when clients were only answered meanwhile', () => {
+  it('is not effective if operations only completed while it was active', () => {
     const ops = history(
       [50],
       [100, 'start-pause', { entry: 0, ...changed }],
@@ -44,7 +44,7 @@ describe('the report of a fault', () => {
     assert.equal(faultReports(ops, { faults: ['pause'] })['pause']?.effective, true);
   });
 
-  it('is effective when it blocks all clients, so that nobody can ask for anything meanwhile', () => {
+  it('is effective if it blocks all clients, so that none can invoke an operation', () => {
     const blocked = (change: boolean): Op[] =>
       history(
         [50],
@@ -56,7 +56,7 @@ describe('the report of a fault', () => {
     assert.equal(faultReports(blocked(false), { faults: ['pause'] })['pause']?.effective, false);
   });
 
-  it('is effective when somebody asks what a node has forgotten that was down', () => {
+  it('is effective if an operation is invoked after a crashed node has restarted', () => {
     const down: [number, string, Json][] = [
       [100, 'start-kill', { entry: 0, ...changed }],
       [200, 'stop-kill', { entry: 0 }],
@@ -65,7 +65,7 @@ describe('the report of a fault', () => {
     assert.equal(faultReports(history(...down), { faults: ['kill'] })['kill']?.effective, false);
   });
 
-  it('is not effective when nobody asked for anything meanwhile, or nothing was changed', () => {
+  it('is not effective if no operation was invoked while it was active, or it changed nothing', () => {
     const quiet = history(
       [100, 'start-pause', { entry: 0, ...changed }],
       [200, 'stop-pause', { entry: 0 }],
@@ -85,7 +85,7 @@ describe('the report of a fault', () => {
     ]);
   });
 
-  it('warns of faults that never came, of nodes that ended, and of actions that failed', () => {
+  it('warns of faults that were never injected, nodes that exited, and actions that failed', () => {
     const ops = history(
       [100, 'unavailable-kill', { entry: 0 }],
       [200, 'node-exited', { node: 'n2', why: 'exit code 1' }],
@@ -99,7 +99,7 @@ describe('the report of a fault', () => {
     ]);
   });
 
-  it('says why a fault never came, and that members were not put back', () => {
+  it('says why a fault was never injected, and that the membership was not restored', () => {
     const ops = history(
       [100, 'unavailable-membership', { entry: 0, why: 'this cluster does not support membership changes' }],
       [200, 'members-given-up', { members: ['n1'] }],
@@ -110,7 +110,7 @@ describe('the report of a fault', () => {
     ]);
   });
 
-  it('takes a change of members for one when the cluster has confirmed it, while its entry is active', () => {
+  it('counts a membership change only if it is confirmed while its entry is active', () => {
     const confirmed = (entry: number): boolean | undefined => {
       const ops = history(
         [100, 'start-membership', { entry: 0, changed: false }],
@@ -125,7 +125,7 @@ describe('the report of a fault', () => {
     assert.deepEqual([confirmed(0), confirmed(7)], [true, false]);
   });
 
-  it('survives values that no nemesis has written', () => {
+  it('tolerates malformed nemesis events', () => {
     const ops = history(
       [1, 'start-kill', null],
       [2, 'stop-kill', [1]],

@@ -8,8 +8,8 @@ import { createPrng } from '../../../nodes/kernel/prng.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import { cluster, fault, effectOf, islands } from './effects.ts';
 
-describe('a fault of a schedule written by hand', () => {
-  it('takes the nodes that it names, in the order of the cluster', () => {
+describe('a fault in a hand-written schedule', () => {
+  it('targets the nodes that it names, in cluster order', () => {
     const { down, resolved } = effectOf('kill', { nodes: ['n3', 'n1'] }, cluster(5));
     assert.deepEqual(
       down?.map(({ node }) => node),
@@ -39,7 +39,7 @@ describe('a fault of a schedule written by hand', () => {
 });
 
 describe('every fault', () => {
-  it('draws from the seed alone, plain JSON, and its effect depends on entry and view alone', () => {
+  it('generates plain JSON from the seed alone, and its effect depends only on entry and view', () => {
     const cases = fc.record({
       name: fc.constantFrom(...faults.map((known) => known.name)),
       seed: fc.integer(),
@@ -68,7 +68,7 @@ describe('every fault', () => {
   it('can be aimed at the leader, and is unavailable while none is known', () => {
     for (const known of faults) {
       const { name } = known;
-      // The first takes all, whoever leads; the others are for clusters whose members can be changed (members.test.ts).
+      // restart-all hits every node, and the other two need membership changes (members.test.ts).
       if (['restart-all', 'membership', 'rejoin-empty'].includes(name)) continue;
       const params = known.draw(createPrng(1), { nodes: cluster(5).nodes, aim: 'leader' });
       const resolved = effectOf(name, params, cluster(5, 3)).resolved;
@@ -81,7 +81,7 @@ describe('every fault', () => {
     }
   });
 
-  it('refuses parameters that no draw can have made', () => {
+  it('rejects invalid parameters', () => {
     const usual = {
       target: 'one',
       shape: 'one',
@@ -107,7 +107,7 @@ describe('every fault', () => {
       assert.throws(() => fault(name).effect(params, cluster(3), createPrng(1)), MalformedEntry, name);
   });
 
-  it('has a name, a colour and a label of its own', () => {
+  it('has a unique name and colour', () => {
     assert.equal(new Set(faults.map(({ name }) => name)).size, faults.length);
     assert.equal(new Set(faults.map(({ plot }) => plot.color)).size, faults.length);
     for (const name of faultsDefault) assert(faultNamed(name));
@@ -128,7 +128,7 @@ describe('kill, stop and pause', () => {
     assert.deepEqual(effectOf('pause', { target: 'all' }, cluster(3)).paused, all);
   });
 
-  it('sizes: one; fewer than half; just more than half', () => {
+  it('target one node, a minority or a bare majority', () => {
     for (let seed = 0; seed < 50; seed++)
       for (const size of [3, 4, 5, 7]) {
         const count = (target: string): number =>
@@ -146,7 +146,7 @@ describe('kill, stop and pause', () => {
 });
 
 describe('restart-all', () => {
-  it('takes all nodes down at once, whoever leads, by a kill or a stop', () => {
+  it('kills or stops all nodes at once, even if no leader is known', () => {
     const manners = new Set<unknown>();
     for (let seed = 0; seed < 30; seed++) {
       const view = cluster(3, null);
@@ -165,7 +165,7 @@ describe('restart-all', () => {
 });
 
 describe('slow and flaky', () => {
-  it('concern every link to and from their target, and no other', () => {
+  it('affect every link to and from their target, and no other', () => {
     const params = { target: 'leader', delayMs: 20, jitterMs: 10, bytesPerSecond: null };
     const effect = effectOf('slow', params, cluster(4, 2));
     assert.equal(effect.links?.length, 6);
@@ -174,7 +174,7 @@ describe('slow and flaky', () => {
     assert.deepEqual(effect.resolved, { target: 'leader', nodes: ['n2'], delayMs: 20, jitterMs: 10 });
   });
 
-  it('some slow links are narrow, some are not', () => {
+  it('only some slow links have limited bandwidth', () => {
     const widths = Array.from(
       { length: 50 },
       (_, seed) => fault('slow').draw(createPrng(seed), { nodes: cluster(3).nodes })['bytesPerSecond'],
@@ -199,7 +199,7 @@ describe('slow and flaky', () => {
 describe('clock', () => {
   const view = cluster(3, 2);
 
-  it('jumps: the clocks of the target are wrong by the same, and stay so', () => {
+  it('jumps by a constant offset', () => {
     const effect = effectOf('clock', { target: 'leader', offsetMs: -1500, driftMs: 0 }, view);
     assert.deepEqual(effect.clocks, [{ node: 'n2', offsetMs: -1500, driftMs: 0 }]);
     assert.deepEqual(effect.resolved, {
@@ -212,7 +212,7 @@ describe('clock', () => {
     assert.equal(nextDriftMs(effect, 0), Infinity);
   });
 
-  it('drifts: a step at once, and one more with each quarter of a second', () => {
+  it('drifts by one step immediately, and by another every 250 ms', () => {
     const effect = effectOf('clock', { nodes: ['n1'], offsetMs: 100, driftMs: 25 }, view);
     assert.equal(effect.resolved['mode'], 'drift');
     const offsets = [0, 249, 250, 1000].map((elapsedMs) => drifted(effect, elapsedMs).clocks?.[0]?.offsetMs);
@@ -223,13 +223,13 @@ describe('clock', () => {
     );
   });
 
-  it('aimed at all nodes, makes each one wrong in its own way', () => {
+  it('gives each node its own offset when it targets all of them', () => {
     const { clocks = [] } = effectOf('clock', { target: 'all', offsetMs: 1000, driftMs: 0 }, cluster(5));
     assert.equal(new Set(clocks.map(({ offsetMs }) => offsetMs)).size, 5);
     for (const { offsetMs } of clocks) assert(offsetMs !== 0 && Math.abs(offsetMs) <= 1000);
   });
 
-  it('draws jumps and drifts, of milliseconds and of minutes, forwards and back', () => {
+  it('generates jumps and drifts in both directions, from milliseconds to minutes', () => {
     const draws = Array.from({ length: 300 }, (_, seed) =>
       fault('clock').draw(createPrng(seed), { nodes: view.nodes }),
     );

@@ -1,4 +1,4 @@
-/** The faults of members: whom they take out, and when they may not. */
+/** Membership faults: which node they remove, and when they are unavailable. */
 import assert from 'node:assert/strict';
 import {
   type ClusterView,
@@ -37,8 +37,8 @@ function why(effect: FaultEffect | Unavailable): string {
   return effect.unavailable;
 }
 
-describe('the fault membership', () => {
-  it('adds a new node, takes a member out, or does both for good', () => {
+describe('the membership fault', () => {
+  it('adds a new node, removes a member, or permanently replaces one', () => {
     assert.deepEqual(change({ mode: 'add', target: 'new' }), {
       members: { leaves: null, joins: n6, isLasting: false, isLost: false },
       resolved: { target: 'new', nodes: [n6], mode: 'add' },
@@ -53,7 +53,7 @@ describe('the fault membership', () => {
     });
   });
 
-  it('draws all of them, and takes the leader out when it is aimed at it', () => {
+  it('generates every mode, and removes or replaces the leader when aimed at it', () => {
     const drawn = (aim?: 'leader'): Set<string> =>
       new Set(
         Array.from({ length: 60 }, (_, seed) => {
@@ -71,7 +71,7 @@ describe('the fault membership', () => {
     assert.deepEqual([...drawn('leader')].sort(), ['["remove","leader"]', '["replace","leader"]']);
   });
 
-  it('takes out only members that nobody else is busy with, and leaves enough of them', () => {
+  it('removes only members that no other entry involves, and leaves enough of them', () => {
     const free = [nodeId(2)];
     for (let seed = 0; seed < 20; seed++) {
       const effect = change({ mode: 'remove', target: 'one' }, view({ free }), seed);
@@ -90,7 +90,7 @@ describe('the fault membership', () => {
     );
   });
 
-  it('is not there for clusters whose members are fixed, and waits for a leader that it needs', () => {
+  it('is unavailable if the membership is fixed, and waits for a leader if it targets one', () => {
     for (const params of [
       { mode: 'add', target: 'new' },
       { mode: 'remove', target: 'one' },
@@ -102,7 +102,7 @@ describe('the fault membership', () => {
     });
   });
 
-  it('refuses parameters that no draw can have made', () => {
+  it('rejects invalid parameters', () => {
     for (const params of [
       { mode: 'add', target: 'one' },
       { mode: 'remove', target: 'minority' },
@@ -114,18 +114,18 @@ describe('the fault membership', () => {
   });
 });
 
-describe('the fault rejoin-empty', () => {
+describe('the rejoin-empty fault', () => {
   const lose = (seen: ClusterView): FaultEffect | Unavailable =>
     rejoinEmpty.effect({ target: 'leader' }, seen, createPrng(1));
 
-  it('loses a disk, and has the node replaced by one of another name', () => {
+  it('erases a disk, and replaces the node under a new name', () => {
     assert.deepEqual(lose(view()), {
       members: { leaves: n3, joins: n6, isLasting: true, isLost: true },
       resolved: { target: 'leader', nodes: [n3], joins: n6 },
     });
   });
 
-  it('loses none that might be needed', () => {
+  it('is unavailable if it could lose the majority, or the membership is fixed', () => {
     assert.match(why(lose(view({ mayLose: false }))), /could lose the majority/);
     assert.match(why(lose({ nodes, leader: n3 })), /does not support membership changes/);
   });

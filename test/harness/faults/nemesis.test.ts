@@ -1,4 +1,4 @@
-/** The nemesis: from a schedule of faults to actions and events, in the order and at the times that it says. */
+/** The nemesis turns a fault schedule into actions and events, in the scheduled order and at the scheduled times. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { healthy, unionOf } from '../../../harness/faults/clusterState.ts';
@@ -13,7 +13,7 @@ import { entry, n1, n2, n3, nodes, settle, ToyCluster } from './toyCluster.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 
 describe('the nemesis', () => {
-  it('at every time the cluster is in the state that the active entries want, and whole after healing', () => {
+  it('keeps the cluster in the state that the active entries require, and restores it on heal', () => {
     const schedules = fc.record({
       seed: fc.integer({ min: 1, max: 1000 }),
       names: fc.subarray(
@@ -38,7 +38,7 @@ describe('the nemesis', () => {
     );
   });
 
-  /** Checks the state against the effects that the events tell of, which are resolved again from the schedule. */
+  /** Checks the state against the effects of the recorded events, which are resolved again from the schedule. */
   function followSchedule(
     schedule: readonly ScheduleEntry[],
     leaders: readonly (NodeId | null)[],
@@ -64,7 +64,7 @@ describe('the nemesis', () => {
         assert(planned);
         if (f.startsWith('start-'))
           active.set(planned.id, { effect: effectOf(planned, seen), startMs: nowMs });
-        if (f.startsWith('stop-')) assert(active.delete(planned.id), 'what stops has started');
+        if (f.startsWith('stop-')) assert(active.delete(planned.id), 'only a started entry can stop');
       }
       const effects = [...active.values()].map(({ effect, startMs }) => drifted(effect, nowMs - startMs));
       cluster.matches(unionOf([...effects, ...(isExited ? [exited] : [])]));
@@ -115,7 +115,7 @@ describe('the nemesis', () => {
     assert.deepEqual(nemesis.performed([]).events, [{ f: 'stop-partition', value }]);
   });
 
-  it('waits a moment for a leader to be known, and then gives the entry up as unavailable', () => {
+  it('waits briefly for a leader, and then skips the entry as unavailable', () => {
     const schedule = [entry(0, 'kill', 1000, 2000, { target: 'leader' })];
     const lucky = new Nemesis({ nodes, schedule });
     assert.deepEqual(lucky.advance(1000, null), { actions: [], events: [] });
@@ -143,7 +143,7 @@ describe('the nemesis', () => {
     assert.deepEqual([...cluster.paused], [n2]);
   });
 
-  it('pauses a node again that comes back while another entry still says so', () => {
+  it('pauses a restarted node again if a pause entry is still active', () => {
     const schedule = [
       entry(0, 'pause', 0, 9000, { target: 'leader' }),
       entry(1, 'kill', 100, 1000, { target: 'all' }),
@@ -179,11 +179,11 @@ describe('the nemesis', () => {
       ...['start', 'resume', 'clock', 'n2>n1'],
     ]);
     assert(!nemesis.healed);
-    assert.equal(nemesis.performed(['still not']).actions.length, 0, 'and does not try for ever');
+    assert.equal(nemesis.performed(['still not']).actions.length, 0, 'repairs are tried only once');
     assert(nemesis.healed);
   });
 
-  it('starts a node again when it heals that did not start when its fault ended', () => {
+  it('on heal, starts a node that failed to start when its fault ended', () => {
     const nemesis = new Nemesis({ nodes, schedule: [entry(0, 'kill', 0, 1000, { target: 'leader' })] });
     nemesis.advance(0, n2);
     nemesis.performed([]);
@@ -193,7 +193,7 @@ describe('the nemesis', () => {
     assert(started.some((action) => action.kind === 'start' && action.node === n2));
   });
 
-  it('asks for nothing while a batch is under way, though everything is to be healed', () => {
+  it('issues no actions while a batch is in flight, even on heal', () => {
     const nemesis = new Nemesis({ nodes, schedule: [entry(0, 'kill', 0, 9000, { target: 'leader' })] });
     assert.equal(nemesis.advance(0, n2).actions.length, 1);
     assert.deepEqual(nemesis.heal(), { actions: [], events: [] });
@@ -206,7 +206,7 @@ describe('the nemesis', () => {
     assert(nemesis.healed);
   });
 
-  it('leaves a paused node that ended by itself down, and starts it unpaused when it heals', () => {
+  it('leaves a paused node that exited down until heal, and then starts it unpaused', () => {
     const nemesis = new Nemesis({ nodes: [n1], schedule: [entry(0, 'pause', 0, 1000, { target: 'all' })] });
     const cluster = new ToyCluster();
     settle(nemesis, cluster, nemesis.advance(0, null));
@@ -219,7 +219,7 @@ describe('the nemesis', () => {
     assert.deepEqual([...cluster.down, ...cluster.paused], []);
   });
 
-  it('says of an entry that changed nothing, because another one had done all of it, that it did not', () => {
+  it('records that an entry changed nothing if another already had the same effect', () => {
     const nemesis = new Nemesis({
       nodes,
       schedule: [
@@ -234,7 +234,7 @@ describe('the nemesis', () => {
     assert.deepEqual(changed, [true, false]);
   });
 
-  it('starts entries that waited for a leader in their order', () => {
+  it('starts entries that waited for a leader in schedule order', () => {
     const schedule = [
       entry(0, 'kill', 0, 9000, { target: 'leader' }),
       entry(1, 'pause', 100, 9000, { target: 'leader' }),
@@ -249,7 +249,7 @@ describe('the nemesis', () => {
     );
   });
 
-  it('refuses a schedule with a fault that there is not', () => {
+  it('rejects a schedule with an unknown fault', () => {
     assert.throws(() => new Nemesis({ nodes, schedule: [entry(0, 'earthquake', 0, 1, {})] }), /earthquake/);
   });
 });

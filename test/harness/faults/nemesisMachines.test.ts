@@ -1,4 +1,4 @@
-/** The nemesis and what is wrong with machines: clocks that are moved and drift, disks that are damaged. */
+/** The nemesis and machine faults: clock jumps, clock drift and disk damage. */
 import assert from 'node:assert/strict';
 import { faultReports, faultWarnings } from '../../../harness/faults/faultReports.ts';
 import type { NemesisEvent, Op } from '../../../harness/contract/event.ts';
@@ -11,7 +11,7 @@ import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 const nodes = five.slice(0, 3);
 
 describe('the nemesis and clocks', () => {
-  /** Wakes the nemesis when it asks to be woken; the actions on clocks, with their times. */
+  /** Advances the nemesis to each time that it requests, and returns the clock actions with their times. */
   function clocksOver(
     schedule: readonly ScheduleEntry[],
     startMs: number,
@@ -30,7 +30,7 @@ describe('the nemesis and clocks', () => {
     return seen;
   }
 
-  it('adds the offsets of several entries, and takes each back by itself', () => {
+  it('sums the offsets of several entries, and undoes each separately', () => {
     const schedule = [
       entry(0, 'clock', 100, 1000, { nodes: ['n1'], offsetMs: 500, driftMs: 0 }),
       entry(1, 'clock', 300, 400, { nodes: ['n1', 'n2'], offsetMs: -200, driftMs: 0 }),
@@ -45,7 +45,7 @@ describe('the nemesis and clocks', () => {
     ]);
   });
 
-  it('moves a drifting clock every quarter of a second, and puts it right in the end', () => {
+  it('steps a drifting clock every 250 ms, and resets it at the end', () => {
     const drift = entry(0, 'clock', 100, 600, { nodes: ['n2'], offsetMs: 0, driftMs: -25 });
     assert.deepEqual(clocksOver([drift], 100, 5000), [
       [100, 'n2 -25'],
@@ -53,7 +53,7 @@ describe('the nemesis and clocks', () => {
       [600, 'n2 -75'],
       [700, 'n2 0'],
     ]);
-    // It may start at any fraction of a millisecond; each step then comes, and time goes on.
+    // An entry may start at a fraction of a millisecond. Every step still happens, and time advances.
     const times = clocksOver([drift], 100.7, 5000).map(([nowMs]) => nowMs);
     assert.deepEqual(times, [100.7, 350, 600, 701]);
   });
@@ -76,7 +76,7 @@ describe('the nemesis and clocks', () => {
 describe('the nemesis and disks', () => {
   const schedule = [entry(0, 'disk', 0, 1000, { nodes: ['n1', 'n2'], damage: 'tear' })];
 
-  /** The events of a loss of power that found something unsynced on these nodes. */
+  /** The events of a power loss that damaged unsynced data on these nodes. */
   function eventsOf(found: readonly NodeId[]): readonly NemesisEvent[] {
     const nemesis = new Nemesis({ nodes, schedule });
     assert.deepEqual(nemesis.advance(0, n1).actions, [
@@ -95,7 +95,7 @@ describe('the nemesis and disks', () => {
     { index: events.length, timeNs: 1, process: 0, type: 'invoke', f: 'read', value: null },
   ];
 
-  it('say what was damaged, after the entry that did it', () => {
+  it('records the damage after the start of the entry that caused it', () => {
     const [start, damaged] = eventsOf([n2]);
     assert.equal(start?.f, 'start-disk');
     assert.equal(start.value['changed'], false);
@@ -105,7 +105,7 @@ describe('the nemesis and disks', () => {
     });
   });
 
-  it('had an effect if something was damaged, and only then', () => {
+  it('counts the fault as effective only if something was damaged', () => {
     const config = { faults: ['disk'] };
     const bitten = reported(eventsOf([n2]));
     assert.equal(faultReports(bitten, config)['disk']?.effective, true);
@@ -115,7 +115,7 @@ describe('the nemesis and disks', () => {
     ]);
   });
 
-  it('end as the hardest of the faults that take a node down would have it', () => {
+  it('applies the most destructive of the faults that take a node down', () => {
     const nemesis = new Nemesis({
       nodes,
       schedule: [

@@ -1,10 +1,10 @@
-/** The nemesis of a cluster whose members change: what it makes, asks for, tells of and takes away. */
+/** The nemesis under membership changes: the nodes that it creates and discards, its requests and its events. */
 import assert from 'node:assert/strict';
 import { Nemesis, type NemesisStep } from '../../../harness/faults/nemesis.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { entry, n1, n2, n3, n4, n5, nodes } from './toyCluster.ts';
 
-describe('the nemesis of a cluster whose members change', () => {
+describe('the nemesis with membership changes', () => {
   const n6 = nodeId(6);
   const schedule = [
     entry(0, 'membership', 1000, 1000, { mode: 'replace', nodes: ['n2'] }),
@@ -15,10 +15,10 @@ describe('the nemesis of a cluster whose members change', () => {
     return nemesis.changed(node, standing);
   };
 
-  it('makes new nodes first, tells of changes once they are confirmed, and takes away who is gone', () => {
+  it('creates new nodes first, records changes once confirmed, and discards removed nodes', () => {
     const nemesis = new Nemesis({ nodes, schedule, changesMembers: true });
     assert.deepEqual(nemesis.advance(1000, n1).actions, [{ kind: 'create', node: n6 }]);
-    assert.deepEqual(nemesis.dueChanges, [{ kind: 'remove', node: n2 }], 'nobody can add what is not there');
+    assert.deepEqual(nemesis.dueChanges, [{ kind: 'remove', node: n2 }], 'n6 has not been created yet');
     const [started] = nemesis.performed([]).events;
     assert.deepEqual([started?.f, started?.value['changed']], ['start-membership', false]);
     assert.deepEqual(nemesis.known, [...nodes, n6]);
@@ -37,10 +37,10 @@ describe('the nemesis of a cluster whose members change', () => {
     assert.deepEqual(nemesis.advance(2000, n1).actions, [{ kind: 'discard', node: n2 }]);
     nemesis.performed([]);
     assert.deepEqual(nemesis.known, [...members, n6]);
-    assert(nemesis.isDown(n2), 'who is gone does not lead');
+    assert(nemesis.isDown(n2), 'a discarded node cannot be the leader');
   });
 
-  it('is healed once the cluster has its members back, or when it is given up', () => {
+  it('is healed once the membership is restored, or when it gives up', () => {
     for (const isConfirmed of [true, false]) {
       const nemesis = new Nemesis({ nodes, schedule: schedule.slice(1), changesMembers: true });
       assert.deepEqual(nemesis.advance(3000, n1).actions, [{ kind: 'discard', node: n3 }]);
@@ -64,7 +64,7 @@ describe('the nemesis of a cluster whose members change', () => {
     }
   });
 
-  it('a fault of other kinds is aimed at members alone, and a node that is gone is left alone', () => {
+  it('aims other faults only at members, and not at a discarded node', () => {
     const kill = entry(2, 'kill', 3000, 4000, { target: 'all' });
     const nemesis = new Nemesis({ nodes, schedule: [...schedule.slice(1), kill], changesMembers: true });
     nemesis.advance(3000, n1);

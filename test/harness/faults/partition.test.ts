@@ -45,7 +45,7 @@ describe('a partition', () => {
     );
   });
 
-  it('a bridge is one node that hears two halves which do not hear each other', () => {
+  it('a bridge is one node that reaches two halves which cannot reach each other', () => {
     for (let seed = 0; seed < 20; seed++) {
       const links = cut('bridge', seed);
       const shared = view.nodes.filter((node) => links.every((link) => !link.includes(node)));
@@ -58,7 +58,7 @@ describe('a partition', () => {
     }
   });
 
-  it('in a majorities-ring every node hears a majority, and no two nodes the same one', () => {
+  it('in a majorities-ring every node sees a different majority', () => {
     for (const size of [4, 5, 6, 7, 9]) {
       const { nodes } = cluster(size);
       const gone = new Set(cut('majorities-ring', size, cluster(size)).map(([from, to]) => `${from}>${to}`));
@@ -71,7 +71,7 @@ describe('a partition', () => {
     }
   });
 
-  it('one-way: one side is not heard by the other, but hears it', () => {
+  it('one-way: one side can receive from the other, but not send to it', () => {
     for (let seed = 0; seed < 20; seed++) {
       const links = cut('one-way', seed);
       const froms = new Set(links.map(([from]) => from));
@@ -82,7 +82,7 @@ describe('a partition', () => {
     }
   });
 
-  it('draws only shapes that the cluster can have, and says so when a saved schedule asks for more', () => {
+  it('generates only shapes that fit the cluster, and reports others as unavailable', () => {
     assert.deepEqual(shapesFor(1), []);
     assert(!shapesFor(3).includes('majorities-ring'));
     for (let seed = 0; seed < 100; seed++) {
@@ -94,7 +94,7 @@ describe('a partition', () => {
     });
   });
 
-  it('holds, drops or resets all that goes over its links', () => {
+  it('holds, drops or resets all traffic on its links', () => {
     const modes = new Set<unknown>();
     for (let seed = 0; seed < 50; seed++)
       modes.add(fault('partition').draw(createPrng(seed), { nodes: view.nodes })['mode']);

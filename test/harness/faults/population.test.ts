@@ -1,4 +1,4 @@
-/** Who belongs to a cluster, by hand and at random, with a cluster that does what it is asked, sometimes. */
+/** Membership tracking, in fixed scenarios and in random ones where the cluster applies only some requests. */
 import assert from 'node:assert/strict';
 import { membership } from '../../../harness/faults/membership.ts';
 import { rejoinEmpty } from '../../../harness/faults/rejoinEmpty.ts';
@@ -18,8 +18,8 @@ function settle(population: Population): void {
   }
 }
 
-describe('a population', () => {
-  it('gets a new node while an entry wants one, and sends it away when the cluster has let it go', () => {
+describe('membership tracking', () => {
+  it('adds a node while an entry is active, and discards it once its removal is confirmed', () => {
     const population = new Population(three, false);
     assert.equal(population.view?.fresh, n4);
     population.begin(7, add);
@@ -29,7 +29,7 @@ describe('a population', () => {
     assert(population.isSettled);
     population.end(7);
     assert.deepEqual(population.dueChanges, [{ kind: 'remove', node: n4 }]);
-    assert.deepEqual(population.nodes, [n1, n2, n3, n4], 'it is a member as long as nobody says otherwise');
+    assert.deepEqual(population.nodes, [n1, n2, n3, n4], 'it runs until its removal is confirmed');
     settle(population);
     assert.deepEqual([population.nodes, population.confirmed], [three, three]);
     assert.equal(population.view.fresh, 'n5', 'no name is used twice');
@@ -40,18 +40,18 @@ describe('a population', () => {
     population.begin(1, add);
     population.asked(n4);
     population.end(1);
-    assert.deepEqual(population.nodes, [n1, n2, n3, n4], 'the answer is not there');
+    assert.deepEqual(population.nodes, [n1, n2, n3, n4], 'the response is still pending');
     population.heard(n4, 'unclear');
     assert.deepEqual(population.dueChanges, [{ kind: 'remove', node: n4 }]);
     population.asked(n4);
     population.heard(n4, null);
-    assert.equal(population.isSettled, false, 'a refusal does not say what became of the attempt before');
+    assert.equal(population.isSettled, false, 'a rejection proves nothing about the earlier attempt');
     assert.equal(population.nodes.includes(n4), true);
     settle(population);
     assert.deepEqual(population.nodes, three);
   });
 
-  it('a refused attempt changes nothing', () => {
+  it('changes nothing after a rejected attempt', () => {
     const population = new Population(three, false);
     population.begin(1, add);
     population.asked(n4);
@@ -60,14 +60,14 @@ describe('a population', () => {
     assert.deepEqual(population.dueChanges, [{ kind: 'add', node: n4 }]);
   });
 
-  it('loses a node with its disk at once, and replaces it when the entry ends; until then nobody else leaves', () => {
+  it('drops a lost node at once, replaces it when the entry ends, and defers other removals', () => {
     const population = new Population([...three, n4, nodeId(5)], false);
     population.begin(1, { ...lose, joins: nodeId(6) });
     assert.equal(population.nodes.includes(n2), false);
     assert.deepEqual(population.dueChanges, []);
     assert.equal(population.view?.mayLose, false);
     population.begin(2, { leaves: n3, joins: null, isLasting: false, isLost: false });
-    assert.deepEqual(population.dueChanges, [], 'it waits for the one that is dead');
+    assert.deepEqual(population.dueChanges, [], 'the lost node must be removed first');
     population.end(1);
     assert.deepEqual(population.dueChanges, [
       { kind: 'remove', node: n2 },
@@ -80,23 +80,23 @@ describe('a population', () => {
     ]);
   });
 
-  it('says what the faults may do: never below a majority, and no disk without which there might be none', () => {
+  it('allows no removal or disk loss that could lose the majority', () => {
     const population = new Population(three, false);
     assert.deepEqual(population.view, { fresh: n4, free: three, mayShrink: true, mayLose: true });
     population.begin(1, { leaves: n1, joins: null, isLasting: false, isLost: false });
     assert.deepEqual(population.view, { fresh: n4, free: [n2, n3], mayShrink: false, mayLose: false });
     settle(population);
-    assert.equal(population.view.mayLose, false, 'of two members none may be lost');
+    assert.equal(population.view.mayLose, false, 'neither of two members may be lost');
     assert.equal(new Population([n1], false).view?.mayShrink, false);
     assert.equal(new Population(three, true).view, undefined);
   });
 
-  it('has the size of the beginning when all entries have ended, whatever happened meanwhile', () => {
+  it('always returns to the initial size once all entries have ended', () => {
     for (let seed = 0; seed < 200; seed++) randomly(createPrng(seed));
   });
 });
 
-/** Entries begin and end, and a cluster confirms, refuses, or says nothing; at the end it does all that it is asked. */
+/** Entries start and end while changes are confirmed, rejected or indeterminate. At the end all are confirmed. */
 function randomly(prng: Prng): void {
   const first = Array.from({ length: prng.int(1, 6) }, (_, at) => nodeId(at + 1));
   const population = new Population(first, false);
@@ -118,7 +118,7 @@ function randomly(prng: Prng): void {
     known = nodes;
     assert(
       nodes.every((node) => !gone.has(node)),
-      'who is gone does not come back',
+      'a discarded node never returns',
     );
     const alive = confirmed.filter((node) => nodes.includes(node));
     assert(2 * alive.length > confirmed.length || confirmed.length === 0, 'a majority has its disks');

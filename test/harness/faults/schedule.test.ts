@@ -30,7 +30,7 @@ describe('a schedule', () => {
     assert.notDeepEqual(drawSchedule(createPrng(43), usual), schedule);
   });
 
-  it('keeps to the faulty phase, in order, about one mean interval apart', () => {
+  it('stays within the faulty phase, in order, about one mean interval apart', () => {
     const options = fc.record({
       seed: fc.integer(),
       faults: fc.subarray(
@@ -72,7 +72,7 @@ describe('a schedule', () => {
     assert.deepEqual(names.sort(), ['kill', 'partition', 'pause']);
   });
 
-  it('begins with a partition, if there is one, and then hits the leader for longer than an election', () => {
+  it('starts with a partition, if there is one, and then hits the leader for longer than an election', () => {
     const names = faults.map(({ name }) => name);
     for (let seed = 0; seed < 50; seed++) {
       const schedule = drawSchedule(createPrng(seed), { ...usual, faults: names, faultIntervalSeconds: 1 });
@@ -81,7 +81,7 @@ describe('a schedule', () => {
     }
   });
 
-  it('leaves some calm in a short run too: no first fault lasts longer than two fifths of it', () => {
+  it('limits each fault of a short run to two fifths of the faulty phase', () => {
     for (let seed = 0; seed < 50; seed++) {
       const { startMs, endMs } = faultyPhase(3);
       const options = { ...usual, faultIntervalSeconds: 0.5, timeLimitSeconds: 3 };
@@ -90,7 +90,7 @@ describe('a schedule', () => {
     }
   });
 
-  it('lets links deliver requests twice only when it may', () => {
+  it('duplicates requests only if that is allowed', () => {
     const duplicates = (mayDuplicate?: boolean): number[] =>
       drawSchedule(createPrng(3), {
         ...usual,
@@ -101,7 +101,7 @@ describe('a schedule', () => {
     for (const none of [duplicates(), duplicates(false)]) assert(none.every((ratio) => ratio === 0));
   });
 
-  it('moves clocks by more than replicas take to exchange what they have', () => {
+  it('skews clocks by more than the sync interval of the replicas', () => {
     const furthestMs = (exchangeMs?: number): number => {
       const options = { ...usual, faults: ['clock'], exchangeMs };
       const offsets = [1, 2, 3].map((seed) =>
@@ -113,7 +113,7 @@ describe('a schedule', () => {
     assert(furthestMs(5000) > 5000, `${furthestMs(5000)}`);
   });
 
-  it('has every fault at least once, though the run be as short as 8 s', () => {
+  it('has every fault at least once, even in a run of 8 s', () => {
     const names = faults.map(({ name }) => name);
     for (let seed = 0; seed < 50; seed++) {
       const schedule = drawSchedule(createPrng(seed), { ...usual, faults: names, timeLimitSeconds: 8 });
@@ -133,7 +133,7 @@ describe('a schedule', () => {
     }
   });
 
-  it('leaves the system time to work: no more than two thirds of the usual run are under faults', () => {
+  it('keeps faults active for less than two thirds of a default run, on average', () => {
     let faultyMs = 0;
     for (let seed = 0; seed < 50; seed++) {
       const isFaulty = new Uint8Array(30_000);
@@ -144,7 +144,7 @@ describe('a schedule', () => {
     assert(faultyMs / 50 < 20_000, `${faultyMs / 50} ms of 30 s`);
   });
 
-  it('is aimed at any node where nobody leads, and else stays as it is', () => {
+  it('targets a random node instead of the leader in a leaderless system', () => {
     const schedule = drawSchedule(createPrng(42), usual);
     const leaderless = withoutLeader(schedule);
     assert(schedule.some(({ params }) => isAimedAtLeader(params)));
@@ -156,7 +156,7 @@ describe('a schedule', () => {
     }
   });
 
-  it('is empty without faults, and refuses one that there is not', () => {
+  it('is empty without faults, and rejects an unknown fault', () => {
     assert.deepEqual(drawSchedule(createPrng(1), { ...usual, faults: [] }), []);
     assert.throws(() => drawSchedule(createPrng(1), { ...usual, faults: ['earthquake'] }), /earthquake/);
   });

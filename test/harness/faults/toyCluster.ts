@@ -1,4 +1,4 @@
-/** A cluster for tests of the nemesis: it does exactly what it is told, and refuses what makes no sense. */
+/** A fake cluster for nemesis tests. It applies actions exactly, and asserts that each is valid in its state. */
 import assert from 'node:assert/strict';
 import type { ClusterState } from '../../../harness/faults/clusterState.ts';
 import type { Nemesis, NemesisStep } from '../../../harness/faults/nemesis.ts';
@@ -31,7 +31,7 @@ export class ToyCluster {
       case 'kill':
       case 'stop':
         assert(!this.down.has(action.node));
-        assert(action.kind === 'kill' || !this.paused.has(action.node), 'a paused node cannot end by itself');
+        assert(action.kind === 'kill' || !this.paused.has(action.node), 'a paused node cannot stop gracefully');
         this.down.add(action.node);
         this.paused.delete(action.node);
         return;
@@ -40,7 +40,7 @@ export class ToyCluster {
         return;
       case 'create':
       case 'discard':
-        assert.fail('nobody can change the members of this one');
+        assert.fail('this cluster has a fixed membership');
       case 'pause':
         assert(!this.down.has(action.node) && !this.paused.has(action.node));
         this.paused.add(action.node);
@@ -62,7 +62,7 @@ export class ToyCluster {
     }
   }
 
-  /** A node that is down is not paused, so far as anybody can tell. */
+  /** A node that is down does not count as paused. */
   matches(wanted: ClusterState): void {
     assert.deepEqual([...this.down].sort(), [...wanted.down.keys()].sort());
     assert.deepEqual(
@@ -74,7 +74,7 @@ export class ToyCluster {
   }
 }
 
-/** Carries actions out at once, until the nemesis has nothing more to do. */
+/** Performs actions immediately, until the nemesis has no more. */
 export function settle(nemesis: Nemesis, cluster: ToyCluster, step: NemesisStep): NemesisEvent[] {
   const events = [...step.events];
   let actions = step.actions;

@@ -1,4 +1,4 @@
-/** What a history may look like that is given as data: which events are taken, what counts as the same value, what is refused. */
+/** Histories passed as data: which events are accepted or rejected, and which values are equal. */
 import assert from 'node:assert/strict';
 import { inspect } from 'node:util';
 import { check } from '../../../harness/verdict/check.ts';
@@ -13,8 +13,8 @@ const drawn = (drawing: string): readonly Op[] => parseDrawing(drawing).history;
 const stale = drawn('p0  |- x: write 1 -|  |- x: write 2 -|  |- x: read -> 1 -|');
 const fine = drawn('p0  |- x: write 1 -|  |- x: read -> 1 -|  |- x: read -x');
 
-describe('a history that is given as data', () => {
-  it('takes events, lines of JSON, columns, and events that leave out what is not needed', () => {
+describe('a history passed as data', () => {
+  it('accepts events, JSON Lines, columns, and events without optional fields', () => {
     const lines = stale.map((op) => JSON.stringify(op)).join('\n');
     const bare = stale.map(({ process, type, f, key, value }): EventInput => ({
       process,
@@ -31,8 +31,8 @@ describe('a history that is given as data', () => {
       assert.deepEqual(judged(history), judged(stale));
   });
 
-  it('takes two values for one only if they are', () => {
-    /** The value is written, then the other one; then the first one is read. */
+  it('never confuses distinct values, and rejects values that are not JSON', () => {
+    /** Writes the value, writes the other, and then reads the first. */
     const isStale = (value: unknown, other: unknown): boolean => {
       const operation = (f: string, asked: unknown, answered: unknown): readonly object[] => [
         { process: 0, type: 'invoke', f, value: asked },
@@ -121,7 +121,7 @@ describe('a history that is given as data', () => {
     );
   });
 
-  it('keeps the digits of numbers in lines', () => {
+  it('keeps every digit of numbers in JSON Lines', () => {
     const lines = [9007199254740992n, 9007199254740993n].flatMap((value) =>
       ['invoke', 'ok'].map((type) => `{"process":0,"type":"${type}","f":"write","value":${value}}`),
     );
@@ -134,7 +134,7 @@ describe('a history that is given as data', () => {
   });
 
   const invoke = { process: 0, type: 'invoke', f: 'read' };
-  it('takes completions that do not repeat their key', () => {
+  it('accepts completions that omit their key', () => {
     const events = [
       { process: 0, type: 'invoke', f: 'write', key: 'x', value: 1 },
       { process: 0, type: 'ok', f: 'write', value: 1 },
@@ -142,7 +142,7 @@ describe('a history that is given as data', () => {
     assert.equal(check(events, { spec: 'register' }).valid, true);
   });
 
-  it('takes answers of transactions to what was asked, and to nothing else', () => {
+  it('requires the completion of a transaction to match its invocation', () => {
     const read = ['r', 'x', null];
     const judge = (asked: Json, answered: Json): unknown =>
       check(
@@ -167,7 +167,7 @@ describe('a history that is given as data', () => {
 
   for (const [name, events, message] of [
     ['two operations of a process in flight', [invoke, invoke], /process 0 invokes an operation before/],
-    ['a completion of nothing', [{ ...invoke, type: 'ok' }], /completes an operation that it never invoked/],
+    ['a completion without an invocation', [{ ...invoke, type: 'ok' }], /completes an operation that it never invoked/],
     [
       'a completion of another operation',
       [invoke, { ...invoke, type: 'ok', f: 'write' }],
@@ -182,52 +182,52 @@ describe('a history that is given as data', () => {
       /process 0 invoked an operation on key 'x' but completed it on key 'y'/,
     ],
     [
-      'an operation that the spec has not',
+      'an operation that is not in the spec',
       [{ ...invoke, f: 'pop' }],
       /event 0: register has no operation 'pop'; its operations are/,
     ],
     [
-      'answers on several keys to what was asked without one',
+      'completions on several keys whose invocations have none',
       [invoke, { ...invoke, type: 'ok', key: 'x' }, invoke, { ...invoke, type: 'ok', key: 'y' }],
       /process 0 completed an operation on key 'y' that it invoked without a key/,
     ],
     [
-      'a key that is asked beside one that is only answered',
+      'a key in a completion alone, if another invocation has one',
       [invoke, { ...invoke, type: 'ok', key: 'x' }, { ...invoke, key: 'x' }],
       /process 0 completed an operation on key 'x' that it invoked without a key/,
     ],
-    ['no list', 7, /history must be an array of events, .*, not 7/],
-    ['no event', ['read'], /event 0: expected an object, found 'read'/],
+    ['a history that is not a list', 7, /history must be an array of events, .*, not 7/],
+    ['an event that is not an object', ['read'], /event 0: expected an object, found 'read'/],
     [
-      'no process',
+      'an invalid process',
       [{ ...invoke, process: 1.5 }],
       /event 0: process must be a non-negative integer or "nemesis", not 1.5/,
     ],
-    ['no type', [{ ...invoke, type: 'done' }], /type must be one of invoke, ok, fail, info, not 'done'/],
-    ['no operation', [{ ...invoke, f: 7 }], /f must be the name of the operation, not 7/],
-    ['no key', [{ ...invoke, key: 7 }], /key must be a string, not 7/],
-    ['no time', [{ ...invoke, timeNs: '1' }], /timeNs must be a number, not '1'/],
+    ['an invalid type', [{ ...invoke, type: 'done' }], /type must be one of invoke, ok, fail, info, not 'done'/],
+    ['an f that is not a string', [{ ...invoke, f: 7 }], /f must be the name of the operation, not 7/],
+    ['a key that is not a string', [{ ...invoke, key: 7 }], /key must be a string, not 7/],
+    ['a time that is not a number', [{ ...invoke, timeNs: '1' }], /timeNs must be a number, not '1'/],
     [
-      'a nemesis that completes',
+      'a nemesis event that is not info',
       [{ ...invoke, process: 'nemesis', type: 'ok' }],
       /nemesis events must have type info/,
     ],
-    ['events in another order', [{ ...invoke, index: 1 }], /its index is 1: events are missing/],
+    ['events out of order', [{ ...invoke, index: 1 }], /its index is 1: events are missing/],
     [
-      'values that are no JSON',
+      'values that are not JSON',
       [{ ...invoke, value: Infinity }],
       /event 0: the value contains Infinity, which is not JSON/,
     ],
-    ['lines that are no JSON', '{"process":', /event 0 is not JSON: '{"process":'/],
+    ['lines that are not JSON', '{"process":', /event 0 is not JSON: '{"process":'/],
   ] as const)
-    it(`refuses ${name}`, () => {
+    it(`rejects ${name}`, () => {
       assert.throws(
         () => check(events as unknown as readonly EventInput[], { spec: 'register' }),
         (error) => error instanceof MalformedHistory && message.test(error.message),
       );
     });
 
-  it('refuses members that would be skipped, and were meant for the value or the key', () => {
+  it('rejects unknown fields that were probably meant as the value or the key', () => {
     const misspelt = (member: object): unknown =>
       check([{ process: 0, type: 'invoke', f: 'write', ...member }], { spec: 'register' });
     assert.throws(() => misspelt({ val: 1 }), /event 0: unknown field 'val'; did you mean 'value'/);

@@ -48,7 +48,7 @@ describe('the history file', () => {
       () => readHistory(file),
       (error: unknown) => {
         assert.ok(error instanceof HistoryFileError, String(error));
-        assert.ok(error instanceof UsageError, 'the command line takes it for a mistake of the caller');
+        assert.ok(error instanceof UsageError, 'the CLI reports it as a usage error');
         assert.equal(error.line, line, error.message);
         for (const word of [file, ...words]) assert.ok(error.message.includes(word), error.message);
         return true;
@@ -80,7 +80,7 @@ describe('the history file', () => {
     assert.deepEqual(readHistory(file), { history, warnings: [] });
   });
 
-  it('has its lines in the file soon, while the run goes on', async () => {
+  it('is flushed promptly during the run', async () => {
     const [op] = someHistory(1);
     assert.ok(op);
     const writer = new HistoryWriter(file);
@@ -90,7 +90,7 @@ describe('the history file', () => {
     writer.close();
   });
 
-  it('has all its lines in the file when the process exits, by an uncaught error too', () => {
+  it('is flushed when the process exits, even on an uncaught error', () => {
     const program = `
       import { HistoryWriter } from ${JSON.stringify(join(import.meta.dirname, '../../../harness/history/historyWriter.ts'))};
       const writer = new HistoryWriter(${JSON.stringify(file)});
@@ -102,7 +102,7 @@ describe('the history file', () => {
     assert.equal(readHistory(file).history.length, 3);
   });
 
-  it('writes every byte, though the system takes few at a time', () => {
+  it('writes every byte despite short writes', () => {
     const [op] = someHistory(1);
     assert.ok(op);
     const writer = new HistoryWriter(file, ((fd: number, bytes: Buffer, offset: number) =>
@@ -112,7 +112,7 @@ describe('the history file', () => {
     assert.equal(readFileSync(file, 'utf8'), `${JSON.stringify(op)}\n`);
   });
 
-  it('records nothing after the end, and never writes into an old file', () => {
+  it('accepts no events after close, and never writes to an existing file', () => {
     const [op] = someHistory(1);
     assert.ok(op);
     const writer = new HistoryWriter(file);
@@ -121,7 +121,7 @@ describe('the history file', () => {
     assert.throws(() => new HistoryWriter(file), /EEXIST/);
   });
 
-  it('says so when a line cannot be written', () => {
+  it('reports a failed write', () => {
     const [op] = someHistory(1);
     assert.ok(op);
     const writer = new HistoryWriter(file, () => {
@@ -135,7 +135,7 @@ describe('the history file', () => {
     );
   });
 
-  it('a file cut anywhere is read up to there; only a torn last line is dropped, with a warning', () => {
+  it('can be truncated anywhere; only a torn last line is dropped, with a warning', () => {
     const history = someHistory(20);
     const text = Buffer.from(linesOf(history));
     fc.assert(
@@ -145,7 +145,7 @@ describe('the history file', () => {
         const read = readHistory(file);
         const whole = text.subarray(0, length).toString().split('\n').length - 1;
         const rest = length - (text.subarray(0, length).lastIndexOf('\n') + 1);
-        // A cut exactly before the line feed leaves a line that is whole.
+        // A cut just before the line feed leaves a complete line.
         const isWhole = text[length] === 10 && rest > 0;
         assert.deepEqual(read.history, history.slice(0, isWhole ? whole + 1 : whole));
         assert.equal(read.warnings.length, rest > 0 && !isWhole ? 1 : 0);
@@ -154,7 +154,7 @@ describe('the history file', () => {
     );
   });
 
-  it('refuses a corrupt line in the middle, with file, line and what was expected', () => {
+  it('rejects a corrupt line in the middle, with file, line and what was expected', () => {
     const lines = linesOf(someHistory(5)).split('\n');
     const corrupt = (at: number, line: string): string => lines.with(at, line).join('\n');
     refused(corrupt(2, '{"index":2,'), 3, 'expected one JSON object per line', '{"index":2,');
@@ -167,25 +167,25 @@ describe('the history file', () => {
       "unknown field 'valeu'",
       'Example of a valid event',
     );
-    // With a line feed at its end the last line is not torn: it was written like this.
+    // A last line that ends in a line feed is corrupt, not torn.
     refused(`${lines[0]}\n{"index":1\n`, 2, 'expected one JSON object per line');
     refused(`${lines[0]}\n{"index":1}`, 2, 'invalid event');
   });
 
-  it('refuses lines that are missing or stand in another order', () => {
+  it('rejects lines that are missing or out of order', () => {
     const [first, second, third] = linesOf(someHistory(5)).split('\n');
     refused(`${first}\n${third}\n`, 2, 'expected index 1, found 2');
     refused(`${second}\n${first}\n`, 1, 'expected index 0, found 1');
   });
 
-  it('refuses a completion that was not invoked, and a nemesis that invokes', () => {
+  it('rejects a completion without an invocation, and a nemesis event that is not info', () => {
     const completion = { index: 0, timeNs: 0, process: 1, type: 'ok', f: 'read', value: null };
     const other = JSON.stringify({ ...completion, process: 2, type: 'invoke' });
     refused(`${other}\n${JSON.stringify({ ...completion, index: 1 })}\n`, 2, 'never invoked');
     refused(`${JSON.stringify({ ...completion, process: 'nemesis' })}\n`, 1, 'must have type info');
   });
 
-  it('says that a file cannot be read', () => {
+  it('reports a file that cannot be read', () => {
     assert.throws(() => readHistory(join(folder, 'none.jsonl')), UsageError);
     assert.throws(() => readHistory(folder), UsageError);
   });

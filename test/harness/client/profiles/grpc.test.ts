@@ -52,7 +52,7 @@ const spoken: readonly Spoken[] = models.map((model) => {
 
 const knows = (profile: ApiProfile, kind: ActionKind): boolean => profile.operations[kind] !== undefined;
 
-/** The request that reaches the node's API when the client asks over gRPC. */
+/** The request that reaches the node's API when the client sends an action over gRPC. */
 function arrives(
   { model, grpc }: Spoken,
   action: Action,
@@ -68,7 +68,7 @@ function arrives(
   return { ...request, body: request.body === '' ? null : (JSON.parse(request.body) as Json) };
 }
 
-/** What the client makes of an answer of the node's API that came over gRPC. */
+/** A response of the node's API, as the client receives it over gRPC. */
 function returns({ model, grpc }: Spoken, action: Action, answer: WireAnswer): WireAnswer {
   const rpc = rpcAt(toWire(grpc, action).path);
   assert(rpc !== undefined);
@@ -79,7 +79,7 @@ function returns({ model, grpc }: Spoken, action: Action, answer: WireAnswer): W
   return { status: 200, body: fieldsOf(message) };
 }
 
-/** Without the words for people, which name the status. */
+/** The outcome without its error message, which includes the status. */
 function worth(meaning: AttemptOutcome): Json {
   return meaning.kind === 'ok'
     ? { ok: meaning.result }
@@ -90,7 +90,7 @@ function worth(meaning: AttemptOutcome): Json {
 }
 
 describe('the gRPC service as an API profile', () => {
-  it('asks the node for the same as the profile over HTTP, whatever the operation', () => {
+  it('produces the same request as the HTTP profile for every action', () => {
     let asked = 0;
     for (const each of spoken)
       for (const action of actions.filter(({ kind }) => knows(each.grpc, kind))) {
@@ -101,7 +101,7 @@ describe('the gRPC service as an API profile', () => {
     assert.ok(asked > 30, `${asked} operations`);
   });
 
-  it('knows whatever a key–value model knows, and of other models what is a register', () => {
+  it('supports every action of a key–value model, and the registers of other models', () => {
     for (const { model, http, grpc } of spoken) {
       const missing = (Object.keys(http.operations) as ActionKind[]).filter((kind) => !knows(grpc, kind));
       if (model.api !== 'crdt') assert.deepEqual(missing, [], model.name);
@@ -117,7 +117,7 @@ describe('the gRPC service as an API profile', () => {
     assert.deepEqual(profile.operations, {});
   });
 
-  it('gives contexts back in the member in which each model wants them', () => {
+  it('sends contexts in the field that each model expects', () => {
     const given = {
       eventual: { context: '{"1":2}' },
       causal: { session: '1:2' },
@@ -141,7 +141,7 @@ describe('the gRPC service as an API profile', () => {
     }
   });
 
-  it('means the same of every error, for every operation', () => {
+  it('classifies every error as the HTTP profile does, for every action', () => {
     const answers: WireAnswer[] = [
       ...errorKinds.map(({ code, status }) => ({ status, body: { error: 'why', code } })),
       { status: 421, body: { error: 'not the leader', code: 11, leader: 'n2' } },
@@ -165,7 +165,7 @@ describe('the gRPC service as an API profile', () => {
         }
   });
 
-  it('finds results where the messages have them', () => {
+  it('extracts results from response messages', () => {
     const of = (name: string): Spoken => {
       const found = spoken.find(({ model }) => model.name === name);
       assert(found !== undefined);
@@ -202,7 +202,7 @@ describe('the gRPC service as an API profile', () => {
     );
   });
 
-  it('asks who leads, where somebody does', () => {
+  it('has a leader route unless the model is leaderless', () => {
     for (const { model, grpc } of spoken) {
       const expected =
         model.leaderless === true ? undefined : { method: 'POST', path: '/ordeal.KeyValue/Leader' };

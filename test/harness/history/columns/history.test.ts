@@ -15,7 +15,7 @@ import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 
-/** Events in any order at all, often of processes with strange numbers. */
+/** Events in arbitrary order, often with extreme process numbers. */
 const events: fc.Arbitrary<Op[]> = fc
   .array(
     fc.record(
@@ -35,7 +35,7 @@ const events: fc.Arbitrary<Op[]> = fc
   )
   .map((rows) => rows.map((row, index) => ({ index, ...(JSON.parse(JSON.stringify(row)) as typeof row) })));
 
-/** Events of processes that ask and are answered in turn. */
+/** Events in which each process alternates between invocations and completions. */
 const wellFormed = events.map((ops) => {
   const open = new Set<unknown>();
   return ops.map((op): Op => {
@@ -55,21 +55,21 @@ function pairing(act: () => unknown): unknown {
   }
 }
 
-describe('a history in columns', () => {
-  agreesOn('gives back the events that it was made of', events, (ops) => {
+describe('a columnar history', () => {
+  agreesOn('returns the events that it was built from', events, (ops) => {
     const history = History.of(ops);
     assert.equal(history.length, ops.length);
     assert.deepEqual([...history.ops()], ops);
   });
 
-  agreesOn('pairs invocations with completions as objects are paired', events, (ops) => {
+  agreesOn('pairs invocations with completions as operationsOf does', events, (ops) => {
     assert.deepEqual(
       pairing(() => [...History.of(ops).pairs()]),
       pairing(() => operationsOf(ops)),
     );
   });
 
-  agreesOn('pairs whole histories', wellFormed, (ops) => {
+  agreesOn('pairs well-formed histories', wellFormed, (ops) => {
     const history = History.of(ops);
     assert.deepEqual([...history.pairs()], operationsOf(ops));
     const { length, start, end, outcome, completion } = history.operations;
@@ -82,7 +82,7 @@ describe('a history in columns', () => {
   });
 
   agreesOn(
-    'restricted to some rows, it has these operations and all its events',
+    'keeps all events when it is restricted to some operations',
     fc.tuple(wellFormed, fc.func(fc.boolean())),
     ([ops, isTaken]) => {
       const history = History.of(ops);
@@ -96,7 +96,7 @@ describe('a history in columns', () => {
     },
   );
 
-  it('at an event, it knows no later answers but those of what failed', () => {
+  it('as of an event, hides later successes but keeps later failures', () => {
     const asked = { f: 'read', timeNs: 0, value: null };
     const { operations } = History.of([
       { ...asked, index: 0, process: 0, type: 'invoke' },
@@ -112,14 +112,14 @@ describe('a history in columns', () => {
     assert.equal(operations.output[1], nullId);
   });
 
-  it('has no events but its own', () => {
+  it('throws for an index that is out of range', () => {
     const history = History.of([]);
     assert.throws(() => history.op(0), RangeError);
     assert.throws(() => history.op(-1), RangeError);
     assert.throws(() => history.op(NaN), RangeError);
   });
 
-  it('grows beyond what was expected', () => {
+  it('grows beyond its initial capacity', () => {
     const builder = new HistoryBuilder(1);
     const f = builder.fNames.idOf('write');
     for (let index = 0; index < 5000; index++)
@@ -136,7 +136,7 @@ describe('a history in columns', () => {
     assert.equal(history.operations.length, 5000);
   });
 
-  it('finds the error of each event, also when most have none', () => {
+  it('finds the error of each event, even if most have none', () => {
     const ops = Array.from({ length: 100 }, (_, index): Op => ({
       index,
       timeNs: 0,
@@ -150,7 +150,7 @@ describe('a history in columns', () => {
   });
 });
 
-describe('how answers are read', () => {
+describe('the interpretation of responses', () => {
   const rows: readonly (readonly [f: string, type: OpType, answer: Json])[] = [
     ['read', 'ok', null],
     ['get', 'ok', null],
@@ -181,11 +181,11 @@ describe('how answers are read', () => {
   };
   const usual = ['ok null', 'ok null', 'ok some', 'ok some', 'fail', 'fail', 'ok null', 'fail'];
 
-  it('usually as it stands there', () => {
+  it('is literal by default', () => {
     assert.deepEqual(outcomes({}), usual);
   });
 
-  it('a nil read that does not say what it saw is as good as none', () => {
+  it('a nil read that carries no information counts as failed', () => {
     assert.deepEqual(outcomes({ nilRead: 'unknown' }), usual.with(0, 'fail').with(1, 'fail'));
   });
 
@@ -197,7 +197,7 @@ describe('how answers are read', () => {
     assert.equal(history.readAs({ ...usualReading }), history);
   });
 
-  it('a failed cas that constrains is one that answered false', () => {
+  it('with constrain, a failed cas counts as one that returned false', () => {
     assert.deepEqual(outcomes({ failedCas: 'constrain' }), usual.with(4, 'ok false'));
   });
 });

@@ -42,10 +42,10 @@ const json: fc.Arbitrary<Json> = fc.letrec<{ value: Json }>((tie) => ({
   ),
 })).value;
 
-/** −0 is 0, and an object is what it holds, whatever its prototype. */
+/** Turns −0 into 0 and ignores prototypes. */
 const plain = (value: Json): unknown => JSON.parse(JSON.stringify(value));
 
-/** The same value, with the members of its objects in another order. */
+/** The same value, with the fields of its objects in reverse order. */
 function reordered(value: Json): Json {
   if (Array.isArray(value)) return (value as Json[]).map(reordered);
   if (value === null || typeof value !== 'object') return value;
@@ -60,13 +60,13 @@ const nested = (levels: number): Json => {
 };
 
 describe('the table of values', () => {
-  agreesOn('gives two values one id exactly if they are the same JSON', fc.tuple(json, json), ([a, b]) => {
+  agreesOn('gives two values the same id if and only if they are equal as JSON', fc.tuple(json, json), ([a, b]) => {
     const values = new Values();
     assert.equal(values.idOf(a) === values.idOf(b), isDeepStrictEqual(plain(a), plain(b)));
     assert.equal(values.idOf(reordered(a)), values.idOf(a));
   });
 
-  agreesOn('gives back what it was given', fc.array(json), (given) => {
+  agreesOn('returns the values that it was given', fc.array(json), (given) => {
     const values = new Values();
     const ids = given.map((value) => values.idOf(value));
     assert.deepEqual(
@@ -80,7 +80,7 @@ describe('the table of values', () => {
     assert.ok(ids.every((id) => id >= 0 && id < values.size));
   });
 
-  it('tells 1 from "1", and -0 not from 0', () => {
+  it('distinguishes 1 from "1", but not -0 from 0', () => {
     const values = new Values();
     assert.notEqual(values.idOf(1), values.idOf('1'));
     assert.equal(values.idOf(-0), values.idOf(0));
@@ -88,7 +88,7 @@ describe('the table of values', () => {
     assert.ok(Object.is(values.get(values.idOf(-0)), 0));
   });
 
-  it('has null, false and true from the beginning', () => {
+  it('has fixed ids for null, false and true', () => {
     const values = new Values();
     assert.deepEqual(
       [null, false, true].map((value) => values.idOf(value)),
@@ -101,7 +101,7 @@ describe('the table of values', () => {
     assert.equal(values.size, 3);
   });
 
-  it('takes __proto__ for a name like others', () => {
+  it('treats __proto__ as an ordinary field', () => {
     const values = new Values();
     const value = JSON.parse('{"__proto__":{"a":1}}') as Json;
     const id = values.idOf(value);
@@ -109,7 +109,7 @@ describe('the table of values', () => {
     assert.equal(JSON.stringify(values.get(id)), '{"__proto__":{"a":1}}');
   });
 
-  it('refuses what JSON cannot spell, and what is nested without end', () => {
+  it('rejects values that are not JSON or are nested too deeply', () => {
     const values = new Values();
     for (const wrong of [Infinity, -Infinity, NaN, [1e999], { a: [NaN] }, undefined, () => 1, 1n])
       assert.throws(() => values.idOf(wrong as Json), UnfitValue);
@@ -120,7 +120,7 @@ describe('the table of values', () => {
     assert.throws(() => values.get(-1), RangeError);
   });
 
-  it('holds more values than it remembers parsed', () => {
+  it('holds more values than its cache of parsed values', () => {
     const values = new Values();
     const given = Array.from({ length: 20_000 }, (_, n) => (n % 2 === 0 ? [n] : `text ${n}`));
     const ids = given.map((value) => values.idOf(value));
@@ -143,7 +143,7 @@ describe('the table of names', () => {
     fc.string({ unit: 'binary' }),
   );
 
-  agreesOn('gives each string a number of its own, and gives it back', fc.array(name), (given) => {
+  agreesOn('gives each string a unique id, and returns the string for it', fc.array(name), (given) => {
     const names = new Names();
     const unseen = given.map((each) => names.find(each));
     assert.ok(unseen.every((id) => id === noName));
@@ -159,7 +159,7 @@ describe('the table of names', () => {
     assert.equal(names.size, new Set(given).size);
   });
 
-  it('knows no other ids', () => {
+  it('throws for an unknown id', () => {
     const names = new Names();
     assert.throws(() => names.get(0), RangeError);
     assert.throws(() => names.get(noName), RangeError);
@@ -169,7 +169,7 @@ describe('the table of names', () => {
 describe('the table of numbers', () => {
   const strides = [1, 3, 64, 1024, 2 ** 20, 2 ** 31, 0.5, -7];
   for (const stride of strides)
-    it(`stays fast and right for multiples of ${stride}`, () => {
+    it(`stays fast and correct for multiples of ${stride}`, () => {
       const numbers = new Numbers();
       for (let round = 0; round < 2; round++)
         for (let n = 0; n < 50_000; n++) assert.equal(numbers.ordinalOf(n * stride), n);
@@ -178,7 +178,7 @@ describe('the table of numbers', () => {
       assert.throws(() => numbers.get(50_000), RangeError);
     });
 
-  it('finds integers again that came before their array was as long', () => {
+  it('finds integers that were added before its array grew to cover them', () => {
     const numbers = new Numbers();
     const given = Array.from({ length: 20_000 }, (_, n) => (n % 2 === 0 ? 40_000 - n : n));
     for (let round = 0; round < 2; round++)
@@ -190,7 +190,7 @@ describe('the table of numbers', () => {
   });
 
   agreesOn(
-    'numbers what is distinct',
+    'assigns ordinals to distinct numbers in order of first appearance',
     fc.array(fc.oneof(fc.integer({ min: -3, max: 3000 }), fc.double({ noNaN: true })), { maxLength: 50 }),
     (given) => {
       const numbers = new Numbers();

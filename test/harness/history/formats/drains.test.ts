@@ -17,8 +17,8 @@ const enqueued = [
 const verdictOf = (...drain: readonly string[]): unknown =>
   check(read([...enqueued, ...drain]).history, { spec: 'queue' }).valid;
 
-describe('drains of queues', () => {
-  it('are the dequeues of their elements, in flight as long as they were, and one of nothing', () => {
+describe('queue drains', () => {
+  it('become one dequeue per element plus an empty one, each spanning the whole drain', () => {
     const { history, lineOf, warnings } = read([
       '[0 :invoke :drain nil]',
       '[7 :invoke :enqueue 1]',
@@ -43,7 +43,7 @@ describe('drains of queues', () => {
     assert.match(warnings.join(), /q\.edn: drains were expanded into dequeues/);
   });
 
-  it('find what is there, however it is ordered, and nothing else', () => {
+  it('must return exactly the queued elements, in any order', () => {
     assert.equal(verdictOf('[1 :invoke :drain nil]', '[1 :ok :drain [1 2]]'), true);
     assert.equal(verdictOf('[1 :invoke :drain nil]', '[1 :ok :drain [2 1]]'), true);
     assert.equal(verdictOf('[1 :invoke :drain nil]', '[1 :ok :drain [1]]'), false);
@@ -51,14 +51,14 @@ describe('drains of queues', () => {
     assert.equal(verdictOf('[1 :invoke :drain nil]', '[1 :ok :drain nil]'), false);
   });
 
-  it('may have dequeued anything when they have no answer, and nothing when they failed', () => {
+  it('may have dequeued anything if they have no response, and nothing if they failed', () => {
     const after = ['[2 :invoke :dequeue nil]', '[2 :ok :dequeue nil]'];
     assert.equal(verdictOf('[1 :invoke :drain nil]', '[1 :info :drain nil]', ...after), true);
     assert.equal(verdictOf('[1 :invoke :drain nil]', ...after), true);
     assert.equal(verdictOf('[1 :invoke :drain nil]', '[1 :fail :drain nil]', ...after), false);
   });
 
-  it('that are none are refused with their line', () => {
+  it('are rejected with their line number if malformed', () => {
     for (const [line, text] of [
       ['[1 :ok :drain 5]', /q\.edn:6: expected a drain to return a list of elements, found 5/],
       ['[2 :ok :drain [1]]', /q\.edn:6: process 2 completes an operation that it never invoked/],
@@ -78,7 +78,7 @@ describe('drains of queues', () => {
       );
   });
 
-  it('are no matter of histories without queues', () => {
+  it('are left unchanged in histories without queues', () => {
     assert.equal(read(['[0 :invoke :drain nil]']).history.op(0).f, 'drain');
   });
 });

@@ -47,7 +47,7 @@ describe('EDN histories', () => {
   ] as const)
     it(`reads ${form}`, () => assert.deepEqual(brief(read(text)), expected));
 
-  it('is the same history, however the bytes come', () => {
+  it('reads the same history for any chunk and window size', () => {
     const text = `[${maps.join('\n  ')} ; the end\n]`.replace('1}', '"é\\n\\"日本"}');
     const whole = read(text);
     fc.assert(
@@ -63,17 +63,17 @@ describe('EDN histories', () => {
     );
   });
 
-  it('goes back as often as it must', () => {
+  it('rewinds repeatedly within nested forms', () => {
     const text = '{:process 0, :type :invoke, :f :add, :value {:a [[(#{1})]]}}\n'.repeat(150);
     const { history } = readEdn('h.edn', sourceOf(text, 3), undefined, 16);
     assert.equal(history.length, 150);
     assert.deepEqual(history.op(149).value, { a: [[[[1]]]] });
   });
 
-  it('counts the lines inside of strings', () =>
+  it('counts line breaks inside strings', () =>
     refused('{:process 0, :type :ok, :f :add, :value "a\n\\n\nb"}\n:x', 4, "found ':x'"));
 
-  it('takes whatever the nemesis does for acts of the nemesis', () => {
+  it('reads every event of a keyword process as a nemesis info event', () => {
     assert.deepEqual(brief(read('[:nemesis :invoke :start nil] [:nemesis-2 :ok :stop 1]')), [
       ['nemesis', 'info', 'start', null],
       ['nemesis', 'info', 'stop', 1],
@@ -84,7 +84,7 @@ describe('EDN histories', () => {
     for (const text of ['', ' \n', '[]', '( )', '; nothing', '#_ {:a 1}']) assert.deepEqual(read(text), []);
   });
 
-  it('keeps times, nodes and errors of any form; without a time the place stands for it', () => {
+  it('keeps times, nodes and errors of any form; a missing time defaults to the position', () => {
     const [first, second] = read(
       '{:process 0 :type :invoke :f :read :time 123456 :node :n1}\n' +
         '{:process 0 :type :fail :f :read :error [:no-leader {:id 1}]}',
@@ -93,7 +93,7 @@ describe('EDN histories', () => {
     assert.equal(second?.error, '["no-leader",{"id":1}]');
   });
 
-  it('numbers operations by their place, and says so where the file has other numbers', () => {
+  it('numbers events by position, and warns if the file has other indices', () => {
     const { history, warnings } = readEdn(
       'h.edn',
       sourceOf('{:index 10 :process 0 :type :invoke :f :read}\n{:index 11 :process 0 :type :ok :f :read}'),
@@ -105,7 +105,7 @@ describe('EDN histories', () => {
     assert.match(warnings.join(), /numbered from 0/);
   });
 
-  it('reads operations on transactions, whatever they are called, as micro-operations', () => {
+  it('reads a list of micro-operations as a transaction, whatever its :f', () => {
     const text =
       '{:type :invoke, :value [[:append 1 2] [:r 1 nil]]}\n' +
       '{:type :ok, :value [[:append 1 2] [:r 1 [1 2]]]}\n' +
@@ -144,7 +144,7 @@ describe('EDN histories', () => {
     );
   });
 
-  it('gives a process that goes on after an info a new number, beyond all others', () => {
+  it('gives a process that continues after an info a new, higher number', () => {
     const { history, warnings } = readEdn(
       'h.edn',
       sourceOf(
@@ -168,15 +168,15 @@ describe('EDN histories', () => {
     assert.equal(history.operations.length, 5);
   });
 
-  it('takes huge process numbers as they are', () => {
+  it('preserves very large process numbers', () => {
     assert.deepEqual(brief(read('[9007199254740991 :invoke :read nil]')), [
       [9007199254740991, 'invoke', 'read', null],
     ]);
   });
 });
 
-describe('keys inside of values', () => {
-  it('are found where every read asks for [key nil]', () => {
+describe('keys inside values', () => {
+  it('are extracted if every read is invoked with [key nil]', () => {
     const text =
       '[0 :invoke :read [:x nil]] [0 :ok :read [:x 5]] [1 :invoke :cas [7 [5 6]]] [:nemesis :info :start [1 2]] [1 :fail :cas [7 [5 6]]]';
     assert.deepEqual(brief(read(text)), [
@@ -188,7 +188,7 @@ describe('keys inside of values', () => {
     ]);
   });
 
-  it('are found where transactions stand beside them, or a tag says so', () => {
+  it('are extracted if they are paired with a transaction, or tagged as a tuple', () => {
     assert.deepEqual(brief(read('[0 :invoke :txn [3 [[:r 1 nil]]]]')), [
       [0, 'invoke', 'txn', '3', [['r', 1, null]]],
     ]);
@@ -197,14 +197,14 @@ describe('keys inside of values', () => {
     ]);
   });
 
-  it('are found where another operation asks for nothing', () => {
+  it('are extracted if another operation is invoked with [key nil]', () => {
     assert.deepEqual(brief(read('[0 :invoke :acquire [7 nil]] [1 :invoke :enqueue [8 5]]')), [
       [0, 'invoke', 'acquire', '7', null],
       [1, 'invoke', 'enqueue', '8', 5],
     ]);
   });
 
-  it('are not looked for where one read asks for nothing, or nothing tells', () => {
+  it('are not extracted without evidence, or if one invocation does not fit', () => {
     assert.deepEqual(brief(read('[0 :invoke :cas [1 2]]')), [[0, 'invoke', 'cas', [1, 2]]]);
     assert.deepEqual(brief(read('[0 :invoke :cas [1 nil]]')), [[0, 'invoke', 'cas', [1, null]]]);
     const asked = '[0 :invoke :enqueue [1 nil]] [1 :invoke :read [1 2]]';
@@ -221,7 +221,7 @@ describe('keys inside of values', () => {
     ]);
   });
 
-  it('must then be in every answer', () => {
+  it('must be in every ok completion once they are extracted', () => {
     refusedSplit(
       '[0 :invoke :read [1 nil]]\n[0 :ok :read 5]',
       /h\.edn:2: expected \[key value\] like the other values in this history, found 5/,
@@ -233,25 +233,25 @@ describe('keys inside of values', () => {
   }
 });
 
-describe('malformed EDN histories are refused, with the line', () => {
+describe('malformed EDN histories are rejected with a line number', () => {
   const good = '{:process 0, :type :invoke, :f :read, :value nil}';
   const cases: readonly (readonly [name: string, text: string, line: number, word: string | RegExp])[] = [
     [
-      'a vector without its end',
+      'an unterminated vector',
       `[${good}\n${good}\n`,
       1,
       "']' to close the history, found the end of the file",
     ],
     [
-      'an operation without its end',
+      'an unterminated operation',
       `[${good}\n {:process 0`,
       2,
       'the rest of the operation, found the end of the file',
     ],
-    ['a string without its end', `${good}\n{:process 0 :f "x`, 2, 'found the end of the file'],
+    ['an unterminated string', `${good}\n{:process 0 :f "x`, 2, 'found the end of the file'],
     ['something after the end', `[${good}]\n\n${good}`, 3, 'nothing after the end of the history'],
-    ['a closing bracket too many', `${good}\n]`, 2, 'expected an operation, a map like {:process 0'],
-    ['a number in the place of an operation', `${good}\n5`, 2, "found '5'"],
+    ['an extra closing bracket', `${good}\n]`, 2, 'expected an operation, a map like {:process 0'],
+    ['a number instead of an operation', `${good}\n5`, 2, "found '5'"],
     ['no type', '{:process 0 :f :read}', 1, 'an operation with a :type'],
     ['no operation', '{:process 0 :type :ok}', 1, 'an operation with an :f'],
     [
@@ -260,10 +260,10 @@ describe('malformed EDN histories are refused, with the line', () => {
       3,
       "a type (:invoke, :ok, :fail or :info), found ':done}'",
     ],
-    ['a type that is another string', '{:type "done"}', 1, 'found \'"done"}\''],
-    ['a process that is a text', '{:process "zero"}', 1, 'a non-negative integer or a keyword'],
+    ['an unknown type as a string', '{:type "done"}', 1, 'found \'"done"}\''],
+    ['a process that is a string', '{:process "zero"}', 1, 'a non-negative integer or a keyword'],
     ['a process below 0', '{:process -1}', 1, "found '-1}'"],
-    ['a process that is no integer', '{:process 1.5}', 1, "found '1.5}'"],
+    ['a process that is not an integer', '{:process 1.5}', 1, "found '1.5}'"],
     ['an f that is a number', '{:f 3}', 1, 'an operation name in :f'],
     ['a key without a value', '{:process 0 :type}', 1, 'a value for the last key'],
     ['a tuple that is too long', '[0 :invoke :read nil 5]', 1, "found an extra element: '5]'"],

@@ -4,7 +4,7 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { sourceOf } from './source.ts';
 import { read, refused } from './readingEdn.ts';
 
-/** The value of an operation that is written like this. */
+/** Parses EDN text as the value of an operation. */
 const valueOf = (text: string): Json | undefined =>
   read(`{:process 0, :type :invoke, :f :write, :value ${text}}`)[0]?.value;
 
@@ -19,7 +19,7 @@ describe('EDN values as JSON', () => {
     ['-12', -12],
     ['42N', 42],
     ['9007199254740991', 9007199254740991],
-    // Beyond 2^53 an integer is kept as it is spelled: rounded, two of them could become one.
+    // Integers beyond 2^53 are kept as text, because rounding could make two of them equal.
     ['9007199254740993', '9007199254740993N'],
     ['-123456789012345678901234567890N', '-123456789012345678901234567890N'],
     ['1.5', 1.5],
@@ -62,7 +62,7 @@ describe('EDN values as JSON', () => {
     it(`${JSON.stringify(edn)} is ${JSON.stringify(json)}`, () =>
       assert.deepEqual(valueOf(`${edn}\n`), json));
 
-  it('takes __proto__ for a name like any other', () => {
+  it('treats __proto__ as an ordinary field', () => {
     const value = valueOf('{:__proto__ {:polluted 1}}') as Record<string, Json>;
     assert.deepEqual(Object.keys(value), ['__proto__']);
     assert.equal(({} as Record<string, unknown>)['polluted'], undefined);
@@ -89,16 +89,16 @@ describe('EDN values as JSON', () => {
     ['#_'.repeat(200), 'levels of nesting'],
   ];
   for (const [edn, word] of malformed)
-    it(`refuses ${JSON.stringify(edn.slice(0, 20))}, with the line`, () =>
+    it(`rejects ${JSON.stringify(edn.slice(0, 20))} with a line number`, () =>
       refused(`; a comment\n{:process 0, :type :invoke, :f :write, :value ${edn}}\n`, 2, word));
 
-  it('refuses text that is not UTF-8', () => {
+  it('rejects text that is not UTF-8', () => {
     const bytes = Buffer.from('{:process 0, :type :ok, :f :read, :value "\xff\xfe"}', 'latin1');
     assert.throws(() => readEdn('h.edn', sourceOf(bytes)), /h\.edn:1: expected UTF-8/);
   });
 });
 
-describe('values that EDN tells apart and JSON does not', () => {
+describe('values that are distinct in EDN but equal in JSON', () => {
   const event = (process: number | string, type: string, value: string): string =>
     `{:process ${process}, :type :${type}, :f :write, :value ${value}}\n`;
 
@@ -112,12 +112,12 @@ describe('values that EDN tells apart and JSON does not', () => {
     ['[[:w :x :a]]', '[[:w :x "a"]]'],
     ['[[:w :x 1]]', '[[:w "x" 1]]'],
   ] as const)
-    it(`refuses ${one} beside ${other}`, () => {
+    it(`rejects ${one} together with ${other}`, () => {
       refused(event(0, 'invoke', one) + event(1, 'invoke', other), 2, 'found both; they would be equal');
       refused(event(0, 'invoke', other) + event(0, 'ok', one), 2, 'found both');
     });
 
-  it('minds neither the nemesis nor errors, nor names in other places', () => {
+  it('ignores nemesis events, errors, and names in other positions', () => {
     const texts = [
       event(':nemesis', 'info', ':a'),
       event(':nemesis', 'info', '"a"'),

@@ -11,7 +11,7 @@ import {
 } from '../../../../harness/history/formats/index.ts';
 import { HistoryFileError } from '../../../../harness/history/historyWriter.ts';
 
-describe('formats of histories', () => {
+describe('history formats', () => {
   let folder = '';
   beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'ordeal-formats-'))));
   afterEach(() => rmSync(folder, { recursive: true }));
@@ -58,7 +58,7 @@ describe('formats of histories', () => {
     it(`${JSON.stringify(text.slice(0, 40))} in ${name} is ${format}`, () =>
       assert.equal(recognisedFormat(file(name, text)).name, format));
 
-  it('a file may begin with a byte order mark, and its lines end as on Windows', () => {
+  it('a file may have a byte order mark and Windows line endings', () => {
     for (const [format, text] of [
       ['jsonl', '{"process":0,"type":"invoke","f":"read"}\n{"process":0,"type":"ok","f":"read","value":7}\n'],
       ['edn', '{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value 7}\n'],
@@ -76,7 +76,7 @@ describe('formats of histories', () => {
     assert.equal(recognisedFormat(file('empty', '\uFEFF')).name, 'jsonl');
   });
 
-  it('what looks like none is refused with all that there are', () => {
+  it('an unrecognised file is rejected with a list of all formats', () => {
     for (const text of ['hello', '\x00\x01', '<svg>'])
       assert.throws(
         () => recognisedFormat(file('x.dat', text)),
@@ -87,7 +87,7 @@ describe('formats of histories', () => {
       );
   });
 
-  it('a process with two operations in flight is refused with the line of the second one', () => {
+  it('a process with two operations in flight is rejected with the line of the second one', () => {
     const path = file('a.edn', '[0 :invoke :read nil]\n\n[1 :invoke :read nil]\n[0 :invoke :read nil]\n');
     assert.throws(
       () => readHistoryFile(path, edn),
@@ -102,7 +102,7 @@ describe('formats of histories', () => {
     );
   });
 
-  it('a completion of another operation is refused with its line, unless it is one of a transaction', () => {
+  it('a completion of another operation is rejected with its line, unless it completes a transaction', () => {
     const other = file('a.edn', '[0 :invoke :read nil]\n\n[0 :ok :write 1]\n');
     assert.throws(
       () => readHistoryFile(other, edn),
@@ -114,7 +114,7 @@ describe('formats of histories', () => {
     assert.equal(readHistoryFile(transaction, edn).history.operations.length, 1);
   });
 
-  it('a key that is a number in some events and a string in others is refused: nobody knows whether it is one', () => {
+  it('a key that is a number in some events and a string in others is rejected as ambiguous', () => {
     const edn = (key: string): string =>
       `{:process 0 :type :invoke :f :read :key ${key}}\n{:process 0 :type :ok :f :read :key ${key}}\n`;
     const tuple = (key: string): string => `[0 :invoke :read [${key} nil]]\n[0 :ok :read [${key} 5]]\n`;
@@ -138,7 +138,7 @@ describe('formats of histories', () => {
     }
   });
 
-  it('an answer is read as the format has it, unless somebody says otherwise', () => {
+  it('responses are interpreted by the defaults of the format, unless overridden', () => {
     const path = file(
       'a.edn',
       '[0 :invoke :read nil] [0 :ok :read nil] [0 :invoke :cas [1 2]] [0 :fail :cas [1 2]]',
@@ -150,14 +150,14 @@ describe('formats of histories', () => {
     assert.deepEqual([...other.history.operations.outcome], [1, 1]);
   });
 
-  it('send those who come with a whole test of Jepsen to its history', () => {
+  it('a Jepsen test file is rejected with a pointer to its history.edn', () => {
     assert.throws(
       () => recognisedFormat(file('test.jepsen', 'JEPSEN\0\0\0\x01')),
       /the history\.edn next to it/,
     );
   });
 
-  it('a file that cannot be read is refused', () => {
+  it('a file that cannot be read is rejected', () => {
     assert.throws(() => recognisedFormat(join(folder, 'none')), UsageError);
     for (const format of historyFormats) assert.throws(() => format.read(folder), UsageError);
   });

@@ -20,7 +20,7 @@ const log = [
   '2016-05-10 12:00:00 INFO  [jepsen worker 4] jepsen.util 4\t:invoke\t:write\t{:a 1}\t"late"\r',
 ].join('\n');
 
-describe('logs of Jepsen', () => {
+describe('Jepsen logs', () => {
   it('are read line by line; lines about something else are skipped', () => {
     const { history, lineOf } = read(log);
     assert.deepEqual(
@@ -42,12 +42,12 @@ describe('logs of Jepsen', () => {
     );
   });
 
-  it('are the same, however the bytes come', () => {
+  it('give the same history for any chunk size', () => {
     const whole = [...read(log).history.ops()];
     for (const piece of [1, 2, 7, 100]) assert.deepEqual([...read(log, piece).history.ops()], whole);
   });
 
-  it('tell of the first line that is wrong, whatever is wrong with it', () => {
+  it('report the first invalid line, whatever its error', () => {
     const wrong = (...lines: readonly string[]): string =>
       lines.map((line) => `jepsen.util - ${line}`).join('\n');
     assert.throws(
@@ -64,25 +64,25 @@ describe('logs of Jepsen', () => {
     );
   });
 
-  it('a read that timed out is no observation, a cas that failed is one if that is asked for', () => {
+  it('by default, a timed-out read and a failed cas both count as failed', () => {
     const { history } = read(log);
     assert.deepEqual([...history.operations.outcome], [2, 2, 3, 3]);
   });
 
-  it('a process that goes on after an info is another one from there', () => {
+  it('a process that continues after an info becomes a new process', () => {
     const { history, warnings } = read(`${log}\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n`);
     assert.equal(history.op(8).process, 5);
     assert.match(warnings.join(), /etcd\.log: some processes continue/);
   });
 
-  it('a keyword that was answered is a value', () => {
+  it('a keyword in an ok completion is a value, not an error', () => {
     const { history } = read(
       'INFO  jepsen.util - 0 :invoke :read nil\nINFO  jepsen.util - 0 :ok :read :blue\n',
     );
     assert.deepEqual([history.op(1).value, history.op(1).error], ['blue', undefined]);
   });
 
-  it('lines of the usual form are what they are as EDN', () => {
+  it('the fast path for common lines agrees with the slow path', () => {
     const operationIn = (rest: string): readonly unknown[] => {
       const { process, type, f, value, error } = read(`INFO  jepsen.util - ${rest}\n`).history.op(0);
       return [process, type, f, value, error];
@@ -90,12 +90,12 @@ describe('logs of Jepsen', () => {
     for (const type of ['invoke', 'ok', 'fail', 'info'])
       for (const value of ['nil', '7', '[0 12]', ':timed-out', ':nil', ':-']) {
         const usual = `3\t:${type}\t:cas\t${value}`;
-        // A comma is white space in EDN alone.
+        // A trailing comma is whitespace in EDN, but forces the slow path.
         assert.deepEqual(operationIn(usual), operationIn(`${usual},`), usual);
       }
   });
 
-  it('may tell of no operation', () => {
+  it('may contain no operations', () => {
     assert.equal(read('').history.length, 0);
     const { history, warnings } = read('INFO  jepsen.core - the cluster did not start\n');
     assert.equal(history.length, 0);
@@ -106,7 +106,7 @@ describe('logs of Jepsen', () => {
     ['an unknown type', 'INFO  jepsen.util - 0 :done :read nil', /etcd\.log:2: expected a type/],
     ['no value', 'INFO  jepsen.util - 0 :ok :read', /etcd\.log:2: expected a value in a line like/],
     [
-      'a value that is torn',
+      'a truncated value',
       'INFO  jepsen.util - 0 :ok :cas [1',
       /etcd\.log:2: expected a value in a line like/,
     ],
@@ -116,18 +116,18 @@ describe('logs of Jepsen', () => {
       /etcd\.log:2: expected an operation name/,
     ],
     [
-      'a number that is none',
+      'an invalid number',
       'INFO  jepsen.util - 0 :ok :read 1x',
       /etcd\.log:2: expected a number, found '1x'/,
     ],
   ] as const)
-    it(`refuses a line with ${name}`, () =>
+    it(`rejects a line with ${name}`, () =>
       assert.throws(
         () => read(`INFO  jepsen.util - 0 :invoke :read nil\n${text}\n`),
         (error: unknown) => error instanceof HistoryFileError && message.test(error.message),
       ));
 
-  it('refuses what is no log at all', () => {
+  it('rejects a file that is not a log', () => {
     for (const text of ['{"index":0}', '\x00\x01', 'hello\n'])
       assert.throws(() => read(`\n${text}`), /etcd\.log:2: expected a log with lines like/);
   });

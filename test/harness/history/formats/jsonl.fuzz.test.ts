@@ -39,7 +39,7 @@ const json: fc.Arbitrary<Json> = fc.letrec<{ value: Json }>((tie) => ({
   ),
 })).value;
 
-/** Histories whose processes do what processes do, so that most of them are read to their end. */
+/** Well-formed histories, so that most of them are read to the end. */
 const history: fc.Arbitrary<Op[]> = fc
   .array(
     fc.record(
@@ -66,7 +66,7 @@ const history: fc.Arbitrary<Op[]> = fc
     return events.map((event, index) => {
       const type = event.process === 'nemesis' ? 'info' : open.delete(event.process) ? event.type : 'invoke';
       if (type === 'invoke') open.add(event.process);
-      // In the order in which the harness writes them, as JSON.stringify keeps it.
+      // The field order that the harness writes, which JSON.stringify preserves.
       const { process, timeNs, f, key, value, error, node } = event;
       return JSON.parse(JSON.stringify({ index, timeNs, process, type, f, key, value, error, node })) as Op;
     });
@@ -119,7 +119,7 @@ const snippets = [
   .map((snippet) => Buffer.from(snippet))
   .concat([Buffer.from([0xc3]), Buffer.from([0xff]), Buffer.from([0xed, 0xa0, 0x80])]);
 
-/** A change of bytes anywhere, or of a whole token: there most changes leave a line that is JSON. */
+/** An edit of arbitrary bytes, or of a whole token, which more often leaves valid JSON. */
 interface Edit {
   readonly isOfToken: boolean;
   readonly at: number;
@@ -165,7 +165,7 @@ describe('the fast reader of history.jsonl', () => {
   );
 
   agreesOn(
-    'reads or refuses whatever else a file holds as the slow one does, with the same words',
+    'agrees with the slow reader on corrupted files, including error messages',
     fc.tuple(history, fc.array(edit, { maxLength: 3 }), fc.integer({ min: 1, max: 2000 })),
     ([ops, edits, atATime]) => {
       const bytes = edited(linesOf(ops), edits);
@@ -173,7 +173,7 @@ describe('the fast reader of history.jsonl', () => {
     },
   );
 
-  agreesOn('takes only lines that the slow one reads alike', fc.tuple(history, edit), ([ops, change]) => {
+  agreesOn('scans only lines that JSON.parse reads identically', fc.tuple(history, edit), ([ops, change]) => {
     const bytes = edited(linesOf(ops), [change]);
     const builder = new HistoryBuilder();
     const scanner = new JsonlScanner(builder);
@@ -192,7 +192,7 @@ describe('the fast reader of history.jsonl', () => {
   });
 
   agreesOn(
-    'takes a value as it stands only where it stands as canonical text',
+    'stores a value without parsing only if its text is canonical',
     fc.tuple(json, fc.array(edit, { maxLength: 2 })),
     ([value, edits]) => {
       const bytes = edited(Buffer.from(JSON.stringify([value])), edits);

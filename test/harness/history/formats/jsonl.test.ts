@@ -10,7 +10,7 @@ import { fastOutcome, plain } from './readingJsonl.ts';
 import { slowOutcome } from './slowJsonl.ts';
 import { sourceOf } from './source.ts';
 
-/** The first line of a file, with some members spelt otherwise, or left out. */
+/** The first line of a file, with some fields replaced or omitted. */
 function line(spelt: Readonly<Record<string, string | null>> = {}): string {
   const usual = { index: '0', timeNs: '5', process: '3', type: '"invoke"', f: '"read"', value: 'null' };
   const members = Object.entries({ ...usual, ...spelt }).filter(([, text]) => text !== null);
@@ -19,7 +19,7 @@ function line(spelt: Readonly<Record<string, string | null>> = {}): string {
 const value = (text: string): string => line({ value: text });
 const nested = (levels: number): string => '['.repeat(levels) + ']'.repeat(levels);
 
-/** Whether the fast way takes the line. */
+/** Whether the fast path accepts the line. */
 const isTaken = (text: string | Buffer): boolean =>
   new JsonlScanner(new HistoryBuilder()).take(Buffer.concat([Buffer.from(text), Buffer.from('\n')]), 0) > 0;
 
@@ -136,7 +136,7 @@ const foreign: readonly (string | Buffer)[] = [
 
 describe('a line of history.jsonl', () => {
   for (const text of asOurs)
-    it(`is taken as it stands: ${text.slice(0, 110)}`, () => {
+    it(`takes the fast path: ${text.slice(0, 110)}`, () => {
       assert.ok(isTaken(text));
       const bytes = Buffer.from(`${text}\n`);
       assert.ok('ops' in slowOutcome(bytes));
@@ -144,7 +144,7 @@ describe('a line of history.jsonl', () => {
     });
 
   for (const text of foreign)
-    it(`is looked at closely: ${text.toString().slice(0, 110)}`, () => {
+    it(`takes the slow path: ${text.toString().slice(0, 110)}`, () => {
       assert.ok(!isTaken(text));
       for (const end of ['\n', '']) {
         const bytes = Buffer.concat([Buffer.from(text), Buffer.from(end)]);
@@ -152,7 +152,7 @@ describe('a line of history.jsonl', () => {
       }
     });
 
-  it('is whole though it comes byte by byte, and though it is longer than any buffer', () => {
+  it('is read whole if it arrives byte by byte, or is longer than the buffer', () => {
     const long = line({ value: `"${'x'.repeat(3_000_000)}"` });
     const next = line({ index: '1', type: '"ok"' });
     const bytes = Buffer.from(`${long}\n${next}\n`);
@@ -161,7 +161,7 @@ describe('a line of history.jsonl', () => {
     assert.deepEqual(fastOutcome(short, 1), slowOutcome(short));
   });
 
-  it('that somebody recorded by hand may leave out its place, its time, and a value of null', () => {
+  it('may omit its index, its time and a null value', () => {
     const bytes = Buffer.from(
       '{"process":0,"type":"invoke","f":"write","key":"x","value":1}\r\n{"process":0,"type":"ok","f":"write"}\r\n',
     );
@@ -175,7 +175,7 @@ describe('a line of history.jsonl', () => {
     });
   });
 
-  it('holds a value of its own, however near the next one is', () => {
+  it('keeps nearly equal values distinct', () => {
     const values = [
       ...['9007199254740992', '9007199254740993', '"9007199254740993"', '"9007199254740993N"'],
       ...['0.1', '0.10000000000000001', '1e400', '1e401', '[1700000000000000001]', '[1700000000000000002]'],
@@ -188,7 +188,7 @@ describe('a line of history.jsonl', () => {
     assert.equal(new Set(events.value).size, values.length);
   });
 
-  it('has a key of its own, too', () => {
+  it('keeps nearly equal keys distinct', () => {
     const keys = [
       '9007199254740992',
       '9007199254740993',
@@ -201,7 +201,7 @@ describe('a line of history.jsonl', () => {
     assert.equal(new Set(events.key).size, keys.length);
   });
 
-  it('that could be taken for another one is refused with the reason', () => {
+  it('is rejected with a reason if it is ambiguous', () => {
     const refusals: readonly (readonly [string | Buffer, RegExp])[] = [
       [value('{"a":1,"a":2}'), /f:1: duplicate field "a"/],
       [`${line().slice(0, -1)},"value":7}`, /f:1: duplicate field "value"/],
@@ -218,7 +218,7 @@ describe('a line of history.jsonl', () => {
       );
   });
 
-  it('that makes no sense after the others is refused with its number', () => {
+  it('is rejected with its line number if it contradicts earlier lines', () => {
     const bytes = Buffer.from(`${line()}\n${line({ index: '1' })}\n`);
     assert.deepEqual(fastOutcome(bytes, 1000), {
       line: 2,
@@ -228,8 +228,8 @@ describe('a line of history.jsonl', () => {
   });
 });
 
-describe('the format jsonl', () => {
-  it('recognises files by their name, or by how they begin', () => {
+describe('the jsonl format', () => {
+  it('recognises files by their name or their first bytes', () => {
     const recognises = (file: string, head: string): boolean => jsonl.recognises(file, head);
     assert.ok(recognises('history.jsonl', 'anything'));
     assert.ok(recognises('other', line()));
@@ -239,7 +239,7 @@ describe('the format jsonl', () => {
     assert.ok(!recognises('x.log', 'INFO  jepsen.util - 0 :invoke :read nil'));
   });
 
-  it('does not take a file that is one torn line for a history', () => {
+  it('rejects a file that is only one torn line', () => {
     const folder = mkdtempSync(join(tmpdir(), 'ordeal-jsonl-'));
     try {
       const file = join(folder, 'history.jsonl');

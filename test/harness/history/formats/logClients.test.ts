@@ -1,4 +1,4 @@
-/** Histories of Jepsen's kafka workload, and of Maelstrom's, which have no nodes and no offsets that polls begin at. */
+/** Histories of Jepsen's and Maelstrom's kafka workloads, which record no nodes and no start offsets for polls. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 import { drawFrom, type Draw } from '../../checkers/randomHistory.ts';
 
-/** Each line `process f value → answer`, or `!` and a type that it ended with. */
+/** Each operation is `process f value → output`, or ends in `!` and its completion type. */
 function read(...operations: readonly string[]): WholeRead {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-logs-'));
   try {
@@ -43,8 +43,8 @@ const kindsIn = (history: History): string[] => [
 const sent = ['0 send [[:send 1 7]] → [[:send 1 [0 7]]]', '0 send [[:send 1 8]] → [[:send 1 [1 8]]]'];
 const third = '0 send [[:send 1 9]] → [[:send 1 [2 9]]]';
 
-describe('clients of logs', () => {
-  it('send and poll single logs, and poll on from where they were', () => {
+describe('kafka histories', () => {
+  it('are split into sends and polls of single logs, and polls resume where the last one ended', () => {
     const { history, lineOf, warnings } = read(
       '3 assign [1 2]',
       ...sent,
@@ -95,7 +95,7 @@ describe('clients of logs', () => {
   ] as const)
     it(`show ${kind}`, () => assert.deepEqual(kindsIn(read(...operations).history), [kind]));
 
-  it('may be anywhere after they were given logs, or refused', () => {
+  it('let a poll start anywhere after an assign, a subscribe or a failed poll', () => {
     for (const between of ['1 assign [1]', '1 subscribe [1]', '1 poll [[:poll]] !fail']) {
       const polls = [
         '1 poll [[:poll]] → [[:poll {1 [[1 8]]}]]',
@@ -114,7 +114,7 @@ describe('clients of logs', () => {
   });
 });
 
-/** What clients of a right log see: it answers in pages, and forgets nothing. `spoil` may change a page. */
+/** A client history of a correct log, which returns pages and loses nothing. `spoil` may corrupt a page. */
 function historyOf(draw: Draw, spoil: (page: Json[]) => Json[]): Op[] {
   const logs: Json[][] = [[], []];
   const next = new Map<string, number>();
@@ -146,7 +146,7 @@ function historyOf(draw: Draw, spoil: (page: Json[]) => Json[]): Op[] {
   return history;
 }
 
-describe('clients of logs, at random', () => {
+describe('random kafka histories', () => {
   const tapes = fc.array(fc.nat(0xffff), { minLength: 150, maxLength: 200 });
   const kindsOf = (history: readonly Op[]): string[] =>
     kindsIn(asLogs(History.of(history))?.history ?? assert.fail());
@@ -154,7 +154,7 @@ describe('clients of logs, at random', () => {
   const runs = 200;
 
   agreesOn(
-    'a right log is never blamed',
+    'a correct log has no anomalies',
     tapes,
     (tape) => {
       assert.deepEqual(kindsOf(historyOf(drawFrom(tape), (page) => page)), []);
@@ -163,7 +163,7 @@ describe('clients of logs, at random', () => {
   );
 
   agreesOn(
-    'a page without its middle always is',
+    'a message missing from the middle of a page is always detected',
     tapes,
     (tape) => {
       let spoiled = 0;

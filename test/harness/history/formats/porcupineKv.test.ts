@@ -4,8 +4,8 @@ import { sourceOf } from './source.ts';
 
 const read = (text: string): ReturnType<typeof readPorcupineKv> => readPorcupineKv('kv.txt', sourceOf(text));
 
-describe("Porcupine's logs of a key–value store", () => {
-  it('have a key in every operation; a get that answers "" found nothing', () => {
+describe("Porcupine's key–value logs", () => {
+  it('have a key in every operation; a get of an unwritten key returns ""', () => {
     const { history } = read(
       '{:process 0, :type :invoke, :f :append, :key "0", :value "x 0 0 y"}\n' +
         '{:process 1, :type :invoke, :f :get, :key "7", :value nil}\n' +
@@ -22,7 +22,7 @@ describe("Porcupine's logs of a key–value store", () => {
     assert.equal(history.reading.nilRead, 'value');
   });
 
-  it('may have further operations, and failures', () => {
+  it('may have other operations, and failures', () => {
     const { history } = read(
       '{:process 0, :type :invoke, :f :put, :key "0", :value 1}\n' +
         '{:process 0, :type :info, :f :put, :key "0", :value 1}\n' +
@@ -36,7 +36,7 @@ describe("Porcupine's logs of a key–value store", () => {
     ['no key', '{:process 0, :type :ok, :f :get, :value nil}', /kv\.txt:2: .* found one without a :key/],
     ['its end missing', '{:process 0, :type :ok, :f :get, :key "1"', /kv\.txt:2: .*end of the file/],
   ] as const)
-    it(`refuses an operation with ${name}`, () =>
+    it(`rejects an operation with ${name}`, () =>
       assert.throws(
         () => read(`{:process 0, :type :invoke, :f :get, :key "0", :value nil}\n${text}\n`),
         message,

@@ -1,4 +1,4 @@
-/** Whatever bytes stand in a file: a reader gives a history, or refuses them with a line of that file. */
+/** For any bytes, a reader either returns a history or rejects them with a valid line number. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { readCsv } from '../../../../harness/history/formats/csv.ts';
@@ -113,7 +113,7 @@ function readsOrRefuses(reader: (file: string, source: ByteSource) => HistoryRea
     const { history, lineOf } = reader('some.file', sourceOf(bytes, 7));
     for (let index = 0; index < history.length; index++) {
       assert.equal(history.op(index).index, index);
-      assert.ok(isLine(lineOf?.(index) ?? 0), `event ${index} stands on line ${lineOf?.(index)}`);
+      assert.ok(isLine(lineOf?.(index) ?? 0), `event ${index} is on line ${lineOf?.(index)}`);
     }
     void history.operations;
   } catch (error) {
@@ -127,7 +127,7 @@ function readsOrRefuses(reader: (file: string, source: ByteSource) => HistoryRea
 describe('readers of foreign formats', () => {
   for (const [name, reader] of Object.entries(readers))
     agreesOn(
-      `${name}: any bytes are a history, or are refused with their line`,
+      `${name}: any bytes give a history, or an error with a line number`,
       anything,
       (bytes) => readsOrRefuses(reader, bytes),
       500,

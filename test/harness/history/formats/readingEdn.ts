@@ -1,4 +1,4 @@
-/** Reads texts as EDN histories, and holds what is said of wrong ones against what is expected. */
+/** Reads strings as EDN histories, and checks the error messages for malformed ones. */
 import assert from 'node:assert/strict';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
@@ -7,7 +7,7 @@ import { sourceOf } from './source.ts';
 
 export const read = (text: string): readonly Op[] => [...readEdn('h.edn', sourceOf(text)).history.ops()];
 
-/** The text is refused, with this line and these words. */
+/** Asserts that the text is rejected with this line number and these words. */
 export function refused(text: string, line: number, ...words: (string | RegExp)[]): void {
   assert.throws(
     () => readEdn('h.edn', sourceOf(text)),

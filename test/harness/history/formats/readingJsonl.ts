@@ -1,9 +1,9 @@
-/** Reads bytes with the fast reader, and says what came of it in the form of its slow twin. */
+/** Runs the fast reader, and returns its outcome in the same form as the slow reference reader. */
 import { readBytes } from '../../../../harness/history/formats/jsonl.ts';
 import { HistoryFileError } from '../../../../harness/history/historyWriter.ts';
 import { problemOf, type Outcome } from './slowJsonl.ts';
 
-/** The source gives so many bytes at a time. */
+/** The source delivers `atATime` bytes per read. */
 export function fastOutcome(bytes: Uint8Array, atATime: number): Outcome {
   let at = 0;
   const source = (into: Uint8Array): number => {
@@ -21,7 +21,7 @@ export function fastOutcome(bytes: Uint8Array, atATime: number): Outcome {
   }
 }
 
-/** −0 is 0, in every table. */
+/** Turns −0 into 0, as the history's tables do. */
 export function plain(outcome: Outcome): unknown {
   return JSON.parse(JSON.stringify(outcome));
 }

@@ -1,6 +1,6 @@
 /**
- * Files as others wrote them, where a folder with them is named in ORDEAL_HISTORIES: `EXPECTED.txt` (a file name and
- * true or false a line) for `etcd-logs/` and `kv-logs/`; `knossos/good/` and `knossos/bad/`; `elle/`.
+ * Third-party histories, from the folder in ORDEAL_HISTORIES if it is set: `etcd-logs/` and `kv-logs/` with
+ * `EXPECTED.txt` (a file name and true or false on each line); `knossos/good/` and `knossos/bad/`; `elle/`.
  */
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -51,12 +51,12 @@ const knossosOf = (folder: string): Recorded[] =>
   );
 
 if (root !== undefined) {
-  describe('files as others wrote them', () => {
+  describe('third-party histories', () => {
     for (const { file, format, spec, valid } of [...logsOf(root), ...knossosOf(root)])
       it(`${file.slice(root.length)} is ${valid ? '' : 'not '}linearizable`, () => {
         const found = recognisedFormat(file);
         assert.equal(found.name, format);
-        // What a failed cas means is a matter of taste in the logs, but not in files of Knossos.
+        // The logs allow either interpretation of a failed cas, but Knossos files do not.
         for (const failedCas of format === 'edn' ? (['drop'] as const) : (['drop', 'constrain'] as const)) {
           const { history, warnings } = readHistoryFile(file, found, { failedCas });
           assert.deepEqual(warnings, []);

@@ -1,4 +1,4 @@
-/** The slow, obvious reader of history.jsonl: the exact parser and the schema for every line, nothing else. */
+/** A slow reference reader for history.jsonl, which runs the exact parser and the schema on every line. */
 import { isUtf8 } from 'node:buffer';
 import { operationsOf, MalformedHistory, type Op } from '../../../../harness/contract/event.ts';
 import { parseEvent } from '../../../../harness/history/eventText.ts';
@@ -7,7 +7,7 @@ import { HistoryFileError } from '../../../../harness/history/historyWriter.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
 
-/** What a file comes to: its events and warnings, or the line that is refused, with the beginning of the reason. */
+/** The result of reading a file: its events and warnings, or the rejected line and the start of the reason. */
 export type Outcome =
   | { readonly ops: readonly Op[]; readonly warnings: number }
   | { readonly line: number; readonly problem: string };
@@ -21,20 +21,20 @@ export function slowOutcome(bytes: Uint8Array): Outcome {
   }
 }
 
-/** The message without the place, and without what was found. */
+/** The message without its location and without the excerpt. */
 export function problemOf({ message }: Error): string {
   return message.replace(/^[^ ]+ /, '').replace(/; found [^]*/, '');
 }
 
 function readSlowly(bytes: Uint8Array): Outcome {
-  // One character a byte, so that each line can be had as bytes.
+  // Latin-1 has one character per byte, so the bytes of each line can be recovered.
   const lines = Buffer.from(bytes)
     .toString('latin1')
     .split('\n')
     .map((line) => Buffer.from(line, 'latin1'));
   const last = lines.pop() ?? Buffer.alloc(0);
   const ops: Op[] = [];
-  /** By event: its line. */
+  /** The line number of each event. */
   const places: number[] = [];
   const isTorn = !isBlank(last) && !isJson(last.toString());
   for (const [at, line] of [...lines, ...(isTorn ? [] : [last])].entries()) {
@@ -53,7 +53,7 @@ function readSlowly(bytes: Uint8Array): Outcome {
   return { ...settled, warnings: settled.warnings + (isTorn ? 1 : 0) };
 }
 
-/** Processes that go on after an `info` are new ones from there, with one warning for all. */
+/** Renumbers processes that continue after an `info`, with one warning for all of them. */
 export function renewed(ops: readonly Op[]): { readonly ops: readonly Op[]; readonly warnings: number } {
   const numbers = ops.flatMap(({ process }) =>
     typeof process === 'number' && process < 2 ** 52 ? [process] : [],

@@ -1,4 +1,4 @@
-/** Texts as the readers of formats get them: bytes, in pieces. */
+/** Turns strings into the chunked byte sources that readers take. */
 import type { ByteSource } from '../../../../harness/history/formats/byteWindow.ts';
 
 /** The bytes of a text, at most `pieceBytes` at a time. */

@@ -11,7 +11,7 @@ import { sourceOf } from './source.ts';
 
 const textOf = (ops: readonly Op[]): string => [...toEdn(History.of(ops))].join('');
 
-/** Any JSON, and what histories are full of. */
+/** Arbitrary JSON, and values that are common in histories. */
 const value: fc.Arbitrary<Json> = fc.oneof(
   fc.constantFrom<Json>(
     null,
@@ -102,7 +102,7 @@ describe('a history that is written as EDN', () => {
     assert.match(text, /:value \[9007199254740993N 1\.00000000000000000001M "5N"\]/);
   });
 
-  it('looks as Jepsen writes it', () => {
+  it('has the format that Jepsen writes', () => {
     const text = textOf([
       { index: 0, timeNs: 12, process: 3, type: 'invoke', f: 'cas', key: 'x', value: [1, null] },
       { index: 1, timeNs: 13.5, process: 'nemesis', type: 'info', f: 'start', value: { n1: ['n2'] } },
