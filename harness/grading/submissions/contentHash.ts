@@ -1,6 +1,14 @@
 /** Hashes a submission's files, so that stored results can be matched to it later. */
 import { createHash } from 'node:crypto';
-import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
@@ -18,8 +26,11 @@ export function hashFolder(folder: string): string {
   let files = 0;
   const add = (path: string): void => {
     for (const name of readdirSync(path).sort()) {
-      if (ignored.has(name)) continue;
       const file = join(path, name);
+      if (ignored.has(name)) {
+        checkLinks(file, root);
+        continue;
+      }
       const found = lstatSync(file);
       if (found.isDirectory()) {
         add(file);
@@ -38,6 +49,13 @@ export function hashFolder(folder: string): string {
   };
   add(folder);
   return hash.digest('hex');
+}
+
+/** Ignored files are not hashed, but nodes still get a copy of any file that they link to. */
+function checkLinks(path: string, root: string): void {
+  const found = lstatSync(path);
+  if (found.isDirectory()) for (const name of readdirSync(path)) checkLinks(join(path, name), root);
+  else if (found.isSymbolicLink() && existsSync(path) && statSync(path).isFile()) linkContent(path, root);
 }
 
 /** Nodes get a copy of the link target, so it counts as content. */
