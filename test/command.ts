@@ -1,4 +1,4 @@
-/** Runs the project's own commands as a person would, for end-to-end and long tests. */
+/** Runs Ordeal's commands as a user would, for end-to-end and long tests. */
 import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process';
 
 export interface CommandResult {
@@ -16,15 +16,15 @@ export interface RunningCommand {
 /** The program that the npm scripts call. */
 export const commandLine = 'harness/cli/start.js';
 
-/** Starts a command of the project, without npm around it. */
+/** Starts a command directly, without npm. */
 export function startCommand(args: readonly string[], env: NodeJS.ProcessEnv = process.env): RunningCommand {
   return watch(spawn(process.execPath, [commandLine, ...args], { env, ...piped }));
 }
 
-/** Below the timeout of a test, so that its failure shows what the command said. */
+/** Below the test timeout, so that a failure shows the command's output. */
 const limitSecondsDefault = 150;
 
-/** Runs a command to its end; killed with its whole group after `limitSeconds`. */
+/** Runs a command to completion. Its process group is killed after `limitSeconds`. */
 export async function runCommand(
   args: readonly string[],
   limitSeconds = limitSecondsDefault,

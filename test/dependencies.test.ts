@@ -1,5 +1,5 @@
 /**
- * What `npm ci --omit=dev` installs in a checkout is what the commands need: all of it, and nothing that only tests need. The
+ * `npm ci --omit=dev` in a checkout installs everything that the commands need, and nothing that only tests need. The
  * package itself needs none of it.
  */
 import assert from 'node:assert/strict';
@@ -22,10 +22,10 @@ const lock = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
   readonly packages: Readonly<Record<string, Manifest & { readonly dev?: true }>>;
 };
 
-/** These build the package, which takes a clone with the development dependencies. */
+/** These build the package, which requires a clone with the development dependencies. */
 const forBuilding = ['build/packageMain.ts', 'build/shell.ts', 'build/loader.js'];
 
-/** The packages that the files of these folders name when they run. */
+/** The packages that the files in these folders import at run time. */
 function packagesOf(folders: readonly string[]): ReadonlySet<string> {
   const files = folders.flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -41,20 +41,20 @@ function packagesOf(folders: readonly string[]): ReadonlySet<string> {
     .map(([, name = '']) => name)
     .filter((name) => !name.startsWith('.') && !isBuiltin(name) && !name.startsWith('ordeal:'))
     .map((name) => name.split('/', name.startsWith('@') ? 2 : 1).join('/'));
-  // What TSX is compiled to asks for it; no file names it.
+  // Compiled TSX imports it, although no source file does.
   if (files.some((file) => file.endsWith('.tsx'))) packages.push('preact');
   return new Set(packages);
 }
 
-describe('what is installed', () => {
-  it('in a checkout is what the commands import, and nothing else', () => {
+describe('the dependencies', () => {
+  it('of a checkout are exactly the packages that the commands import', () => {
     const needed = packagesOf(['harness', 'nodes', 'workloads', 'reports']);
-    needed.forEach((name) => assert(name in dependencies, `${name} is no dependency`));
+    needed.forEach((name) => assert(name in dependencies, `${name} is not a dependency`));
     for (const name of Object.keys(dependencies))
       assert(needed.has(name), `nothing that runs imports ${name}`);
   });
 
-  it('by pnpm is the same workspace, with the same scripts turned off', () => {
+  it('under pnpm have the same workspaces and the same disabled install scripts', () => {
     const { workspaces, allowScripts = {} } = manifestIn('package.json');
     assert.deepEqual(parse(readFileSync('pnpm-workspace.yaml', 'utf8')), {
       packages: workspaces,
@@ -63,12 +63,12 @@ describe('what is installed', () => {
     });
   });
 
-  it('with the package is only what loads TypeScript, and is optional so that it still installs offline', () => {
+  it('of the package only load TypeScript, and are optional so that it installs offline', () => {
     assert.equal(ofPackage, undefined);
     assert.deepEqual(optionalDependencies, { esbuild: dependencies['esbuild'], tsx: dependencies['tsx'] });
   });
 
-  it('is what the lock was made from', () => {
+  it('match the lock file', () => {
     assert.deepEqual(lock.packages['']?.devDependencies, devDependencies);
     assert.deepEqual(lock.packages['harness']?.dependencies, dependencies);
     for (const name of Object.keys(dependencies))

@@ -1,8 +1,8 @@
-/** Waiting for what must come to be: a test never sleeps and hopes. */
+/** Polls for a condition, so that tests need no fixed sleeps. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Far above what anything takes on a busy machine; below the timeout of a test, so that the failure says what is missing. */
+/** Ample for a busy machine, but below the test timeout, so that a failure names the condition. */
 const deadlineMs = 90_000;
 const pollMs = { min: 1, max: 50 };
 

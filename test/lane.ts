@@ -1,11 +1,11 @@
 /**
- * A process of `npm test` that runs test files one after the other, as its parent names them, and answers with what came
- * of each. When the parent lets go, everything must have ended: what keeps the process alive then is a failure.
+ * A worker process of `npm test`. It runs the test files that its parent sends, one at a time, and reports each
+ * outcome. When the parent disconnects, anything that keeps the process alive is a failure.
  */
 import { format } from 'node:util';
 import Mocha from 'mocha';
 
-/** A test file, and the compiled module made of it. */
+/** A test file and its compiled module. */
 export interface TestFile {
   readonly file: string;
   readonly module: string;
@@ -14,7 +14,7 @@ export interface TestFile {
 export interface Failure {
   /** The full title of what failed, or of the suite whose hook failed. */
   readonly title: string;
-  /** The message as mocha prints it, with the difference and the place. */
+  /** The message as mocha prints it, with the diff and the stack trace. */
   readonly text: string;
 }
 
@@ -27,7 +27,7 @@ export interface Outcome {
   readonly slowest: { readonly title: string; readonly seconds: number };
 }
 
-/** Far above what any test takes on a busy machine: it ends what hangs, and judges no speed. `.mocharc.json` says the same. */
+/** Far above what any test takes on a busy machine: it catches hangs, not slowness. Matches `.mocharc.json`. */
 const timeoutMs = 180_000;
 /** How long handles may stay open after the last test. */
 const endingMs = 30_000;
@@ -43,7 +43,7 @@ async function run({ file, module }: TestFile): Promise<Outcome> {
     const runner = mocha.run(() => {
       const { passes: passed = 0, pending: skipped = 0 } = runner.stats ?? {};
       const seconds = (performance.now() - startedMs) / 1000;
-      // Else its listeners would stay with the process.
+      // Otherwise its listeners would stay attached to the process.
       mocha.dispose();
       resolve({ file, passed, skipped, failures, seconds, slowest });
     });

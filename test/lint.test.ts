@@ -1,4 +1,4 @@
-/** Lint finds what it is there for: each of its rules has a mistake here that this rule must find. */
+/** Every lint rule works: each has a sample mistake here that it must catch. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -75,7 +75,7 @@ interface Answer {
   readonly diagnostics: readonly { readonly code: string; readonly filename: string }[];
 }
 
-/** By the rule that a mistake stands for, the rules that found something in it. */
+/** For each rule, the rules that flagged its sample mistake. */
 function found(): ReadonlyMap<string, readonly string[]> {
   const rules = Object.keys(mistakes);
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-lint-'));
@@ -101,7 +101,7 @@ function found(): ReadonlyMap<string, readonly string[]> {
 }
 
 describe('npm run lint', () => {
-  it('finds a mistake by each of its rules', () => {
+  it('catches a sample mistake with each of its rules', () => {
     const stated = [...readFileSync('.oxlintrc.json', 'utf8').matchAll(/^ {4}"([\w/-]+)": (?:"error"|\[)/gm)];
     assert.deepEqual(
       stated.map(([, rule]) => rule),

@@ -1,8 +1,8 @@
-/** Programs of the system that some tests need, and what to do where they are not there. */
+/** System programs that some tests need, and skipping those tests where they are missing. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** Debian's names of the packages that programs are in. */
+/** The Debian package of each program. */
 const packages = {
   'redis-server': 'redis-server',
   etcd: 'etcd-server',
@@ -11,14 +11,14 @@ const packages = {
   sbatch: 'slurm-wlm',
 } as const;
 
-/** What is lacking of a program, and how that is mended; empty where it is there. */
+/** The program with its install command if it is missing; otherwise empty. */
 export function lackingProgram(program: keyof typeof packages): readonly string[] {
   const folders = (process.env['PATH'] ?? '').split(delimiter);
   const isThere = folders.some((folder) => existsSync(join(folder, program)));
   return isThere ? [] : [`${program} (apt-get install ${packages[program]})`];
 }
 
-/** Skips a test where something is lacking, and says what. */
+/** Skips a test if anything is missing, and lists it in the title. */
 export function needs(context: Mocha.Context, lacking: readonly string[]): void {
   if (lacking.length === 0) return;
   const { test } = context;

@@ -1,7 +1,7 @@
 /**
- * The documentation does what it says. Every command line of the README is run: runs of a cluster are shortened with
- * --time-limit, go to a temporary folder, and the two set-up lines are not run inside of themselves. The command lines of
- * the other pages are planned, which finds all that a command would refuse.
+ * The commands in the documentation work. Every command line of the README is run, except the two set-up lines;
+ * cluster runs are shortened with --time-limit and write to a temporary folder. The command lines of the other pages
+ * are only planned, which catches every usage error.
  */
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -72,7 +72,7 @@ describe('the README', () => {
   });
 
   const others = [...new Set(lines.slice(2))];
-  // The first line of the README is the same, and the package has a test of its own.
+  // This repeats the README's first command, and the package is tested separately.
   const first = 'npx ordeal jepsen --model raft';
   for (const line of others.filter((each) => isCommand(each) && each !== first)) {
     it(line, async function () {
@@ -83,7 +83,7 @@ describe('the README', () => {
     });
   }
 
-  it('has no other commands but those that install the package, which has a test of its own', () => {
+  it('has no other commands except those that install the package, which is tested separately', () => {
     const strange = others.filter(
       (line) => !isCommand(line) && !/^npm (ci && npm pack|install)\b/.test(line),
     );
@@ -98,7 +98,7 @@ describe('the README', () => {
 describe('the other pages', () => {
   it('explain every npm script', () => {
     const all = [readme, ...pages.map((page) => readFileSync(page, 'utf8'))].join('\n');
-    // What npm runs by itself is nobody's command.
+    // Lifecycle scripts are run by npm, not by users.
     const commands = Object.keys(scripts).filter((name) => !name.startsWith('prep'));
     const isExplained = (name: string): boolean =>
       new RegExp(`npm (run (-s )?)?${name}\\b|npx ordeal ${name.replace(':', '-')}\\b`).test(all);
@@ -129,7 +129,7 @@ describe('the other pages', () => {
       .filter(isCommand)
       .map((line) => ({ page, line })),
   );
-  it('name flags and values that the commands know', async () => {
+  it('use only valid flags and values', async () => {
     assert(shown.length > 20);
     const wrong: string[] = [];
     for (const { page, line } of shown) {
@@ -140,7 +140,7 @@ describe('the other pages', () => {
   });
 });
 
-/** What a command would refuse before it starts anything. */
+/** The error that a command would report before it starts anything. */
 async function problemOf([name = '', ...args]: readonly string[]): Promise<string | null> {
   return problemIn(await commandNamed(name), args);
 }
@@ -166,14 +166,14 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
   }
 }
 
-/** A folder, as that of a database of one's own, lacks nothing here. */
+/** A folder, such as that of a custom database, has no prerequisites here. */
 function lackingFor(system: string): readonly string[] {
   const database = databases.find(({ name }) => name === system);
   const line = database === undefined ? null : installLine(database);
   return line === null ? [] : [line];
 }
 
-/** A found violation is no failure of the command, where the README shows one being found. */
+/** Where the README demonstrates a violation, exit code 1 is expected or allowed. */
 function expectedExit(args: readonly string[]): RegExp {
   const looksForOne = ['--bug', 'reads=leader', '--system'].some((word) => args.includes(word));
   const hasOne = args.includes('test/samples/stale-read.edn') && !args.includes('--guarantee');
@@ -195,7 +195,7 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   return runCommand(args);
 }
 
-/** There is something to check only after a run. */
+/** Does a short run first, so that there is a history to check. */
 async function checkAfresh(args: readonly string[], out: string): Promise<CommandResult> {
   const run = [
     'jepsen',
@@ -214,7 +214,7 @@ async function checkAfresh(args: readonly string[], out: string): Promise<Comman
   return runCommand(args.map((word) => word.replace('runs/', `${out}/`)));
 }
 
-/** A command that goes on for long: it must get as far as to print this, and end when told. */
+/** For a long-running command: it must print `expected`, and then exit on SIGINT. */
 async function startAndEnd(args: readonly string[], expected: string): Promise<CommandResult> {
   const { child, ended } = startCommand(args);
   let seen = '';

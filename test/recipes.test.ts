@@ -15,7 +15,7 @@ describe('the recipe', () => {
     copy = mkdtempSync(join(tmpdir(), 'ordeal-recipes-'));
     for (const part of ['nodes', 'harness', 'workloads', 'reports', 'package.json', 'tsconfig.json'])
       cpSync(part, join(copy, part), { recursive: true });
-    // What is compiled there is kept there.
+    // The copy gets its own build cache.
     mkdirSync(join(copy, 'node_modules'));
     for (const name of readdirSync('node_modules').filter((name) => name !== '.cache'))
       symlinkSync(resolve('node_modules', name), join(copy, 'node_modules', name));

@@ -20,8 +20,8 @@ import type { Failure, Outcome, TestFile } from './lane.ts';
 
 const lanesMax = 4;
 /**
- * Most tests are over before much optimised code would pay, and leave garbage that a larger nursery never has to copy: a fifth
- * less processor time. The V8 of Node 22 and later waits longer with optimising by itself.
+ * Most tests finish before optimised code would pay off, and a larger young generation never has to copy their
+ * garbage. This saves a fifth of the CPU time. From Node 22, V8 delays optimisation by default.
  */
 const v8Flags = [
   '--max-semi-space-size=64',
@@ -43,7 +43,7 @@ const rounded = (seconds: number): string => `${seconds.toFixed(1)} s`;
 type Task = (lane: Lane) => Promise<void>;
 
 interface Failed extends Failure {
-  /** What repeats it. */
+  /** The command that reproduces it. */
   readonly command: string;
 }
 
@@ -59,7 +59,7 @@ async function check(script: string): Promise<void> {
   else failed.push({ title: script, text: `${script}\n${stdall}`, command: `npm run ${script}` });
 }
 
-/** A process for tests. It is replaced when a test takes it down. */
+/** A worker process for tests. It is replaced if a test crashes it. */
 class Lane {
   private readonly program: string;
   private child: ChildProcess | undefined;
@@ -92,7 +92,7 @@ class Lane {
     } else tell(outcome);
   }
 
-  /** Whatever a test has left open keeps the process alive, which is noticed here. */
+  /** A handle that a test has leaked keeps the process alive, which is detected here. */
   async end(): Promise<void> {
     const child = this.child;
     if (child === undefined) return;
@@ -137,7 +137,7 @@ async function runAll(checks: readonly string[], files: readonly string[]): Prom
     { length: Math.min(lanesMax, availableParallelism() + 2) },
     () => new Lane(moduleOf(laneFile)),
   );
-  // Within a kind, too: clusters in virtual time stand near the end of the alphabet.
+  // Reversed, so that slow files start first within a kind too: the simulator's tests sort near the end.
   const tasks = (kind: keyof typeof kinds): Task[] =>
     files
       .filter((file) => Object.entries(kinds).find(([, which]) => which.test(file))?.[0] === kind)
@@ -178,6 +178,6 @@ function report(seconds: number): void {
 }
 
 const filters = process.argv.slice(2);
-// Types and lint need not run again for somebody who repeats a few tests by name.
+// Skip the type check and lint when only some tests are selected.
 await runAll(filters.length === 0 ? ['typecheck', 'lint'] : [], testFiles(filters));
 report(performance.now() / 1000);

@@ -1,4 +1,4 @@
-/** Style that a machine can hold: one-way imports, purity, sizes, registries, no leftovers. */
+/** Style rules that can be automated: one-way imports, purity, file sizes, registries, no leftovers. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
@@ -25,8 +25,8 @@ function importsOf(file: string): { target: string; typeOnly: boolean }[] {
 }
 
 /**
- * Room → what it may import besides itself, from the ground up. The longest matching path decides. In `harness/` a room
- * may import only rooms above it in this table.
+ * Each module and what it may import besides itself, lowest layer first. The longest matching path decides. In
+ * `harness/` a module may import only modules above it in this table.
  */
 const mayImport: Record<string, readonly string[]> = {
   'nodes/kernel': ['seedrandom'],
@@ -142,11 +142,14 @@ function ruleFor(file: string): readonly string[] {
     .sort((a, b) => b.length - a.length)[0];
   const [model] = /^nodes\/[\w-]+\//.exec(file) ?? [];
   if (folder === undefined && model !== undefined) return [model, ...forModels];
-  assert(folder !== undefined, `${file} stands in no folder that this test knows`);
+  assert(folder !== undefined, `${file} is in no folder that this test knows`);
   return [folder, ...(mayImport[folder] ?? [])];
 }
 
-/** The files that import each other in circles, or stand between two of them: what is left once all others are taken away. */
+/**
+ * The files that are in an import cycle, or on a path between two cycles: those left after repeatedly removing the
+ * rest.
+ */
 function circlesOf(imports: ReadonlyMap<string, readonly string[]>): readonly string[] {
   let left = [...imports.keys()];
   for (let before = Infinity; left.length < before;) {
@@ -160,7 +163,7 @@ function circlesOf(imports: ReadonlyMap<string, readonly string[]>): readonly st
   return left;
 }
 
-/** Where files, sockets, processes and clocks are. */
+/** The code that may use files, sockets, processes and clocks. */
 const doesIo =
   /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|bench|build|cli))\/|^harness\/(runtime\/platform|client\/userClient|history\/historyWriter|run\/(runFolder|makeFolder))\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|calibration\/simulateTrial)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
@@ -176,14 +179,14 @@ describe('the tree is tidy', () => {
     assert.deepEqual(wrong, []);
   });
 
-  it('no files import each other in a circle', () => {
+  it('there are no import cycles', () => {
     assert.deepEqual(
       circlesOf(new Map(files.map((file) => [file, importsOf(file).map(({ target }) => target)]))),
       [],
     );
   });
 
-  it('pure code has no clock, no chance and no I/O', () => {
+  it('pure code uses no clock, randomness or I/O', () => {
     const impure =
       /\b(Date\.now|new Date\(\)|Math\.random|random(?:Int|Bytes|UUID|Fill)|getRandomValues|performance\.now|setTimeout|setInterval|setImmediate|(?<!(?:this|events)\.)\bprocess\.)/;
     const wrong = pure.flatMap((file) =>
@@ -198,20 +201,20 @@ describe('the tree is tidy', () => {
     assert.deepEqual(wrong, []);
   });
 
-  it('files are short, and open by saying what they are', () => {
+  it('files are short, and start with a comment', () => {
     const long = files.filter((file) => textOf(file).split('\n').length > 350);
     const silent = files.filter((file) => !/^(\/\*\*|\/\/|#!)/.test(textOf(file)));
     assert.deepEqual({ long, silent }, { long: [], silent: [] });
   });
 
-  it('no leftovers, and no names that say nothing', () => {
+  it('there are no leftover markers, and no vague file names', () => {
     const leftovers = /\b(TODO|FIXME|XXX|HACK)\b|@ts-ignore|@ts-expect-error|(es|ox)lint-disable|\.only\(/;
     const left = files.filter((file) => leftovers.test(textOf(file)));
     const vague = files.filter((file) => /(^|\/)(utils?|helpers?|misc|common)\.[a-z]+$/i.test(file));
     assert.deepEqual({ left, vague }, { left: [], vague: [] });
   });
 
-  it('what stands in a registry’s folder is registered', () => {
+  it('every file in the folder of a registry is registered', () => {
     const plain = new Set(['index.ts', 'fault.ts', 'checker.ts', 'spec.ts', 'generator.ts']);
     const unregistered = ['harness/faults', 'harness/specs', 'workloads'].flatMap((folder) => {
       const reached = new Set<string>();
@@ -221,7 +224,7 @@ describe('the tree is tidy', () => {
         for (const { target } of importsOf(file)) if (target.startsWith(`${folder}/`)) visit(target);
       };
       visit(`${folder}/index.ts`);
-      // The room of faults holds what carries them out, too.
+      // The faults module also contains the code that injects them.
       const isOne = (file: string): boolean => folder !== 'harness/faults' || / Fault = /.test(textOf(file));
       return sources(folder).filter(
         (file) => !reached.has(file) && !plain.has(file.slice(folder.length + 1)) && isOne(file),
@@ -230,7 +233,7 @@ describe('the tree is tidy', () => {
     assert.deepEqual(unregistered, []);
   });
 
-  it('no file is dead: each is imported, or is an entry', () => {
+  it('every file is imported or is an entry point', () => {
     const entries =
       /harness\/cli\/main\.ts|nodes\/host\/main\.ts|supervisor.*\.ts|worker.*\.ts|Main\.ts$|\.d\.ts$/;
     const lazily = (file: string): string[] =>

@@ -1,4 +1,6 @@
-/** What is known of real databases is found again: each row of the tables in harness/targets/database, in ten seeds. */
+/**
+ * Reproduces known behaviours of real databases: each row of the tables in harness/docs/databases.md, in ten seeds.
+ */
 import { databases } from '../../harness/targets/database/index.ts';
 import { installLine } from '../../harness/targets/database/installed.ts';
 import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
@@ -14,7 +16,7 @@ export interface Finding {
   readonly name: string;
   /** Flags of `jepsen`, without the seed. */
   readonly args: readonly string[];
-  /** What each of the ten seeds ends with. */
+  /** The expected verdict of each of the ten seeds. */
   readonly verdict: 'holds' | 'violated';
 }
 
@@ -50,7 +52,7 @@ function lackingFor(name: string): readonly string[] {
   return lacking.filter((line) => typeof line === 'string');
 }
 
-/** Of each database its findings, the most telling one first. */
+/** The findings of each database, the most important first. */
 export const databaseUnits: readonly (readonly Unit[])[] = [
   redisFindings.map((finding) => unitOf('redis', finding)),
   etcdFindings.map((finding) => unitOf('etcd', finding)),

@@ -1,4 +1,7 @@
-/** What is not claimed, or is claimed wrongly, is found on real processes within ten seeds, and called by its name. */
+/**
+ * Violations of unclaimed or wrongly claimed guarantees are found on real processes within ten seeds, and named
+ * correctly.
+ */
 import { describeHunt, hunt, type RealRun } from './runs.ts';
 import type { Unit } from './unit.ts';
 import type { Verdict } from '../../harness/contract/verdict.ts';
@@ -8,13 +11,13 @@ interface Flaw {
   readonly args: readonly string[];
   /** The level that is violated, or the checker that finds it. */
   readonly level: string;
-  /** In the kind of an anomaly, or in its explanation. */
+  /** Matched against the kind and explanation of an anomaly. */
   readonly anomaly: RegExp;
 }
 
 const linearizable = ['--guarantee', 'linearizable'];
 
-/** Of five nodes, where a leader and one follower are no majority. */
+/** Five nodes, so that a leader and one follower are not a majority. */
 const oneAcknowledgement = [
   ...['--model', 'leader-follower', '--nodes', '5', '--workload', 'append'],
   ...['--set', 'ack=1', '--set', 'failover=highest-log'],
@@ -113,7 +116,7 @@ function isFound({ level, anomaly }: Flaw, result: RealRun): boolean {
   );
 }
 
-/** The verdicts that speak of a level: its own, or that of the level which decides it, or those that stand for it. */
+/** The verdicts that decide a level: its own, that of a level which implies it, or those of its substitutes. */
 function deciding(level: string, { guarantee, checkers }: RealRun): readonly Verdict[] {
   const impliedBy: Readonly<Record<string, string | undefined>> = guarantee.impliedBy ?? {};
   const instead: Readonly<Record<string, readonly string[] | undefined>> = guarantee.instead ?? {};

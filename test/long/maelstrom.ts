@@ -1,9 +1,11 @@
-/** Example programs for Maelstrom's workloads: the right ones hold in ten seeds, the wrong ones are found in one of five. */
+/**
+ * Example programs for Maelstrom's workloads: the correct ones pass ten seeds, and the buggy ones fail within five.
+ */
 import { npmRun } from '../command.ts';
 import { describeHunt, realRun, seededRuns, type RealRun } from './runs.ts';
 import type { Unit } from './unit.ts';
 
-/** In test/submissions/maelstrom-…, with the mistake that it can make. */
+/** Each program in test/submissions/maelstrom-…, with a bug that it can enable. */
 const examples: readonly (readonly [name: string, mistake: string])[] = [
   ['echo', 'shared'],
   ['broadcast', 'once'],
@@ -22,7 +24,7 @@ function runOf(name: string, flags: readonly string[] = [], args: readonly strin
     realRun([...submission, '--seed', String(seed)], timeLimitSeconds, args);
 }
 
-/** Under all that it says that it survives. */
+/** Runs under all the faults that the program claims to survive. */
 function holds(name: string): Unit {
   return {
     name: `maelstrom-${name} holds`,
@@ -49,7 +51,7 @@ function isFound(name: string, mistake: string): Unit {
   };
 }
 
-/** Figures to look at, not bounds: machines are noisy. That they can be made is the test. */
+/** Tests only that the benchmark runs. Its numbers are not asserted, because machines are noisy. */
 const benchmark: Unit = {
   name: 'messages of Maelstrom nodes',
   seconds: 30,

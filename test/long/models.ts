@@ -1,6 +1,6 @@
 /**
- * Every model holds what it claims on every workload that it runs, under its default faults, and on its first one under
- * all that it says it survives: ten seeds in a row.
+ * Every model satisfies its claim for ten consecutive seeds: on each of its workloads under its default faults, and
+ * on its first workload under all the faults that it claims to survive.
  */
 import { workloadsOf } from '../../harness/engine/workloadSupport.ts';
 import { models } from '../../nodes/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Every planted bug that clients can see is found on real processes within ten seeds, by the history alone: no invariant
- * is looked at there. The seed that found it is clean with the same flags and without the bug.
+ * Every planted bug that clients can observe is found on real processes within ten seeds, from the history alone,
+ * without invariants. The seed that found it passes with the same flags and without the bug.
  */
 import { models } from '../../nodes/index.ts';
 import { plantable } from '../../nodes/kernel/roster.ts';

@@ -1,4 +1,4 @@
-/** The table of planted bugs misses none, and its flags make sense. */
+/** The table of planted bugs is complete, and its flags are valid. */
 import assert from 'node:assert/strict';
 import { Command } from 'commander';
 import { addRunFlags, settingsIn } from '../../harness/cli/jepsen/flags.ts';
@@ -15,7 +15,7 @@ function flagsOf(words: readonly string[]): RunSettings {
 }
 
 describe('the planted bugs on real processes', () => {
-  it('are all in the table, seen by clients or with the reason why not', () => {
+  it('are all in the table, with flags that expose them or the reason why none do', () => {
     const named = Object.entries(plantedBugs).map(([model, bugs]) => [model, Object.keys(bugs).sort()]);
     const known = models.map((model) => [
       model.name,
@@ -26,7 +26,7 @@ describe('the planted bugs on real processes', () => {
     assert.deepEqual(Object.fromEntries(named), Object.fromEntries(known));
   });
 
-  it('are looked for with flags that can be run, with the bug and without it', () => {
+  it('have valid flags, with and without the bug', () => {
     for (const [model, bugs] of Object.entries(plantedBugs)) {
       for (const [bug, sight] of Object.entries(bugs)) {
         if ('unseen' in sight) continue;

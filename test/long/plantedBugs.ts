@@ -1,10 +1,10 @@
 /**
- * The planted bugs, and the flags of `npm run jepsen` under which clients see each of them on real processes. There nobody
- * looks into nodes, so invariants say nothing; the history has to. What it does not tell within reason has its reason
- * here, and is left to the simulator.
+ * The planted bugs, and the flags of `npm run jepsen` under which clients observe each of them on real processes.
+ * Invariants are not checked there, so only the history can show a bug. Bugs that it is unlikely to show are listed
+ * with the reason, and left to the simulator.
  */
 
-/** How a bug is seen from outside, or why it is not. */
+/** The flags that expose a bug to clients, or the reason why none do. */
 export type Sight = { readonly flags: string } | { readonly unseen: string };
 
 const found = (flags: string): Sight => ({ flags });
@@ -127,7 +127,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Sight>
     ),
     'hint-overwrites-newer': found('--faults partition --fault-interval 1'),
     'hints-count-as-writes': found('--concurrency 60 --schedule test/long/schedules/straddled.json'),
-    // A read that asks one replica sees what only that one has; the next one asks another.
+    // A read from one replica sees a value that only that replica has; the next read goes to another.
     'no-write-back': found('--set r=1 --set w=3 --faults slow --fault-interval 1'),
     'no-timestamp-query': found(
       '--set antiEntropyInterval=0 --set handoff=off --faults partition --fault-interval 1',
@@ -143,7 +143,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Sight>
     'first-key-tie-break': found(
       '--workload session --set syncInterval=100 --schedule test/long/schedules/straddled.json',
     ),
-    // Here and below: so few operations that a key is in use for seconds, and its nodes hear of each other meanwhile.
+    // Here and below: the rate is low enough that a key stays in use for seconds, during which nodes synchronize.
     'merge-keeps-local-clock': found('--set syncInterval=50 --rate 300 --concurrency 30 --faults none'),
     'receive-ticks-clock': found('--set syncInterval=50 --rate 300 --concurrency 30 --faults none'),
     'counter-not-durable': found('--faults kill --fault-interval 1'),
@@ -157,7 +157,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Sight>
     'decrements-in-same-map': found('--workload counter --set type=pn-counter --faults partition'),
     'counter-not-durable': found('--workload counter --faults kill --fault-interval 1'),
     'remove-unseen': found('--workload set --faults partition'),
-    // Elements are taken away, and peers hear of it, before the node that gave their dots dies.
+    // Elements are removed, and peers learn of it, before the node that issued their dots dies.
     'dot-reused-after-restart': found(
       '--workload set --set syncInterval=50 --rate 300 --concurrency 30 --faults kill --fault-interval 0.7',
     ),

@@ -1,4 +1,4 @@
-/** Runs of Raft on real processes, judged by more than their verdict. */
+/** Runs of Raft on real processes, with checks beyond their verdict. */
 import { realRun, seededRuns } from './runs.ts';
 import type { Outcome, Unit } from './unit.ts';
 
@@ -10,7 +10,7 @@ const defaultRuns: Unit = {
     const lines: string[] = [];
     let passed = true;
     for (const seed of [1, 2, 3, 4, 5, 6]) {
-      // One at a time: it is asked how long it takes, and how much it does.
+      // One at a time, because duration and throughput are checked.
       const run = await realRun(['--model', 'raft', '--seed', String(seed)], 30);
       const { valid, operations, overSeconds, probes } = run;
       const changes = probes['leader-changes'] ?? 0;
@@ -23,7 +23,7 @@ const defaultRuns: Unit = {
   },
 };
 
-/** Members that come and go, on processes. */
+/** Membership changes on real processes. */
 const memberRuns: Unit = {
   name: 'ten runs whose members change, lose their disks and restart all at once are valid',
   seconds: 100,
@@ -41,7 +41,7 @@ const memberRuns: Unit = {
   },
 };
 
-/** A leader that answers reads by itself is caught by isolating it; the same seeds with ReadIndex are clean. */
+/** A leader that serves reads locally is caught by isolating it; the same seeds with ReadIndex are clean. */
 const staleReads: Unit = {
   name: 'stale leader reads are found, ReadIndex is clean',
   seconds: 100,
@@ -62,5 +62,5 @@ const staleReads: Unit = {
   },
 };
 
-/** Not the default runs first: the first run compiles the nodes, which is not its own time. */
+/** The default runs are timed, so they do not come first: the first run also compiles the nodes. */
 export const processUnits: readonly Unit[] = [staleReads, defaultRuns, memberRuns];

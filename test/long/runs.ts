@@ -1,4 +1,4 @@
-/** What the long tests run: commands as a person runs them, with their `--json` read. */
+/** Runs commands for the long tests as a user would, and parses their `--json` output. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,8 +29,8 @@ export interface RealRun extends Results {
 }
 
 /**
- * A run on real processes, in a folder of its own that is gone afterwards; `programArgs` are for the program under test. Throws
- * if it printed no results.
+ * A run on real processes, in a temporary folder. `programArgs` go to the program under test. Throws if it printed no
+ * results.
  */
 export async function realRun(
   args: readonly string[],
@@ -53,8 +53,8 @@ export async function realRun(
 }
 
 /**
- * Runs the seeds 1 to `count`, two side by side, until all are done or one `isEnough`; what was run, by seed. Runs
- * disturb each other a little, as they do on the machines of those who have no other. Throws what the first run threw.
+ * Runs seeds 1 to `count`, two at a time, until all are done or one satisfies `isEnough`. Returns the runs in seed
+ * order. They disturb each other a little, as they would on a user's machine. Rethrows the first error.
  */
 export async function seededRuns(
   count: number,
@@ -85,7 +85,7 @@ export interface Hunt {
   readonly found: readonly RealRun[];
 }
 
-/** Runs ten seeds with these flags, until one shows what is looked for. */
+/** Runs up to ten seeds with these flags, until one satisfies `isFound`. */
 export async function hunt(args: readonly string[], isFound: (result: RealRun) => boolean): Promise<Hunt> {
   const runs = await seededRuns(
     huntedSeeds,

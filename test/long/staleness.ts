@@ -1,4 +1,4 @@
-/** Measured freshness of reads beside what is predicted, closely: for all quorums of three nodes and some of five. */
+/** Compares measured read freshness with the prediction, for all quorums of three nodes and some of five. */
 import { freshnessOf } from '../../harness/bench/simulated/freshness.ts';
 import { plainQuorums } from '../harness/bench/simulated/systems.ts';
 import type { Unit } from './unit.ts';
@@ -26,7 +26,7 @@ export const stalenessUnits: readonly Unit[] = ['lnkd-disk', '5ms'].map((network
       const { fresh } = freshnessOf(plainQuorums(r, w, network, nodes), effort);
       const differences = fresh.map((found) => Math.abs(found.fresh - (found.predicted ?? NaN)));
       const largest = Math.max(...differences);
-      // Quorums that meet never miss a write.
+      // Overlapping quorums never miss a write.
       const isRight = r + w > nodes ? fresh.every((found) => found.fresh === 1) : largest <= differenceMax;
       passed &&= isRight;
       return `n=${nodes} r=${r} w=${w}: ${largest.toFixed(4)}${isRight ? '' : ' (!)'}`;

@@ -1,4 +1,7 @@
-/** Clusters with tables (machine=sql) hold what the models claim, simulated for 300 seeds and on processes for ten. */
+/**
+ * Clusters with SQL tables (machine=sql) satisfy their models' claims: 300 simulated seeds, and ten on real
+ * processes.
+ */
 import { simulate } from './runs.ts';
 import { holds } from './models.ts';
 import type { Unit } from './unit.ts';

@@ -16,7 +16,7 @@ import { stalenessUnits } from './staleness.ts';
 import { tableUnits } from './tables.ts';
 import type { Unit } from './unit.ts';
 
-/** What is correct breaks nothing in a thousand seeds over all profiles. */
+/** A correct model passes a thousand seeds, across all profiles. */
 function cleanSeeds(args: readonly string[]): Unit {
   return {
     name: `1000 simulated seeds are clean: ${args.join(' ')}`,
@@ -83,7 +83,7 @@ const harnessBenchmark: Unit = {
     const { code, stdout } = await npmRun('bench:harness', ['--json'], 300);
     const { ratio, writesPerFsync } = JSON.parse(stdout) as { ratio: number; writesPerFsync: number };
     const figure = `ratio ${ratio.toFixed(2)}, ${writesPerFsync.toFixed(1)} writes per fsync`;
-    // The ratio is a figure to look at, not a bound: machines are noisy. That it can be made is the test.
+    // Tests only that the benchmark runs. The ratio has no bound, because machines are noisy.
     return { passed: code === 0 && ratio > 0, figure };
   },
 };

@@ -78,7 +78,7 @@ describe('on macOS', () => {
       assert.match(stderr, /needs? Linux/);
     });
 
-  it('Python is asked where it keeps packages that the user installed', () => {
+  it('user-installed Python packages are located by querying Python', () => {
     const base = join(folder(), 'Library/Python/3.12');
     mkdirSync(base, { recursive: true });
     writeFileSync(join(folder(), 'python3'), '#!/bin/sh\necho "$HOME/Library/Python/3.12"', { mode: 0o755 });

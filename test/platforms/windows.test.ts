@@ -18,7 +18,7 @@ describe('on Windows', () => {
     assert.equal(nodeOn('windows', [commandLine, 'check', 'test/samples/stale-read.edn']).status, 1);
   });
 
-  it('a result folder needs no link', () => {
+  it('a result folder can be created without symbolic links', () => {
     const script = `const { newFolder } = await import('./harness/run/runFolder.ts');
       newFolder('a', 'latest', { out: process.argv[1], startedAt: new Date(0) });`;
     const { stderr } = nodeOn('windows', ['--import', 'tsx', '--input-type=module', '-e', script, folder()]);

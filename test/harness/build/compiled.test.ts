@@ -1,4 +1,4 @@
-/** What is compiled is what the sources are now. */
+/** Compiled output always matches the current sources. */
 import assert from 'node:assert/strict';
 import {
   mkdirSync,
@@ -23,7 +23,7 @@ describe('compiled commands', () => {
     readonly kept: () => string[];
   }
 
-  /** A repository of two modules, the first of which tells what the second one says, and where itself lies. */
+  /** A repository of two modules. The first exports the value of the second, and its own URL. */
   function repository(said: string): Repository {
     const root = temporary();
     mkdirSync(join(root, 'code'), { recursive: true });
@@ -43,7 +43,7 @@ describe('compiled commands', () => {
   const told = async (folder: string): Promise<readonly string[]> =>
     ((await import(pathToFileURL(join(folder, 'code/first.mjs')).href)) as { told: readonly string[] }).told;
 
-  it('are made once, and again when a source changes', async () => {
+  it('are built once, and rebuilt when a source changes', async () => {
     const { make, say, kept } = repository("export const said = 'old';");
     const first = await make();
     assert.equal(await make(), first);
@@ -53,7 +53,7 @@ describe('compiled commands', () => {
     assert.equal(kept().length, 2);
   });
 
-  it('are the same for all who ask at the same time, and nothing else is left', async () => {
+  it('are shared by concurrent callers, with no leftovers', async () => {
     const { make, kept } = repository("export const said = 'once';");
     const folders = await Promise.all(Array.from({ length: 5 }, make));
     assert.equal(new Set(folders).size, 1);
@@ -61,7 +61,7 @@ describe('compiled commands', () => {
     assert.equal(kept().length, 1);
   });
 
-  it('are not kept when a source makes no sense', async () => {
+  it('are not cached when a source does not compile', async () => {
     const { make, say, kept } = repository(
       "import { nothing } from './nowhere.ts';\nexport const said = nothing;",
     );
@@ -71,9 +71,9 @@ describe('compiled commands', () => {
     assert.equal((await told(await make()))[0], 'mended');
   });
 
-  it('pass with the process where nothing can be kept', async () => {
+  it('go to a temporary folder if the cache is not writable', async () => {
     const { make } = repository("export const said = 'passing';");
-    // What lies behind this link cannot be made, as in a folder that is read-only.
+    // The target of this link cannot be created, as in a read-only folder.
     symlinkSync('/proc/nothing/there', join(temporary(), 'node_modules'));
     const folder = await make();
     assert.equal((await told(folder))[0], 'passing');
@@ -85,7 +85,7 @@ describe('compiled commands', () => {
     assert.equal(statSync(folder).mode, statSync(join(temporary(), 'code')).mode);
   });
 
-  it('leave the installed packages alone where nothing can be kept', async () => {
+  it('leave installed packages untouched if the cache is not writable', async () => {
     const root = temporary();
     repository("export const said = 'passing';");
     mkdirSync(join(root, 'node_modules'));
@@ -95,7 +95,7 @@ describe('compiled commands', () => {
     assert.equal(readFileSync(join(root, 'node_modules/other.cjs'), 'utf8'), '// é');
   });
 
-  it('are removed a day later, when others are made', async () => {
+  it('are evicted by the next build after a day without use', async () => {
     const { make, say, kept } = repository("export const said = 'old';");
     const first = await make();
     const yesterday = Date.now() / 1000 - 25 * 3600;

@@ -15,14 +15,14 @@ describe('license notices', () => {
     return licenseNotices(folder(), [{ inputs }]);
   }
 
-  it('hold the license and notice files of each package once', () => {
+  it('include the license and notice files of each package once', () => {
     assert.equal(
       noticesOf({ 'LICENSE.md': 'terms\n', NOTICE: 'credit' }),
       '@scope/inner\n\nterms\n\ncredit\n',
     );
   });
 
-  it('take a license that is printed in the README', () => {
+  it('include a license that appears only in the README', () => {
     const license = 'Copyright 2019 A. Author.\n\nPermission is hereby granted, free of charge';
     assert.equal(
       noticesOf({ 'README.md': `# Usage\n\n## License\n\n${license}` }),

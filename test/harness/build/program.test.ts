@@ -1,4 +1,4 @@
-/** A program does the same whether its bytecode is there, missing or none of its own. */
+/** A program behaves the same whether its cached bytecode is valid, missing or stale. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ describe('a compiled program', () => {
   /** A program of two modules, the second of which is only loaded when it is needed. */
   async function programIn(root: string): Promise<string> {
     mkdirSync(join(root, 'code'));
-    // The compiler leaves letters in regular expressions as they are.
+    // esbuild does not escape non-ASCII characters in regular expressions.
     writeFileSync(
       join(root, 'code', 'told.ts'),
       "export const told = (): string => 'ünd ← so'.replace(/(?<=^[öü]nd )←/, '→');\n",
@@ -43,7 +43,7 @@ void (async (): Promise<void> => {
     return (await promisify(execFile)(process.execPath, all)).stdout;
   }
 
-  it('keeps bytecode for each use, and says the same with it', async () => {
+  it('caches bytecode for each use, and prints the same with it', async () => {
     const program = await programIn(temporary());
     assert.equal(await run(program, 'one'), 'ünd → so/');
     const code = readFileSync(`${program}.one.code`);
@@ -54,7 +54,7 @@ void (async (): Promise<void> => {
     assert.deepEqual(kept, ['first.cjs', 'first.cjs.map', 'first.cjs.one.code', 'first.cjs.other.code']);
   });
 
-  it('makes bytecode anew that is none, or that of another text', async () => {
+  it('regenerates bytecode that is invalid or belongs to another source', async () => {
     const program = await programIn(temporary());
     const file = `${program}.one.code`;
     writeFileSync(file, 'nothing that V8 could read');
@@ -64,12 +64,12 @@ void (async (): Promise<void> => {
     writeFileSync(program, `${readFileSync(program, 'latin1')}\nprocess.stdout.write('!');`);
     assert.equal(await run(program, 'one'), '!ünd → so/');
     assert.notDeepEqual(readFileSync(file), code);
-    // V8 by itself would run the bytecode of a text that is as long.
+    // V8 alone would accept the bytecode of any source of the same length.
     writeFileSync(program, readFileSync(program, 'latin1').replace("write('!')", "write('?')"));
     assert.equal(await run(program, 'one'), '?ünd → so/');
   });
 
-  it('makes bytecode anew that is damaged', async () => {
+  it('regenerates corrupt bytecode', async () => {
     const program = await programIn(temporary());
     const file = `${program}.one.code`;
     await run(program, 'one');
@@ -80,17 +80,17 @@ void (async (): Promise<void> => {
       damaged[at] = (damaged[at] ?? 0) ^ 0xff;
       writeFileSync(file, damaged);
       assert.equal(await run(program, 'one'), 'ünd → so/');
-      assert.notDeepEqual(readFileSync(file), damaged, `a damage at ${at}`);
+      assert.notDeepEqual(readFileSync(file), damaged, `corruption at ${at}`);
     }
   });
 
-  it('names the sources when it fails', async () => {
+  it('maps stack traces to the sources', async () => {
     const root = temporary();
     const program = await programIn(root);
     const told = await run(program, 'one', 'fail');
     assert.match(told, /^ünd → so\/Error: failed on purpose\n {4}at fail /);
     assert.ok(told.includes(`${join(root, 'code/first.ts')}:2:35`), told);
-    // Whoever takes the map away gets the places in the program.
+    // Without the source map, frames refer to the compiled program.
     rmSync(`${program}.map`);
     const toldWithout = await run(program, 'one', 'fail');
     assert.match(toldWithout, /^ünd → so\/Error: failed on purpose\n {4}at fail /);

@@ -1,4 +1,4 @@
-/** Draws follow the formulas of their distributions, far into the tails. */
+/** Samples follow their distributions, far into the tails. */
 import assert from 'node:assert/strict';
 import type { Distribution } from '../../../harness/contract/latency.ts';
 import { drawUs } from '../../../harness/latency/draw.ts';
@@ -8,7 +8,7 @@ import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
 
 const seeded = createPrng(0);
 
-/** Makes the draw that only the share `above` of all draws exceeds, of the Pareto part or of the other one. */
+/** A generator whose sample is exceeded with probability `above`, in the Pareto or the exponential component. */
 function at(above: number, isPareto: boolean): Prng {
   return { ...seeded, next: () => 1 - above, chance: () => isPareto };
 }
@@ -25,13 +25,13 @@ const fits = ['lnkd-ssd', 'lnkd-disk', 'ymmr'].flatMap((name) => {
 
 type Mixture = Extract<Distribution, { kind: 'pareto-exponential' }>;
 
-/** Share of draws longer than so much. */
+/** The probability that a sample exceeds `ms`. */
 function above({ share, scaleMs, shape, perMs }: Mixture, ms: number): number {
   return share * (ms < scaleMs ? 1 : (scaleMs / ms) ** shape) + (1 - share) * Math.exp(-perMs * ms);
 }
 
-describe('a latency that is drawn', () => {
-  it('has the logarithm and the exponential of the mathematical library', () => {
+describe('a sampled latency', () => {
+  it('uses a logarithm and an exponential that agree with Math.log', () => {
     for (let x = 2 ** -32; x < 1e6; x *= 1.37) {
       assert(Math.abs(ln(x) - Math.log(x)) <= 1e-15 * Math.max(1, Math.abs(Math.log(x))), `ln ${x}`);
       assert(Math.abs(exp(ln(x)) / x - 1) < 1e-13, `exp ln ${x}`);
@@ -54,7 +54,7 @@ describe('a latency that is drawn', () => {
   });
 
   it('has the mean of its formula', () => {
-    // In the middle of as many equal shares; the last one of a heavy tail is left to the formula.
+    // Midpoint rule over equal probability intervals. The last interval of a heavy tail is computed analytically.
     const parts = 10_000;
     const meanOf = (fit: Distribution, isPareto: boolean): number => {
       let sum = 0;
@@ -70,7 +70,7 @@ describe('a latency that is drawn', () => {
     }
   });
 
-  it('comes from each part as often as the fit says', () => {
+  it('follows the fitted mixture of distributions', () => {
     const draws = 100_000;
     for (const [name, fit] of fits) {
       assert.equal(fit.kind, 'pareto-exponential');

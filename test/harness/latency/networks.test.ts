@@ -1,4 +1,4 @@
-/** Networks by name, and who is where in them. */
+/** Named networks, and the placement of nodes in them. */
 import assert from 'node:assert/strict';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { legsBetween, networkNamed } from '../../../harness/latency/networks.ts';
@@ -7,14 +7,14 @@ import { nodeId } from '../../../nodes/kernel/ids.ts';
 
 const [n1, n2, n3, n4] = [nodeId(1), nodeId(2), nodeId(3), nodeId(4)];
 
-/** Where most of a leg's time goes. */
+/** The fixed part of a leg's latency. */
 function leastMs(name: string, from = n1, to = n2): number | undefined {
   const { other } = legsBetween(networkNamed(name), from, to);
   return other.kind === 'exponential' ? other.minMs : undefined;
 }
 
 describe('a network', () => {
-  it('of a constant latency is the same everywhere', () => {
+  it('with a constant latency is the same everywhere', () => {
     for (const [name, ms] of [
       ['5ms', 5],
       ['0.5ms', 0.5],
@@ -26,14 +26,14 @@ describe('a network', () => {
     }
   });
 
-  it('has other distributions of a mean', () => {
+  it('may be a uniform or exponential distribution with a given mean', () => {
     const n1 = nodeId(1);
     const usual = (name: string) => legsBetween(networkNamed(name), n1, n1).other;
     assert.deepEqual(usual('uniform:100ms'), { kind: 'uniform', minMs: 0, maxMs: 200 });
     assert.deepEqual(usual('exponential:1s'), { kind: 'exponential', minMs: 0, meanMs: 1000 });
   });
 
-  it('has nodes at its places in turn', () => {
+  it('assigns nodes to its regions round-robin', () => {
     const name = 'wan:virginia,ireland,tokyo';
     assert.deepEqual(networkNamed(name).places, ['virginia', 'ireland', 'tokyo']);
     assert.equal(leastMs(name, n1, n2), 0.98 * (80.55 / 2));
@@ -54,12 +54,12 @@ describe('a network', () => {
     assert.deepEqual(other, legsBetween(networkNamed('lnkd-ssd'), n1, n2).write);
   });
 
-  it('is named in any case of letters', () => {
+  it('has a case-insensitive name', () => {
     assert.deepEqual(networkNamed('LNKD-SSD'), networkNamed('lnkd-ssd'));
     assert.deepEqual(networkNamed('WAN: Tokyo, Sao-Paulo'), networkNamed('wan:tokyo,sao-paulo'));
   });
 
-  it('that does not exist is refused with those that do', () => {
+  it('with an invalid name is rejected with a hint', () => {
     for (const [name, hint] of [
       ['moon', /unknown network "moon".*5ms.*lan, lnkd-ssd, lnkd-disk, ymmr, wan/],
       ['constructor', /unknown network/],
@@ -77,7 +77,7 @@ describe('a network', () => {
       );
   });
 
-  it('knows the way between any two regions, the same both ways', () => {
+  it('has a symmetric latency between any two regions', () => {
     for (const a of regions)
       for (const b of regions.filter((other) => other !== a)) {
         assert(oneWayMs(a, b) > 5);

@@ -17,7 +17,7 @@ describe('etcd under test', () => {
     needs(this, line === null ? [] : [line]);
   });
 
-  it('answers from the past at a node that is cut off, if it may, and leaves nothing', async () => {
+  it('serves stale serializable reads from a partitioned node, and leaves no process behind', async () => {
     const { code, stdout, stderr } = await runCommand([
       ...['jepsen', '--system', 'etcd', '--set', 'reads=serializable', '--guarantee', 'linearizable'],
       ...['--schedule', 'test/samples/primary-cut-off.json', '--time-limit', '3', '--seed', '1'],

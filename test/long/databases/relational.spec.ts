@@ -1,4 +1,4 @@
-/** `jepsen --system postgresql` and `mariadb`: one short run of each, which finds what is known of it. */
+/** `jepsen --system postgresql` and `mariadb`: one short run of each, which reproduces a known anomaly. */
 import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,7 +50,7 @@ describe('relational databases under test', () => {
     return results;
   }
 
-  it('PostgreSQL has as many nodes as its options want', async function () {
+  it('PostgreSQL rejects a cluster size that does not match its options', async function () {
     needsDatabase(this, 'postgresql');
     const { code, stderr } = await runCommand(['jepsen', '--system', 'postgresql', '--nodes', '3']);
     assert.equal(code, 254);
@@ -62,7 +62,7 @@ describe('relational databases under test', () => {
     assert.ok((figures?.lost ?? 0) > 0);
   });
 
-  it('MariaDB repeats reads, and keeps no more than read committed where it writes', async function () {
+  it('MariaDB violates repeatable read without snapshot isolation, but satisfies read committed', async function () {
     const { checkers } = await violated(this, 'mariadb');
     assert.equal(checkers['read-committed']?.valid, true);
   });

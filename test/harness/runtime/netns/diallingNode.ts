@@ -1,6 +1,6 @@
 /**
- * A node that dials whatever it is told: GET /dial/HOST/PORT answers with what the other side says of itself, or with the error.
- * `GET /` says who it is, and from which address it was asked.
+ * A node that dials any address on request: GET /dial/HOST/PORT returns the other side's response, or the error. `GET
+ * /` returns the node's id and the caller's address.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

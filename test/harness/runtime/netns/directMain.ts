@@ -1,6 +1,6 @@
 /**
- * Runs in a world of its own: three nodes that dial each other's addresses, cut off and healed. `directMain.ts FOLDER`
- * fails where they reach whom they should not, or do not reach whom they should.
+ * Runs in its own namespaces: `directMain.ts FOLDER`. Three nodes dial each other while links are cut and healed.
+ * Fails if their connectivity is not as expected.
  */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -13,7 +13,7 @@ import { diallingNode } from './diallingNode.ts';
 const [folder = ''] = process.argv.slice(2);
 const nodes = [nodeId(1), nodeId(2), nodeId(3)];
 const [n1, n2, n3] = nodes as [NodeId, NodeId, NodeId];
-/** All have the same. */
+/** All nodes use the same port. */
 const port = 6379;
 const network = new DirectNetwork();
 await network.add(new Map(nodes.map((node) => [node, port])));
@@ -34,7 +34,7 @@ for (const node of nodes)
     ),
   );
 
-/** Pairs that cannot talk: one that says nothing is cut off. */
+/** The pairs of nodes that cannot communicate. */
 async function silent(): Promise<string[]> {
   const pairs = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => ({ from, to })));
   const said = await Promise.all(
@@ -46,11 +46,11 @@ async function silent(): Promise<string[]> {
   return said.flat();
 }
 
-/** What was slow on a busy machine is no cut, and is asked again. */
+/** Retries, because a slow response on a busy machine looks like a cut. */
 async function expectSilent(...pairs: readonly string[]): Promise<void> {
   let found: readonly string[] = [];
   await eventually(
-    () => `silence of ${pairs.join()}, but of ${found.join()}`,
+    () => `expected cuts ${pairs.join()}, but found ${found.join()}`,
     async () => (found = await silent()).join() === pairs.join(),
   );
 }
@@ -68,7 +68,7 @@ await network.set([
   { from: n2, to: n1, rule: openLink },
   { from: n3, to: n1, rule: cut },
 ]);
-// What n3 sends is lost: what it asks, and what it answers.
+// Everything that n3 sends to n1 is lost: its requests and its responses.
 await expectSilent('n1→n3 timeout', 'n3→n1 timeout');
 await network.set([{ from: n3, to: n1, rule: openLink }]);
 await expectSilent();

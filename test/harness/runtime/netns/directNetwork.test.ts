@@ -9,7 +9,7 @@ describe('nodes that reach each other by their addresses', () => {
     needsNamespaces(this);
   });
 
-  it('are cut off in any direction, and healed', async () => {
+  it('can be partitioned in any direction, and healed', async () => {
     assert.equal(await inNamespaces('directMain.ts', folder()), 'as expected');
   });
 });

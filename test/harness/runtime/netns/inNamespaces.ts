@@ -1,4 +1,4 @@
-/** Runs a program of this folder in a world of its own; answers with what it prints, which is JSON. */
+/** Runs a program from this folder in new namespaces, and parses its output as JSON. */
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';

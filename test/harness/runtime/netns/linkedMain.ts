@@ -1,6 +1,6 @@
 /**
- * Runs in a world of its own, with three nodes: `linkedMain.ts FOLDER PORT`. Nodes dial what this program has opened itself, and
- * PORT, which the test has opened outside. Prints what each of them got, as JSON.
+ * Runs three nodes in its own namespaces: `linkedMain.ts FOLDER PORT`. A node dials the ports that this program has
+ * opened, and PORT, which the test has opened outside. Prints each result as JSON.
  */
 import { createServer } from 'node:http';
 import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';

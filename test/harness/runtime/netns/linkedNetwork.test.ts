@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 import { inNamespaces } from './inNamespaces.ts';
 import { needsNamespaces } from './needsNamespaces.ts';
 
-describe('a node in a network of its own', () => {
+describe('a node in its own network namespace', () => {
   const folder = temporaryFolder();
   let outside: Server;
   let asked = 0;

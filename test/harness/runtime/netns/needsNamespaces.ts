@@ -1,4 +1,4 @@
-/** For tests that only run where nodes can have networks of their own. */
+/** Skips a test where network namespaces are unavailable. */
 import { whyNoNamespaces } from '../../../../harness/runtime/netns/machine.ts';
 import { needs } from '../../../programs.ts';
 

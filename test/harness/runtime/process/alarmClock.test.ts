@@ -3,8 +3,8 @@ import { AlarmClock } from '../../../../harness/runtime/process/alarmClock.ts';
 
 const inMs = (ms: number): bigint => process.hrtime.bigint() + BigInt(ms * 1e6);
 
-describe('an alarm clock', () => {
-  it('rings once for each time, and never before it', async () => {
+describe('the sub-millisecond timer', () => {
+  it('fires once for each deadline, and never early', async () => {
     let atNs = 0n;
     const lateNs: bigint[] = [];
     await new Promise<void>((resolve) => {
@@ -21,7 +21,7 @@ describe('an alarm clock', () => {
     assert.ok(lateNs.every((late) => late >= 0n));
   });
 
-  it('does not ring for a time that was replaced', async () => {
+  it('does not fire for a deadline that was replaced', async () => {
     let rings = 0;
     const sinceNs = process.hrtime.bigint();
     await new Promise<void>((resolve) => {

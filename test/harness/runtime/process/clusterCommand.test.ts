@@ -38,7 +38,7 @@ describe('npm run cluster', () => {
     return session;
   };
 
-  it('takes commands from a pipe, says what came of each, and ends with the input', async () => {
+  it('reads commands from a pipe, prints each result, and exits at the end of input', async () => {
     const session = start();
     const lines = [
       'write x 1',
@@ -77,7 +77,7 @@ describe('npm run cluster', () => {
       assert.match(said, expected);
   });
 
-  it('has the menu of clients: 1 writes and 2 reads, through a proxy where there is one', async () => {
+  it('has a client menu: 1 writes and 2 reads, through a proxy if there is one', async () => {
     const session = start('--set', 'proxy=on');
     session.child.stdin?.end('1\nk\ntwo words\n2 k\n');
     assert.equal(await session.code, 0, session.complained());
@@ -85,7 +85,7 @@ describe('npm run cluster', () => {
     assert.match(session.said(), said);
   });
 
-  it('adds no node where members cannot be changed', async () => {
+  it('adds no node if the membership is fixed', async () => {
     const session = start('--set', 'proxy=on');
     session.child.stdin?.end('add\nstatus\n');
     assert.equal(await session.code, 0, session.complained());
@@ -93,7 +93,7 @@ describe('npm run cluster', () => {
     assert.doesNotMatch(session.said(), /n6/);
   });
 
-  it('asks by gRPC where nodes speak it, and says how to call them', async () => {
+  it('uses gRPC if the nodes do, and shows how to call them', async () => {
     const session = start('--set', 'transport=grpc');
     const lines = [
       'write k 1',
@@ -117,7 +117,7 @@ describe('npm run cluster', () => {
       assert.match(session.said(), expected);
   });
 
-  it('says what a node is after a command that could not change it', async () => {
+  it('prints the actual state of a node after a command that had no effect', async () => {
     const session = start();
     const lines = ['kill 2', 'resume 2', 'start 2', 'pause 2', 'start 2', 'resume 2'];
     session.child.stdin?.end(lines.join('\n') + '\n');
@@ -126,7 +126,7 @@ describe('npm run cluster', () => {
     assert.deepEqual(states, ['down', 'down', 'up', 'paused', 'paused', 'up']);
   });
 
-  it('ends in good order at Ctrl-C, and leaves nothing behind', async () => {
+  it('exits cleanly on Ctrl-C, and leaves no processes behind', async () => {
     const session = start();
     await eventually('the introduction', () => session.said().includes("'help' lists"));
     const folder = /logs: (.*)\/nodes\//.exec(session.said())?.[1] ?? '';
@@ -137,7 +137,7 @@ describe('npm run cluster', () => {
     assert.ok(!processes.some(isAlive));
   });
 
-  it('leaves nothing behind when a signal comes while the cluster starts', async () => {
+  it('leaves nothing behind on a signal during start-up', async () => {
     const temporary = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
     try {
       const session = open(['--model', 'raft'], { ...process.env, TMPDIR: temporary });
@@ -154,7 +154,7 @@ describe('npm run cluster', () => {
     }
   });
 
-  it('says which port is taken, and exits with 255', async () => {
+  it('reports a port that is in use, and exits with 255', async () => {
     const taken = createServer();
     const port = await listenOnFreePort(taken);
     const session = start('--base-port', String(port), '--nodes', '1');

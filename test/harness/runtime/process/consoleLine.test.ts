@@ -4,7 +4,7 @@ import { nodeId } from '../../../../nodes/kernel/ids.ts';
 
 const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
 
-describe('a line of the console', () => {
+describe('the console parser', () => {
   for (const [line, command] of [
     ['read k', { kind: 'ask', action: { kind: 'read', key: 'k' }, at: null }],
     ['read k @2', { kind: 'ask', action: { kind: 'read', key: 'k' }, at: n2 }],
@@ -34,7 +34,7 @@ describe('a line of the console', () => {
     ['partition 1 2', { kind: 'cut', left: [n1], right: [n2], mode: 'hold', oneWay: false }],
     ['Exit', { kind: 'quit' }],
   ] as const) {
-    it(`understands: ${line}`, () => assert.deepEqual(parseLine(line), command));
+    it(`parses: ${line}`, () => assert.deepEqual(parseLine(line), command));
   }
 
   for (const line of [
@@ -51,7 +51,7 @@ describe('a line of the console', () => {
     'cut 1 1',
     'cut 1 2 sideways',
   ]) {
-    it(`says what it expected instead of: ${line}`, () => {
+    it(`shows the usage for: ${line}`, () => {
       const command = parseLine(line);
       assert.ok(command.kind === 'problem');
       assert.match(command.why, /^expected: /);
@@ -59,7 +59,7 @@ describe('a line of the console', () => {
     });
   }
 
-  it('asks for what a choice of the menu leaves open, line by line', () => {
+  it('prompts for the missing arguments of a menu choice, one per line', () => {
     const key = parseLine('1');
     assert.ok(key.kind === 'prompt' && key.missing === 'key');
     const value = continuePrompt(key, ' k ');
@@ -69,7 +69,7 @@ describe('a line of the console', () => {
     assert.deepEqual(continuePrompt(value, ''), { kind: 'nothing' });
   });
 
-  it('suggests the command that was meant', () => {
+  it('suggests a command for a typo', () => {
     assert.deepEqual(parseLine('wrte k 1'), {
       kind: 'problem',
       why: "unknown command 'wrte'. Did you mean 'write'? 'help' lists the commands.",

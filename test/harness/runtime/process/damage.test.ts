@@ -1,4 +1,4 @@
-/** Damaged journals: whatever a loss of power does to what was not synced, what was promised is there afterwards. */
+/** Whatever a power loss does to the unsynced part of a journal, the synced part survives. */
 import assert from 'node:assert/strict';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +26,7 @@ describe('damage to a journal', () => {
     journal.close();
   }
 
-  /** A journal as a kill leaves it: the last group was written, and its sync had not ended. */
+  /** A journal as a kill leaves it: the last group was written, but its sync had not completed. */
   async function writeUnsynced(synced: string[], last: string[]): Promise<void> {
     await write(synced);
     const published = join(folder, syncedFile);
@@ -45,7 +45,7 @@ describe('damage to a journal', () => {
   };
 
   for (const damage of damages) {
-    it(`by a ${damage} loses what was not synced from some record on, and nothing else`, async () => {
+    it(`by a ${damage} loses a suffix of the unsynced records, and nothing else`, async () => {
       const lengths = new Set<number>();
       for (let seed = 0; seed < 40; seed++) {
         await writeUnsynced(['a', 'b'], ['c'.repeat(40), 'd'.repeat(40), 'e'.repeat(40)]);
@@ -81,7 +81,7 @@ describe('damage to a journal', () => {
       }
   });
 
-  it('finds nothing where there is no journal', () => {
+  it('does nothing if there is no journal', () => {
     assert.equal(unsyncedBytes(folder), 0);
     assert.equal(damageJournal(folder, 'cut', createPrng(1)), null);
   });

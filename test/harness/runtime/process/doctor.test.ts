@@ -7,7 +7,7 @@ const run = promisify(execFile);
 const doctor = [commandLine, 'jepsen', 'doctor', '--json'];
 
 describe('npm run jepsen -- doctor', () => {
-  it('says of each thing what it found and what follows, as one JSON value', async () => {
+  it('prints each check with its result and its consequence, as one JSON value', async () => {
     const { stdout } = await run(process.execPath, doctor);
     const findings = JSON.parse(stdout) as { name: string; value: unknown; state: string; so: string }[];
     const names = findings.map(({ name }) => name);

@@ -1,6 +1,6 @@
 /**
- * A harness that starts a cluster and then does nothing, as a program of its own: `fakeHarness.ts FOLDER TOY`. Says
- * `started` when the supervisor is there, `ready` when the nodes are, and `paused` when the second one is.
+ * A standalone harness that starts a cluster and then idles: `fakeHarness.ts FOLDER TOY`. Prints `started` once the
+ * supervisor runs, `ready` once the nodes are ready, and `paused` once the second node is paused.
  */
 import { startCluster, ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';

@@ -1,4 +1,4 @@
-/** What programs notice of libfaketime: another time of day, and nothing else. */
+/** Under libfaketime, programs see a different wall clock and no other change. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { NodeClock } from '../../../../harness/runtime/process/nodeClock.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { lackingProgram, needs } from '../../../programs.ts';
 
-/** Asks for all that a program can wait for, 50 ms each, and prints what did not wait, or failed. */
+/** Calls every kind of timed wait for 50 ms, and prints those that returned early or failed. */
 const waitsInC = `
 #define _GNU_SOURCE
 #include <pthread.h>
@@ -95,7 +95,7 @@ int main(void) {
 }
 `;
 
-/** The same in Python: time.sleep waits until a moment of monotonic time since 3.11. */
+/** The same in Python. Since 3.11, time.sleep waits for an absolute monotonic deadline. */
 const waitsInPython = `
 import asyncio, queue, threading, time
 def waits(name, what):
@@ -151,7 +151,7 @@ describe('under libfaketime', function () {
     return file;
   }
 
-  /** It waits as without it, and is an hour ahead. */
+  /** Asserts that the program waits normally and that its clock is an hour ahead. */
   async function mustWait(command: string, ...args: string[]): Promise<void> {
     const program = { clock: { preload: await prepareFaketime(folder) } };
     const clock = new NodeClock(folder);
@@ -170,12 +170,12 @@ describe('under libfaketime', function () {
     await mustWait(program);
   });
 
-  it('so do programs in Python', async function () {
+  it('Python programs wait as usual, but see a shifted wall clock', async function () {
     needs(this, [...lackingForFaketime(), ...lackingProgram('python3')]);
     await mustWait('python3', written('waits.py', waitsInPython));
   });
 
-  it('and programs in Node', async function () {
+  it('Node programs wait as usual, but see a shifted wall clock', async function () {
     needs(this, lackingForFaketime());
     await mustWait(process.execPath, written('waits.cjs', waitsInNode));
   });
@@ -193,7 +193,7 @@ describe('under libfaketime', function () {
     assert.deepEqual(programs.map(isGoProgram), [true, false, false]);
   });
 
-  it('nothing is preloaded from a path that the loader would take for two', async function () {
+  it('nothing is preloaded from a path that contains a space', async function () {
     needs(this, lackingForFaketime());
     const split = join(folder, 'two words');
     mkdirSync(split);
@@ -208,7 +208,7 @@ describe('under libfaketime', function () {
     }
   });
 
-  it('what is lacking is named with how to get it', () => {
+  it('missing prerequisites are listed with their install commands', () => {
     const path = process.env['PATH'];
     process.env['PATH'] = folder;
     try {

@@ -53,7 +53,7 @@ describe('the gRPC client', () => {
       ),
     );
   };
-  /** A server that has read the whole request when it is asked what to do. */
+  /** A server that calls `onCall` once it has read the whole request. */
   const serve = (onCall: OnCall): Promise<Endpoint> => {
     const server = createServer();
     server.on('session', (session) => sessions.add(session));
@@ -65,7 +65,7 @@ describe('the gRPC client', () => {
     });
     return listening(server);
   };
-  /** Answers with these bytes, and this status in the trailers. */
+  /** Responds with these bytes and trailers. */
   const answering =
     (bytes: Buffer, trailers: Record<string, string> = { 'grpc-status': '0' }): OnCall =>
     (stream) => {
@@ -73,7 +73,7 @@ describe('the gRPC client', () => {
       stream.on('wantTrailers', () => stream.sendTrailers(trailers));
       stream.end(bytes);
     };
-  /** A status alone, in the headers. */
+  /** Responds with only a status, in the headers. */
   const refusing =
     (trailers: Record<string, string>): OnCall =>
     (stream) =>
@@ -84,7 +84,7 @@ describe('the gRPC client', () => {
   const outcomeOf = async (onCall: OnCall, request = write): Promise<WireOutcome> =>
     client.send(await serve(onCall), request, timeoutMs);
 
-  it('sends over HTTP what is no method of the service', async () => {
+  it('uses HTTP for paths that are not methods of the service', async () => {
     const endpoint = await listening(
       createHttpServer((request, response) => response.end(JSON.stringify({ asked: request.url }))),
     );
@@ -117,7 +117,7 @@ describe('the gRPC client', () => {
     );
   });
 
-  it('carries many calls at once over one connection', async () => {
+  it('multiplexes concurrent calls over one connection', async () => {
     const endpoint = await serve((stream, _, bytes) => {
       const { key } = Read.requestDeserialize(bytes.subarray(5)) as { key: string };
       answering(framed(Read.responseSerialize({ value: JSON.stringify(key) })))(stream, {}, bytes);
@@ -163,7 +163,7 @@ describe('the gRPC client', () => {
     assert.deepEqual(await outcomeOf(refuse), { kind: 'refused' });
   });
 
-  it('finds a node again that was away', async () => {
+  it('reconnects to a node that was down', async () => {
     const endpoint = await serve(answering(framed(Buffer.alloc(0))));
     assert.equal((await client.send(endpoint, write, timeoutMs)).kind, 'answer');
     for (const server of servers) server.close();
@@ -179,7 +179,7 @@ describe('the gRPC client', () => {
     assert.equal((await client.send(endpoint, write, timeoutMs)).kind, 'answer');
   });
 
-  it('opens another connection to a node that takes no more calls on this one', async () => {
+  it('opens a new connection after a GOAWAY', async () => {
     const endpoint = await serve(answering(framed(Buffer.alloc(0))));
     assert.equal((await client.send(endpoint, write, timeoutMs)).kind, 'answer');
     const [session] = sessions;
@@ -219,7 +219,7 @@ describe('the gRPC client', () => {
     }
   });
 
-  it('reads and writes every digit of a value', async () => {
+  it('reads and writes large integers exactly', async () => {
     const value = '1700000000000000211';
     const outcome = await outcomeOf(answering(framed(Read.responseSerialize({ value }))), read);
     assert(outcome.kind === 'answer');
@@ -248,7 +248,7 @@ describe('the gRPC client', () => {
       isReached = true;
       stream.on('close', () => cancelled.resolve(stream.rstCode ?? -1));
     });
-    // On a busy machine it may take long until the server hears anything.
+    // On a busy machine, the request may take a long time to reach the server.
     for (const briefMs of [50, 500, 5_000, 50_000]) {
       assert.deepEqual(await client.send(endpoint, write, briefMs), { kind: 'timeout' });
       if (isReached) break;
@@ -257,7 +257,7 @@ describe('the gRPC client', () => {
     assert.deepEqual(await outcomeOf(refusing({ 'grpc-status': '4' })), { kind: 'timeout' });
   });
 
-  it('is not impressed by servers of other protocols', async () => {
+  it('reports broken for servers that speak other protocols', async () => {
     const http = await listening(createHttpServer((_, response) => response.end('{}')));
     const tcp = await listening(
       createTcpServer((socket) => socket.on('error', () => undefined).end('hello\r\n')),

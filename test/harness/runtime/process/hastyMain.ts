@@ -1,6 +1,6 @@
 /**
- * The node program on a disk that does not sync: a node answers before what it promises is durable, as one does that
- * forgot the sync. What it publishes as durable is true: only the journal as it was at the start.
+ * The node program on a disk that never syncs, so it acknowledges writes before they are durable. The durable length
+ * that it publishes is accurate: it stays at its initial value.
  */
 import { folderDisk, type Disk, type DiskFile } from '../../../../nodes/host/disk.ts';
 import { parseFlags } from '../../../../nodes/host/flags.ts';

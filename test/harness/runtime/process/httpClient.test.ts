@@ -13,7 +13,7 @@ const read: WireRequest = { method: 'GET', path: '/get/k' };
 const ok = 'HTTP/1.1 200 OK\r\nConnection: keep-alive\r\nContent-Length: 7\r\n\r\n{"v":1}';
 const silentOk = ok.replace('Connection: keep-alive\r\n', '');
 
-describe('the client', () => {
+describe('the HTTP client', () => {
   let server: Server;
   let endpoint: Endpoint;
   let client: HttpClient;
@@ -43,7 +43,7 @@ describe('the client', () => {
   const send = (request: WireRequest = read, timeoutMs = 60_000): ReturnType<HttpClient['send']> =>
     client.send(endpoint, request, timeoutMs);
 
-  it('sends what it is given: method, path, request id, body', async () => {
+  it('sends the method, path, request id and body', async () => {
     const seen: string[] = [];
     onRequest = (text, socket) => {
       seen.push(text);
@@ -64,7 +64,7 @@ describe('the client', () => {
   const answering = (body: string) => (_: string, socket: Socket) =>
     socket.write(`HTTP/1.1 200 OK\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
 
-  it('takes nothing for JSON that could not be written again: values nested without end', async () => {
+  it('treats a body that is nested too deeply as invalid JSON', async () => {
     const depth = 100_000;
     onRequest = answering('['.repeat(depth) + ']'.repeat(depth));
     const outcome = await send();
@@ -105,7 +105,7 @@ describe('the client', () => {
     assert.equal(connections, 1);
   });
 
-  it('has as many connections as requests at a time', async () => {
+  it('opens one connection for each concurrent request', async () => {
     await Promise.all([send(), send(), send()]);
     await Promise.all([send(), send(), send()]);
     assert.equal(connections, 3);
@@ -125,7 +125,7 @@ describe('the client', () => {
 
   it('reuses connections that stay open without announcing keep-alive', async () => {
     onRequest = (_, socket) => socket.write(silentOk);
-    await eventually('a connection that is used again', async () => {
+    await eventually('a reused connection', async () => {
       const before = connections;
       await send();
       return connections === before;

@@ -9,7 +9,7 @@ import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { eventually } from '../../../eventually.ts';
 import { isAlive, toyFolder, type ToyFolder } from './toyNode.ts';
 
-describe('a cluster for programs of others', () => {
+describe('a cluster for user programs', () => {
   let toy: ToyFolder;
   let cluster: ProcessCluster;
 
@@ -40,7 +40,7 @@ describe('a cluster for programs of others', () => {
       signal,
     });
   const printed = (): string => readFileSync(output(), 'utf8');
-  /** Prints the process id of a child that would live for long. */
+  /** Prints the process id of a long-lived child. */
   const lingering = 'sleep 1000 & echo $!; wait';
   const child = async (): Promise<number> => {
     await eventually('a process id', () => /\d+\n/.test(printedSoFar()));
@@ -54,7 +54,7 @@ describe('a cluster for programs of others', () => {
     }
   };
 
-  it('runs a job to its end: what it printed is kept, and it is no node', async () => {
+  it('runs a job to completion and captures its output, without treating it as a node', async () => {
     await open();
     const end = await run('echo $WORD; echo oh >&2; exit 5');
     assert(end.kind === 'exited');
@@ -69,7 +69,7 @@ describe('a cluster for programs of others', () => {
 
   it('kills a job that times out, with its children', async () => {
     await open();
-    // On a busy machine a job may take long until it says something.
+    // On a busy machine, a job may take a long time to print anything.
     for (const timeoutMs of [1_000, 10_000, 60_000]) {
       assert.equal((await run(lingering, timeoutMs)).kind, 'timed-out');
       if (printed() !== '') break;
@@ -77,7 +77,7 @@ describe('a cluster for programs of others', () => {
     assert.equal(isAlive(await child()), false);
   });
 
-  it('kills a job on abort, and when the cluster closes', async () => {
+  it('kills a job on abort', async () => {
     await open();
     const controller = new AbortController();
     const ended = run(lingering, 30_000, controller.signal);
@@ -115,7 +115,7 @@ describe('a cluster for programs of others', () => {
     await other.close();
   });
 
-  it('starts those in front of the nodes when the nodes are ready', async () => {
+  it('starts proxies once the nodes are ready', async () => {
     await open({ nodes: 3, first: 2 });
     const starts: string[] = [];
     const program = toy.program('');

@@ -1,4 +1,4 @@
-/** Reference nodes as processes, on a network where messages take their time. */
+/** Reference nodes as processes, on a network with latency. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,9 +46,9 @@ describe('a cluster on a network with latencies', () => {
       assert.equal(response.status, 200, await response.text());
       return performance.now() - startedMs;
     };
-    // A write first asks a majority for the latest timestamp.
+    // A write first queries a majority for the latest timestamp.
     const writes = [];
-    // The first one also takes what everything takes that is new.
+    // The first write also includes warm-up time.
     for (const value of [1, 2, 3]) writes.push(await timeOf('/client_write', { key: 'x', value }));
     const write = Math.min(...writes);
     assert(write >= otherMs + otherMs + writeMs + otherMs, `${write} ms`);

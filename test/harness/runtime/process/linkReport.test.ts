@@ -14,8 +14,8 @@ const quiet: LinkTraffic = {
   reset: 0,
 };
 
-describe('the report of the links', () => {
-  it('adds the links up', () => {
+describe('the link report', () => {
+  it('sums the counters of all links', () => {
     const probes = linkProbes([quiet, { ...quiet, dropped: 2, reset: 1 }]);
     assert.deepEqual(
       [probes['messages-passed'], probes['messages-dropped'], probes['connections-reset']],
@@ -23,7 +23,7 @@ describe('the report of the links', () => {
     );
   });
 
-  it('warns of faults of the network that met no message, and only of these', () => {
+  it('warns only about network faults that affected no message', () => {
     const partitioned = (fault: string): number => (fault === 'partition' ? 1 : 0);
     assert.match(linkWarnings(linkProbes([quiet]), partitioned).join(), /partition/);
     assert.deepEqual(linkWarnings(linkProbes([{ ...quiet, held: 1 }]), partitioned), []);

@@ -1,4 +1,4 @@
-/** A node that answers before its disk has synced: no kill shows it, a loss of power does. */
+/** A node that responds before its disk has synced: a kill does not expose it, but a power loss does. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,7 @@ import { defaultOptions } from '../../../../nodes/kernel/options.ts';
 const n1 = nodeId(1);
 const keys = Array.from({ length: 20 }, (_, at) => `k${at}`);
 
-describe('a loss of power', () => {
+describe('a power loss', () => {
   let folder = '';
   let cluster: ProcessCluster | undefined;
   const damaged: string[] = [];
@@ -53,7 +53,7 @@ describe('a loss of power', () => {
       signal: AbortSignal.timeout(60_000),
     });
 
-  /** Writes every key, and answers with those that are not there after the node has gone down like this. */
+  /** Writes every key, takes the node down in this way, and returns the keys that are missing after a restart. */
   async function lostBy(down: ClusterAction, value: string): Promise<readonly string[]> {
     for (const key of keys) assert.equal((await ask('/put', { key, value })).status, 200);
     assert.deepEqual(await cluster?.perform([down]), []);
@@ -73,7 +73,7 @@ describe('a loss of power', () => {
     assert.equal(damaged.length, 1);
   });
 
-  it('takes nothing that an honest node has acknowledged', async () => {
+  it('loses nothing that a correct node has acknowledged', async () => {
     await start();
     for (const damage of ['cut', 'tear', 'flip'] as const)
       assert.deepEqual(await lostBy({ kind: 'kill', node: n1, damage }, damage), []);

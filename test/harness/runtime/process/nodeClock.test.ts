@@ -1,4 +1,6 @@
-/** Wall clocks of real processes: told, or moved by libfaketime; wrong while they shall be, also over restarts and pauses. */
+/**
+ * Clock offsets of real processes, set by request or through libfaketime. They persist across restarts and pauses.
+ */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,7 +18,7 @@ import { needs } from '../../../programs.ts';
 
 const n1 = nodeId(1);
 
-/** Answers with its clocks. Takes POST /host/clock, and an offset from its command line, as reference nodes do. */
+/** Responds with its clocks. Like a reference node, it accepts POST /host/clock and an offset on its command line. */
 const source = `
 import http from 'node:http';
 const [port, offset = '0'] = process.argv.slice(2);
@@ -39,7 +41,7 @@ interface Clocks {
   readonly processId: number;
 }
 
-/** Much more than a question takes on a busy machine, much less than any offset. */
+/** Much more than a request takes on a busy machine, much less than any offset. */
 const slackMs = 20_000;
 
 describe('the clock of a process', () => {
@@ -86,14 +88,14 @@ describe('the clock of a process', () => {
     assert(Math.abs(wallMs - Date.now() - offsetMs) < slackMs, `${wallMs - Date.now()} ms, not ${offsetMs}`);
   }
 
-  /** Everything that may happen to a node whose clock is wrong. */
+  /** Checks the offset across kills, restarts and pauses. */
   async function mustStayWrong(): Promise<void> {
     await mustBeWrongBy(0);
     const before = await clocks();
     await perform({ kind: 'clock', node: n1, offsetMs: 3_600_000 });
     await mustBeWrongBy(3_600_000);
     const { monotonicMs } = await clocks();
-    assert(monotonicMs - before.monotonicMs < slackMs, 'monotonic time goes on as it did');
+    assert(monotonicMs - before.monotonicMs < slackMs, 'monotonic time is unaffected');
     await perform({ kind: 'kill', node: n1 }, { kind: 'start', node: n1 });
     await mustBeWrongBy(3_600_000);
     await perform({ kind: 'kill', node: n1 }, { kind: 'clock', node: n1, offsetMs: -3_600_000 });
@@ -136,7 +138,7 @@ describe('the clock of a process', () => {
     }
   });
 
-  it('of any other program is moved by libfaketime, which leaves nothing behind', async function () {
+  it('of any other program is shifted by libfaketime, which leaves nothing behind', async function () {
     needs(this, lackingForFaketime());
     await start({ preload: await prepareFaketime(folder) });
     const first = (await clocks()).processId;
@@ -147,7 +149,7 @@ describe('the clock of a process', () => {
     for (const processId of [first, last]) assert.ok(!existsSync(`/dev/shm/faketime_shm_${processId}`));
   });
 
-  it('is not reported as moved for a program that does not load libfaketime', async function () {
+  it('is not reported as shifted for a program that does not load libfaketime', async function () {
     needs(this, lackingForFaketime());
     await start({ preload: await prepareFaketime(folder) }, { LD_PRELOAD: '' });
     const [problem = ''] = (await cluster?.perform([{ kind: 'clock', node: n1, offsetMs: 3_600_000 }])) ?? [];

@@ -13,7 +13,7 @@ describe('captured output', () => {
 
   const content = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 
-  it('is kept up to a limit, over all incarnations together, and its end stays known', async () => {
+  it('is limited across all incarnations, while the tail stays current', async () => {
     const path = join(folder, 'stderr.log');
     const first = new PassThrough();
     void new OutputFile(first, path, 10);

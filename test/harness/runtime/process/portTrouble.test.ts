@@ -6,7 +6,7 @@ import { portHint, portTrouble, WrongPort } from '../../../../harness/runtime/pr
 
 const complaint = 'OSError: [Errno 98] Address already in use';
 
-describe('a node that cannot have its port', () => {
+describe('a node that cannot bind its port', () => {
   it('is diagnosed as a port in use', async () => {
     const server = createServer();
     const port = await listenOnFreePort(server);
@@ -16,7 +16,7 @@ describe('a node that cannot have its port', () => {
   });
 
   it('is diagnosed as TIME_WAIT, with the fix', async () => {
-    // Who ends a connection first keeps it for a minute.
+    // The side that closes first stays in TIME_WAIT for a minute.
     const server = createServer((socket) => socket.end());
     const port = await listenOnFreePort(server);
     const socket = connect({ host: '127.0.0.1', port });
@@ -32,12 +32,12 @@ describe('a node that cannot have its port', () => {
   });
 
   it('is diagnosed as a conflict on another port', () => {
-    // Free ports may have old connections of other tests; nothing here ever uses the first one.
+    // A free port may have TIME_WAIT connections from other tests; no test uses port 1.
     assert.equal(portTrouble(complaint, 1), 'another-port');
   });
 });
 
-describe('a program that listens elsewhere', () => {
+describe('a program that listens on another port', () => {
   const readyMs = 20_000;
   const [nowhere, elsewhere] = [(): readonly number[] => [], (): readonly number[] => [8080]];
 
@@ -58,7 +58,7 @@ describe('a program that listens elsewhere', () => {
     );
   });
 
-  it('has all of it while it listens nowhere, again', () => {
+  it('gets the whole timeout once it stops listening on the wrong port', () => {
     const wrongPort = new WrongPort(5001, readyMs);
     assert.equal(wrongPort.isCertain(0, elsewhere), false);
     assert.equal(wrongPort.isCertain(4_000, nowhere), false);

@@ -61,7 +61,7 @@ describe('a cluster of processes', () => {
     assert.equal(traffic.find(({ from }) => from === n1)?.passed, 1);
   });
 
-  it('gives nodes a clean environment and a group of their own', async () => {
+  it('gives each node a clean environment and its own process group', async () => {
     process.env['ORDEAL_TEST_SECRET'] = 'x';
     const cluster = await start();
     delete process.env['ORDEAL_TEST_SECRET'];
@@ -78,7 +78,7 @@ describe('a cluster of processes', () => {
     assert.equal(stat[5], stat[0], 'leads its session');
   });
 
-  it('keeps what nodes print, up to a limit', async () => {
+  it('captures the output of nodes', async () => {
     const cluster = await start('--chatty');
     const file = join(toy.path, 'nodes', 'n1', 'stdout.log');
     await eventually('the output', () => statSync(file).size > 1 << 20);
@@ -86,7 +86,7 @@ describe('a cluster of processes', () => {
     await cluster.close();
   });
 
-  it('kills with effect, refuses connections then, and starts again on the same port, data and links', async () => {
+  it('kills a node, and restarts it with the same port, data and links', async () => {
     const cluster = await start();
     const before = await pid(cluster, n2);
     const url = cluster.url(n2);
@@ -100,7 +100,7 @@ describe('a cluster of processes', () => {
     assert.equal((await relay(cluster)).id, '2');
   });
 
-  it('kills children of nodes with them', async () => {
+  it('kills the children of a node with it', async () => {
     const cluster = await start('--child', { nodes: 1 });
     const { child } = await get<{ child: number }>(cluster, n1, '/pid');
     assert.ok(isAlive(child));
@@ -108,14 +108,14 @@ describe('a cluster of processes', () => {
     assert.equal(isAlive(child), false);
   });
 
-  it('kills even children that left the group of their node, at the end', async () => {
+  it('kills children that left the process group when the cluster closes', async () => {
     const cluster = await start('--runaway', { nodes: 1 });
     const { child } = await get<{ child: number }>(cluster, n1, '/pid');
     await cluster.close();
     await eventually('the runaway is gone', () => !isAlive(child));
   });
 
-  it('kills processes that left the group of a node, however it ends, and no others', async () => {
+  it('kills the escaped processes of a node however it exits, and those of no other node', async () => {
     const cluster = await start('--runaway');
     const child = async (node: typeof n1): Promise<number> =>
       (await get<{ child: number }>(cluster, node, '/pid')).child;
@@ -130,13 +130,13 @@ describe('a cluster of processes', () => {
     assert.ok(isAlive(other));
   });
 
-  it('pauses also what has left the group of a node', async () => {
+  it('also pauses processes that left the process group', async () => {
     const cluster = await start('--runaway', { nodes: 1 });
     const { child } = await get<{ child: number }>(cluster, n1, '/pid');
     await cluster.perform([{ kind: 'pause', node: n1 }]);
     assert.equal(stateOf(child), 'T');
     await cluster.perform([{ kind: 'resume', node: n1 }]);
-    await eventually('it goes on', () => stateOf(child) !== 'T');
+    await eventually('it resumes', () => stateOf(child) !== 'T');
     await cluster.perform([
       { kind: 'pause', node: n1 },
       { kind: 'kill', node: n1 },
@@ -144,7 +144,7 @@ describe('a cluster of processes', () => {
     assert.ok(!isAlive(child));
   });
 
-  it('pauses until it resumes', async () => {
+  it('pauses and resumes a node', async () => {
     const cluster = await start();
     const paused = await pid(cluster, n2);
     assert.deepEqual(await cluster.perform([{ kind: 'pause', node: n2 }]), []);
@@ -164,7 +164,7 @@ describe('a cluster of processes', () => {
     assert.equal(await get(cluster, n2, '/starts'), 2);
   });
 
-  it('stops with SIGTERM, paused nodes too, and with SIGKILL who does not listen', async () => {
+  it('stops nodes with SIGTERM, even paused ones, and with SIGKILL if they ignore it', async () => {
     const cluster = await start('--deaf', { stopGraceMs: 100 });
     const deaf = await pid(cluster, n1);
     assert.deepEqual(await cluster.perform([{ kind: 'stop', node: n1 }]), []);
@@ -175,7 +175,7 @@ describe('a cluster of processes', () => {
     await polite.perform([{ kind: 'pause', node: n1 }]);
     const startedMs = performance.now();
     assert.deepEqual(await polite.perform([{ kind: 'stop', node: n1 }]), []);
-    assert.ok(performance.now() - startedMs < stopGraceMs, 'within the grace');
+    assert.ok(performance.now() - startedMs < stopGraceMs, 'within the grace period');
     assert.equal(isAlive(asked), false);
   });
 
@@ -212,7 +212,7 @@ describe('a cluster of processes', () => {
     cluster.watch({ onExited: (node, why) => exits.push(`${node} ${why}`), onFailed: () => undefined });
     await cluster.perform([{ kind: 'kill', node: n1 }]);
     await fetch(`${cluster.url(n2)}/exit`).catch(() => undefined);
-    await eventually('the news', () => exits.length > 0);
+    await eventually('the exit report', () => exits.length > 0);
     assert.deepEqual(exits, ['n2 exited with code 7']);
     assert.equal(cluster.state(n2), 'down');
     assert.deepEqual(await cluster.perform([{ kind: 'start', node: n2 }]), []);
@@ -226,7 +226,7 @@ describe('a cluster of processes', () => {
     assert.deepEqual(processesOf(toy.path), []);
   });
 
-  it('runs side by side with others', async () => {
+  it('runs concurrently with other clusters', async () => {
     const many = await Promise.all(
       ['a', 'b', 'c', 'd'].map((name) => start('', { folder: join(toy.path, name), nodes: 3 })),
     );
@@ -249,7 +249,7 @@ describe('a cluster of processes', () => {
   });
 
   it('quotes the output of a node that never listened, and leaves nothing behind', async () => {
-    // On a busy machine a process may take long until it says something.
+    // On a busy machine, a process may take a long time to print anything.
     for (const readyMs of [400, 4_000, 40_000]) {
       const failure = await start('--never', { nodes: 2, readyMs }).catch((error: unknown) => error);
       assert.ok(failure instanceof HarnessError);
@@ -260,7 +260,7 @@ describe('a cluster of processes', () => {
       assert.deepEqual(processesOf(toy.path), []);
       if (failure.message.includes('I would rather not')) return;
     }
-    assert.fail('what it said is not told');
+    assert.fail('the error does not quote the output');
   });
 
   it('adds a node, and removes one with its data without reusing its port', async () => {
@@ -336,7 +336,7 @@ describe('a cluster of processes', () => {
 });
 
 describe('free ports', () => {
-  it('are outside of the range of outgoing connections', async () => {
+  it('are below the ephemeral range', async () => {
     const range = isLinux ? readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8') : '49152\t65535';
     const [low = 0] = range.split('\t').map(Number);
     assert.ok((await freePort()) < low);

@@ -23,7 +23,7 @@ const send: Command = {
 };
 const finish: Command = { kind: 'finish' };
 
-/** A run that answers each kind of report with fixed commands, and keeps the reports. */
+/** A run that responds to each kind of report with fixed commands, and records the reports. */
 class ScriptedRun implements Run {
   readonly reports: { report: Report; nowNs: number }[] = [];
   private readonly script: Partial<Record<Report['kind'], readonly Command[] | (() => readonly Command[])>>;
@@ -88,7 +88,7 @@ describe('the process driver', () => {
       ...more,
     });
 
-  it('carries out what the run commands, and reports what came of it', async () => {
+  it('executes the commands of a run, and reports their outcomes', async () => {
     const actions = [{ kind: 'kill', node }] as const;
     const run = new ScriptedRun({
       start: [{ kind: 'record', op }, send],
@@ -113,7 +113,7 @@ describe('the process driver', () => {
       times,
       [...times].sort((a, b) => a - b),
     );
-    assert.equal(closed, 0, 'a run that ended well leaves the cluster to its owner');
+    assert.equal(closed, 0, 'a successful run leaves the cluster open');
   });
 
   it('never wakes the run early, and honours only the latest wake time', async () => {
@@ -149,7 +149,7 @@ describe('the process driver', () => {
     assert.deepEqual(run.reports[1]?.report, { kind: 'exited', node, why: 'exited with code 1' });
   });
 
-  it('hands in an interrupt, once, and lets the run end', async () => {
+  it('delivers an interrupt once, and lets the run finish', async () => {
     const stopping = new AbortController();
     const run = new ScriptedRun({ start: [{ kind: 'wake', atNs: 60e9 }], interrupt: [finish] });
     const ended = drive(run, { signal: stopping.signal });
@@ -158,7 +158,7 @@ describe('the process driver', () => {
     assert.deepEqual(run.kinds(), ['start', 'interrupt']);
   });
 
-  it('interrupts a run that does not finish in time, and gives it up when that does not help', async () => {
+  it('interrupts a run at its deadline, and abandons it after the grace period', async () => {
     const run = new ScriptedRun({ start: [{ kind: 'wake', atNs: 60e9 }] });
     await assert.rejects(drive(run, { deadlineMs: 30, interruptGraceMs: 30 }), (error: unknown) => {
       assert.ok(error instanceof HarnessError);
@@ -169,7 +169,7 @@ describe('the process driver', () => {
     assert.equal(closed, 1);
   });
 
-  it('gives up a run that waits for nothing', async () => {
+  it('fails a run that is stuck', async () => {
     await assert.rejects(drive(new ScriptedRun({ start: [] })), /the run is stuck/);
     assert.equal(closed, 1);
   });
@@ -195,7 +195,7 @@ describe('the process driver', () => {
     assert.equal(closed, 4);
   });
 
-  it('reports no more after the end', async () => {
+  it('reports nothing after the run has finished', async () => {
     const run = new ScriptedRun({ start: [send, finish] });
     await drive(run);
     watcher.onExited(node, 'late');

@@ -10,7 +10,7 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 describe('a custom .proto', () => {
   const folder = temporaryFolder();
   const save = (text: string, name = 'node.proto'): void => writeFileSync(join(folder(), name), text);
-  /** What comes back from a server that answers the message that it got. */
+  /** The response of a server that echoes the message. */
   const echoed = (fields: string, body: Json): Json => {
     save(`syntax = "proto3"; package p; service Echo { rpc Say(M) returns (M); }
       enum Color { RED = 0; BLUE = 1; } message Inner { string text = 1; M outer = 2; } message M { ${fields} }`);
@@ -19,7 +19,7 @@ describe('a custom .proto', () => {
     return method.answer(method.request(body));
   };
 
-  it('gives every value back as it was written, whatever its field can hold', () => {
+  it('round-trips JSON values through string and bytes fields', () => {
     const values: readonly Json[] = [
       ...[1, -2.5, true, null, 'a', '', '5', '"a"', 'null', 'true', ' 5', '[1', 'é', '7N', '7NN'],
       ...['1700000000000000211N', [1, ['a', null]], { a: { b: 1 } }],
@@ -42,7 +42,7 @@ describe('a custom .proto', () => {
     assert.deepEqual(echoed(fields, body), body);
   });
 
-  it('knows messages in messages, lists, maps, and names of numbers', () => {
+  it('supports nested messages, repeated fields, maps and enums', () => {
     const fields =
       'Inner in = 1; repeated Inner ins = 2; map<string, int32> counts = 3; Color color = 4; optional int32 maybe = 5;';
     const empty = { text: '', outer: null };
@@ -78,7 +78,7 @@ describe('a custom .proto', () => {
     assert.throws(() => echoed('int32 a = 1;', { a: 2 ** 31 }), /a is int32, which cannot hold 2147483648/);
   });
 
-  it('may import others, from beside it or from its folder, and what everybody has', () => {
+  it('may import files next to it, files in the submission folder, and well-known types', () => {
     mkdirSync(join(folder(), 'protos'));
     save('syntax = "proto3"; package q; message Key { string clave = 1; }', 'protos/keys.proto');
     save(
@@ -93,7 +93,7 @@ describe('a custom .proto', () => {
     assert.deepEqual([...readProto(folder(), 'protos/node.proto').keys()], ['/S/Ping', '/S/Get']);
   });
 
-  it('that is wrong is refused with its line', () => {
+  it('with an error is rejected with the line number', () => {
     const head = 'syntax = "proto3";\n';
     const rpc = (type: string): string => `service S {\n  rpc Get(${type}) returns (M);\n}\nmessage M {}\n`;
     for (const [text, problem] of [

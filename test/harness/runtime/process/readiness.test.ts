@@ -17,7 +17,7 @@ import { nodeId } from '../../../../nodes/kernel/ids.ts';
 const host = '127.0.0.1';
 
 describe('whether a port accepts connections', () => {
-  it('is so while a server does', async () => {
+  it('is true only while a server listens', async () => {
     const server = createServer((socket) => socket.destroy());
     const port = await listenOnFreePort(server);
     assert.equal(await accepts({ host, port }), true);
@@ -40,7 +40,7 @@ describe('whether a port accepts connections', () => {
     assert.equal(await listensUnprobed(place, place), false);
   });
 
-  it('is not shown by a connection to itself', async () => {
+  it('is not proved by a self-connection', async () => {
     const port = await freePort();
     const socket = connect({ host, port, localPort: port });
     await once(socket, 'connect');
@@ -50,7 +50,7 @@ describe('whether a port accepts connections', () => {
 });
 
 describe('the error line in the output of a program', () => {
-  it('is its complaint, not what interpreters add', () => {
+  it('is the error message, not the stack trace or version that follows it', () => {
     const node = 'x.mjs:1\n\nError: boom\n    at Server.emit\n    code: 5\n}\n\nNode.js v20.20.2';
     const python = 'Traceback (most recent call last):\n  File "x.py", line 1\nKeyError: 5';
     const go = 'panic: boom\n\ngoroutine 1 [running]:\nmain.main()\n\t/x.go:5\nexit status 2';

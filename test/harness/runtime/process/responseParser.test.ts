@@ -6,7 +6,7 @@ import {
   type Parsed,
 } from '../../../../harness/runtime/process/responseParser.ts';
 
-/** Feeds bytes in pieces that end at `cuts`; the result of the piece that settled it, else null. */
+/** Feeds bytes in pieces that end at `cuts`. Returns the first result, or null if there is none. */
 function feed(parser: ResponseParser, bytes: Buffer, cuts: readonly number[] = []): Parsed {
   const ends = [...cuts.map((cut) => cut % (bytes.length + 1)), bytes.length].sort((a, b) => a - b);
   let from = 0;
@@ -53,7 +53,7 @@ describe('parsing a response', () => {
     );
   });
 
-  it('keeps what it needs when the memory of a piece is used again', () => {
+  it('copies a partial response, so the caller may reuse its buffer', () => {
     const parser = new ResponseParser();
     const wire = Buffer.from(sized('abcdef'));
     const piece = Buffer.from(wire.subarray(0, -3));
@@ -69,7 +69,7 @@ describe('parsing a response', () => {
     assert.deepEqual(parser.end(), { status: 200, body: '{"a":1}', next: 'close' });
   });
 
-  it('understands lines that end without a carriage return', () => {
+  it('accepts lines that end in a bare LF', () => {
     const wire = Buffer.from('HTTP/1.1 200 OK\nContent-Length: 4\n\n\n\n{}');
     const expected = { status: 200, body: '\n\n{}', next: 'unsaid' };
     assert.deepEqual(feed(new ResponseParser(), wire), expected);
@@ -108,18 +108,18 @@ describe('parsing a response', () => {
   });
 
   for (const [name, wire] of [
-    ['something else', 'hello\r\n\r\n'],
+    ['a response that is not HTTP', 'hello\r\n\r\n'],
     ['contradictory lengths', 'HTTP/1.1 200 OK\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n'],
     [
-      'a length beside an encoding',
+      'both a length and an encoding',
       'HTTP/1.1 200 OK\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n',
     ],
     ['a chunk without a size', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nxyz\r\n'],
     ['a chunk longer than its size', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nabcd\r\n'],
-    ['a head without end', `HTTP/1.1 200 OK\r\nX: ${'x'.repeat(70_000)}`],
+    ['an oversized header', `HTTP/1.1 200 OK\r\nX: ${'x'.repeat(70_000)}`],
     ['a body beyond the limit', `HTTP/1.1 200 OK\r\nContent-Length: ${answerBytesMax + 1}\r\n\r\n`],
   ] as const) {
-    it(`refuses ${name}`, () => {
+    it(`rejects ${name}`, () => {
       const parsed = feed(new ResponseParser(), Buffer.from(wire));
       assert.ok(parsed !== null && 'malformed' in parsed);
     });

@@ -32,7 +32,7 @@ const crashed = (text: string): string =>
     printed: { text, file: '' },
   });
 
-describe('what to do about a program that does not start', () => {
+describe('the hint for a program that does not start', () => {
   it('explains why it cannot be spawned', () => {
     assert.match(spawnHint('no-such-program'), /installed and on the PATH/);
     assert.match(spawnHint('test'), /is a folder/);
@@ -49,11 +49,11 @@ describe('what to do about a program that does not start', () => {
     assert.match(
       crashed("Error: Cannot find module './lib/store.js'"),
       /run the command above/,
-      'that is no package',
+      'a relative path is not a package',
     );
   });
 
-  it('names the file that "run" has wrong', () => {
+  it('names a missing file in "run"', () => {
     const python = "python3: can't open file '/runs/n1/copy/nodes.py': [Errno 2] No such file or directory";
     const node = "Error: Cannot find module '/runs/n1/copy/nodes.mjs'\n  code: 'MODULE_NOT_FOUND',\n";
     assert.match(crashed(python), /nodes\.py does not exist .*"run"/);
@@ -79,7 +79,7 @@ describe('what to do about a program that does not start', () => {
 });
 
 describe('a node that hangs under libfaketime', () => {
-  it('is not told to check its port, unless it listens on another', () => {
+  it('gets a hint about clock faults, unless it listens on another port', () => {
     assert.match(failed({ isUnderFaketime: true }), /without the clock fault/);
     assert.match(failed({ isUnderFaketime: true, listensOn: [80] }), /must use the port/);
   });

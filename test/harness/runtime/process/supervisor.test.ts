@@ -41,19 +41,19 @@ describe('the supervisor', () => {
     return found;
   }
 
-  /** Resolves when the fake harness has said `word`. */
+  /** Resolves when the fake harness has printed `word`. */
   async function startHarness(word: string): Promise<ChildProcess> {
     const args = ['--import', 'tsx', fakeHarness, toy.path, join(toy.path, 'toy.mjs')];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     harness = child;
     let said = '';
     child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));
-    await eventually(`the fake harness says ${word}`, () => said.includes(`${word}\n`));
+    await eventually(`the fake harness prints ${word}`, () => said.includes(`${word}\n`));
     return child;
   }
 
   for (const signal of ['SIGKILL', 'SIGINT'] as const) {
-    it(`leaves no process behind when the harness ends by ${signal}, not even a paused one`, async () => {
+    it(`leaves no process behind when the harness dies of ${signal}, not even a paused one`, async () => {
       const child = await startHarness('paused');
       const own = processesOf(toy.path).filter((processId) => processId !== child.pid);
       assert.equal(own.length, 4, 'supervisor and three nodes');
@@ -71,7 +71,7 @@ describe('the supervisor', () => {
     await eventually('all gone', () => processesOf(toy.path).length === 0);
   });
 
-  it('does not listen to the signals of a terminal', async () => {
+  it('ignores terminal signals', async () => {
     cluster = await startCluster({ nodes: 1, program: toy.program(), folder: toy.path, seed: 1 });
     const supervisor = supervisorOf(toy.path);
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.kill(supervisor, signal);
@@ -79,14 +79,14 @@ describe('the supervisor', () => {
     assert.ok(isAlive(supervisor));
   });
 
-  it('is missed when it dies: the harness kills the nodes, paused ones and their children too, and fails', async () => {
+  it('fails the cluster if it dies, and the harness kills all nodes and their children', async () => {
     cluster = await startCluster({ nodes: 2, program: toy.program('--child'), folder: toy.path, seed: 1 });
     const failures: Error[] = [];
     cluster.watch({ onExited: () => undefined, onFailed: (error) => failures.push(error) });
     await cluster.perform([{ kind: 'pause', node: n2 }]);
     const nodes = processesOf(toy.path);
     process.kill(supervisorOf(toy.path), 'SIGKILL');
-    await eventually('the news', () => failures.length === 1);
+    await eventually('the failure report', () => failures.length === 1);
     await eventually('all gone', () => !nodes.some(isAlive));
     assert.ok(failures[0] instanceof HarnessError);
     assert.match(failures[0].message, /supervisor of the cluster died \(SIGKILL\)/);

@@ -1,4 +1,4 @@
-/** A toy node as a program of its own: a plain .mjs in a temporary folder, so that it starts as fast as Node can. */
+/** A standalone toy node: a plain .mjs file in a temporary folder, so that it starts as fast as Node can. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,10 +8,10 @@ import * as platform from '../../../../harness/runtime/platform.ts';
 import { processesWith } from '../../../e2e/processes.ts';
 
 /**
- * Answers POST /echo with its body, GET /pid with its process id, GET /env with its environment, GET /relay/<port> with
- * the answer of a peer's /pid. Counts its starts in its data directory (GET /starts). `--child`: has a child process.
- * `--runaway`: that leaves the group, and has so much memory that it takes a moment to end. `--never`: never listens.
- * `--fail`: complains and exits. `--deaf`: ignores SIGTERM. `--chatty`: prints a lot.
+ * Responds to POST /echo with the body, GET /pid with its process id, GET /env with its environment, and GET
+ * /relay/<port> with a peer's /pid. Counts its starts in its data directory (GET /starts). `--child`: has a child
+ * process. `--runaway`: the child leaves the group, and holds enough memory to be slow to exit. `--never`: never
+ * listens. `--fail`: prints errors and exits. `--deaf`: ignores SIGTERM. `--chatty`: prints a lot.
  */
 const source = `
 import http from 'node:http';
@@ -84,7 +84,7 @@ export function toyFolder(): ToyFolder {
   };
 }
 
-/** Whether a process exists and is more than a corpse that nobody has collected. */
+/** Whether a process exists and is not a zombie. */
 export function isAlive(processId: number): boolean {
   try {
     process.kill(processId, 0);
@@ -99,7 +99,10 @@ export function stateOf(processId: number): string {
   return platform.stateOf(processId)?.state ?? '';
 }
 
-/** Nodes and supervisors of a run in this folder: a command line names it, or the errors of the process are written there. */
+/**
+ * The nodes and supervisors of a run in this folder: processes whose command line names it, or whose stderr goes
+ * there.
+ */
 export function processesOf(folder: string): number[] {
   if (!platform.isLinux) {
     const writers = spawnSync('lsof', ['-t', '-a', '-d', '2', '+D', folder], { encoding: 'utf8' }).stdout;

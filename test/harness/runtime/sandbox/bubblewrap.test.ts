@@ -1,4 +1,4 @@
-/** Programs in a sandbox reach for files that these tests have made, and for no others. */
+/** The sandboxed programs try to access only files that these tests created. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ describe('a program in a sandbox', () => {
     return file;
   }
 
-  /** What a shell prints that runs in run/n1/copy, with a home of ours. */
+  /** The output of a sandboxed shell in run/n1/copy, with a fake home folder. */
   function said(script: string): string {
     const [home, copy, data] = ['home', 'run/n1/copy', 'run/n1/data'].map((name) => join(folder(), name));
     assert.ok(home !== undefined && copy !== undefined && data !== undefined);
@@ -44,14 +44,14 @@ describe('a program in a sandbox', () => {
     assert.equal(readFileSync(log, 'utf8'), 'printed');
   });
 
-  it('finds nothing of other nodes, of results, or of the home of the caller', () => {
+  it('cannot read other nodes, the results or the home folder of the caller', () => {
     const hidden = ['run/n2/data/journal', 'run/results.json', 'home/notes', 'home/.cargo/credentials.toml'];
     const shown = place('home/.cargo/bin/tool', 'a tool');
     const files = hidden.map((name) => place(name));
     assert.equal(said(`cat ${[shown, ...files].join(' ')} 2>/dev/null || true`), 'a tool');
   });
 
-  it('finds nothing of a project that lies among the programs of the system, but its packages', () => {
+  it('sees only its own folders of a project under /usr', () => {
     const machine = { env: { PATH: '/usr/bin' }, home: '/root', hidden: ['/usr/src/course', '/usr'] };
     const copy = '/usr/src/course/runs/1/nodes/n1/copy';
     const words = new Bubblewrap(folder(), machine, limitsOfNodes)
@@ -76,7 +76,7 @@ describe('a program in a sandbox', () => {
     assert.equal(said('cat /proc/self/oom_score_adj'), '1000\n');
   });
 
-  it('has temporary files and processes of its own', () => {
+  it('has its own /tmp and process namespace', () => {
     const name = `ordeal-${process.pid}`;
     const script = `echo text >/tmp/${name}; cat /tmp/${name}; kill -0 ${process.pid} 2>/dev/null || echo nobody; id -un`;
     assert.equal(said(script), 'text\nnobody\nnode\n');

@@ -11,7 +11,7 @@ import { needsSandbox } from './needsSandbox.ts';
 
 const limits = { memoryMiB: 200, processes: 12, cpuSeconds: 2, fileMiB: 2, diskMiB: 8 };
 
-/** Once somebody has asked, each node takes too much of one thing. The last one is polite, and says good-bye. */
+/** After its first request, each node exceeds one limit. The last one exceeds none, and writes a file on SIGTERM. */
 const source = `
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
@@ -77,14 +77,14 @@ describe('a node in a sandbox', () => {
       cluster.watch({ onExited: (node, why) => reasons.set(node, why), onFailed: assert.fail });
       await Promise.all(cluster.nodes.map((node) => fetch(cluster.url(node))));
       await eventually(
-        () => `five ends: ${JSON.stringify([...reasons])}`,
+        () => `five exits: ${JSON.stringify([...reasons])}`,
         () => reasons.size === 5,
       );
       assert.deepEqual(Object.fromEntries([...reasons].sort()), {
         n1: 'was killed for using more than 200 MiB of memory',
         n2: 'was killed for having more than 12 processes',
         n3: 'was killed for using more than 2 s of CPU time',
-        // Node is told, and decides itself; other programs are ended by a signal.
+        // Node gets an error and exits by itself; other programs are killed by a signal.
         n4: 'exited with code 1: EFBIG',
         n5: 'was killed for writing more than 8 MiB to disk',
       });

@@ -1,4 +1,4 @@
-/** For tests that only run where programs can be put in a sandbox. */
+/** Skips a test where sandboxes are unavailable. */
 import { whyNoSandbox } from '../../../../harness/runtime/netns/machine.ts';
 import { needs } from '../../../programs.ts';
 

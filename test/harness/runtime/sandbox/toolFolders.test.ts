@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { programFolders, toolFolders } from '../../../../harness/runtime/sandbox/toolFolders.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
-describe('what a sandbox shows of a home folder', () => {
+describe('the parts of a home folder that a sandbox exposes', () => {
   const folder = temporaryFolder();
 
   function shown(path: readonly string[], env: Readonly<Record<string, string>> = {}): readonly string[] {
@@ -15,22 +15,22 @@ describe('what a sandbox shows of a home folder', () => {
     return toolFolders({ env: { PATH, ...env }, home, hidden }).map((place) => place.slice(home.length + 1));
   }
 
-  it('are version managers with all that belongs to them', () => {
+  it('include the whole installation of a version manager', () => {
     assert.deepEqual(shown(['.nvm/v20/bin', '.pyenv/shims', '.pyenv/bin']), ['.nvm/v20', '.pyenv']);
   });
 
-  it('is not what lies beside the programs of the user', () => {
+  it('exclude private data next to the programs of the user', () => {
     for (const place of ['.local/share/keys', '.local/lib/python3', 'go/src/mine', 'go/pkg'])
       mkdirSync(join(folder(), place), { recursive: true });
     const found = shown(['bin', '.local/bin', 'course/bin', 'scripts']);
     assert.deepEqual(found, ['bin', '.local/bin', '.local/lib', 'course/bin', 'scripts', 'go/pkg']);
   });
 
-  it('is never the home itself, whatever a variable says', () => {
+  it('never include the home folder itself, even if a variable names it', () => {
     assert.deepEqual(shown(['scripts'], { PYTHONPATH: folder(), NODE_PATH: dirname(folder()) }), ['scripts']);
   });
 
-  it('is the place that the program of a command is linked from', () => {
+  it('include the installation that a symlinked program belongs to', () => {
     const home = folder();
     for (const place of ['bin', 'jdk/bin']) mkdirSync(join(home, place), { recursive: true });
     writeFileSync(join(home, 'jdk/bin/java'), '');

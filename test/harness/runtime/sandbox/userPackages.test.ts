@@ -6,10 +6,10 @@ import { userPackages } from '../../../../harness/runtime/sandbox/userPackages.t
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { lackingProgram, needs } from '../../../programs.ts';
 
-describe('the packages of a user, for programs with another home', () => {
+describe('user-installed packages, for programs with another HOME', () => {
   const home = temporaryFolder();
 
-  it('are where runtimes look by default, if there are any', () => {
+  it('are found in their default locations, if those exist', () => {
     assert.deepEqual(userPackages({}, home()), {});
     for (const folder of ['.local', 'go', '.local/share/gem/ruby/3.1.0', '.gem/ruby/3.1.0'])
       mkdirSync(join(home(), folder), { recursive: true });
@@ -20,7 +20,7 @@ describe('the packages of a user, for programs with another home', () => {
     });
   });
 
-  it('are where the user says, and nothing else of the environment is passed on', () => {
+  it('are located by environment variables, and no other variable is passed on', () => {
     mkdirSync(join(home(), 'go'));
     const env = { GOPATH: '/elsewhere', NODE_PATH: '/usr/lib/node_modules' };
     assert.deepEqual(userPackages({ ...env, HOME: home(), XDG_DATA_HOME: '/data' }, home()), env);

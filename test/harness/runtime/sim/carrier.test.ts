@@ -1,4 +1,4 @@
-/** Carried messages in the simulator: two directed links, one for the request and one for its answer. */
+/** Carried messages in the simulator: two directed links, one for the request and one for its response. */
 import assert from 'node:assert/strict';
 import { SimCluster } from '../../../../harness/runtime/sim/cluster.ts';
 import { calm } from '../../../../harness/runtime/sim/personality.ts';
@@ -74,7 +74,7 @@ describe('a carried message in the simulator', () => {
     assert.deepEqual([pair.appended, pair.heard], [['a'], [answered('a')]]);
   });
 
-  it('takes effect though its answer is lost, and its sender hears of nothing', () => {
+  it('takes effect even if its response is lost, and the sender times out', () => {
     const pair = new Pair();
     pair.rule('n2', { mode: 'drop' });
     pair.carry('a');
@@ -84,7 +84,7 @@ describe('a carried message in the simulator', () => {
     assert.deepEqual([pair.appended, pair.heard], [['a'], ['none']]);
   });
 
-  it('takes effect late when it was held, and its answer is no news any more', () => {
+  it('takes effect late if it was held, and its response is ignored after the timeout', () => {
     const pair = new Pair();
     pair.rule('n1', { mode: 'hold' });
     pair.carry('a');
@@ -95,7 +95,7 @@ describe('a carried message in the simulator', () => {
     assert.deepEqual([pair.appended, pair.heard], [['a'], ['none']]);
   });
 
-  it('has a late answer when that was held', () => {
+  it('completes late if its response was held', () => {
     const pair = new Pair();
     pair.rule('n2', { mode: 'hold' });
     pair.carry('a');
@@ -105,7 +105,7 @@ describe('a carried message in the simulator', () => {
     assert.deepEqual(pair.heard, [answered('a')]);
   });
 
-  it('slow links make both ways slow', () => {
+  it('is delayed by slow links in both directions', () => {
     const pair = new Pair();
     pair.rule('n1', { delayMs: 200 });
     pair.rule('n2', { delayMs: 200 });
@@ -116,14 +116,14 @@ describe('a carried message in the simulator', () => {
     assert.deepEqual(pair.heard, [answered('a')]);
   });
 
-  it('may come twice, and is answered once', () => {
+  it('may be delivered twice, but completes once', () => {
     const pair = new Pair(1);
     pair.carry('a');
     pair.pass(2000);
     assert.deepEqual([pair.appended, pair.heard], [['a', 'a'], [answered('a')]]);
   });
 
-  it('a node that is down refuses at once, as far as the link back lets it', () => {
+  it('to a node that is down fails at once, unless the return link is cut', () => {
     const pair = new Pair();
     pair.cluster.host(n2).kill();
     pair.carry('a');

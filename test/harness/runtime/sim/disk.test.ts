@@ -14,7 +14,7 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
 );
 
 describe('the simulated disk', () => {
-  it('recovers after a crash one of the journals since the last sync began, never a mixture', () => {
+  it('recovers a journal at least as new as the last completed sync, never a mixture', () => {
     fc.assert(
       fc.property(fc.array(acts, { maxLength: 60 }), fc.nat(), (script, seed) => {
         const prng = createPrng(seed);
@@ -50,7 +50,7 @@ describe('the simulated disk', () => {
     );
   });
 
-  it('keeps nothing of what was not synced when it is told so, and any prefix otherwise', () => {
+  it('keeps a random prefix of the unsynced records, or none without a random source', () => {
     const left = (seed: number | null): number => {
       const disk = new SimDisk();
       for (const record of [1, 2, 3]) disk.append(record);

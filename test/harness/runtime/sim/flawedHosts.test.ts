@@ -9,7 +9,7 @@ interface MochaReport {
   readonly passes: readonly { readonly fullTitle: string }[];
 }
 
-/** Runs the flawed hosts in a mocha of its own, which is expected to report failures. */
+/** Runs the flawed hosts in a separate mocha process, which is expected to report failures. */
 async function runFlawedHosts(): Promise<MochaReport> {
   const folders = ['nodes', 'harness', 'workloads', 'reports', 'test'];
   const folder = await compiled({ entries: ['test/harness/runtime/sim/flawedHosts.ts'], folders });
@@ -38,7 +38,7 @@ describe('a simulated host that breaks a law', () => {
   });
 
   for (const { flaw, law } of flaws) {
-    it(`${flaw}: the tests of law ${law} notice`, () => {
+    it(`${flaw}: fails the tests of law ${law}`, () => {
       const caught = report.failures.filter(
         ({ fullTitle }) => fullTitle.startsWith(`flaw ${flaw} `) && fullTitle.includes(`law ${law}:`),
       );

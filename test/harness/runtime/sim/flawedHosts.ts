@@ -1,9 +1,12 @@
-/** The host laws against hosts that break one each. Run by flawedHosts.test.ts in a mocha of its own: these must fail. */
+/**
+ * Tests the host laws against hosts that each break one. flawedHosts.test.ts runs this in a separate mocha process,
+ * where it must fail.
+ */
 import type { HostFlaw } from '../../../../harness/runtime/sim/flaws.ts';
 import { describeHostLaws } from '../../../nodes/host/laws.ts';
 import { simulatedLawWorld } from './lawWorld.ts';
 
-/** Each flaw, and the law whose tests must notice. */
+/** Each flaw, and the law whose tests must catch it. */
 export const flaws: readonly { readonly flaw: HostFlaw; readonly law: number }[] = [
   { flaw: 'reentrant', law: 1 },
   { flaw: 'early-output', law: 2 },

@@ -9,7 +9,7 @@ function freeze(value: unknown): void {
   for (const part of Object.values(value)) freeze(part);
 }
 
-/** The model, with everything that leaves a core frozen to the last field: whoever changes it later throws. */
+/** The model, with all messages and responses deeply frozen, so that a later mutation throws. */
 function frozen(model: NodeModel): NodeModel {
   return {
     ...model,
@@ -29,7 +29,7 @@ function frozen(model: NodeModel): NodeModel {
 }
 
 describe('messages in the simulator', () => {
-  it('are passed as they are, and nobody changes one afterwards', () => {
+  it('are never mutated after they are sent', () => {
     const campaign = campaignOf({ model: 'raft', set: ['snapshotEntries=4'], timeLimit: 3 });
     const model = frozen(campaign.model);
     for (const seed of [1, 2, 3, 4, 5]) {

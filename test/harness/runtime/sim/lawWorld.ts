@@ -1,4 +1,4 @@
-/** The simulated host as a world for the tests of the host laws: virtual time goes by only while a test lets it. */
+/** The simulated host as a fixture for the host law tests. Virtual time passes only when a test advances it. */
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';

@@ -1,4 +1,4 @@
-/** The simulated host keeps the host laws, by the same tests as the real one. */
+/** The simulated host obeys the host laws, checked by the same tests as the real host. */
 import { describeHostLaws } from '../../../nodes/host/laws.ts';
 import { simulatedLawWorld } from './lawWorld.ts';
 

@@ -1,4 +1,4 @@
-/** Members that come and go at random: a correct raft stays clean, one that changes too much at once is found. */
+/** Random membership changes: a correct Raft passes, and one that allows two changes at once is caught. */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
 import {
@@ -16,14 +16,14 @@ function trials(flags: Partial<CampaignOptions>, seeds: readonly number[]): read
   return seeds.map((seed) => runTrial(campaign, seed));
 }
 
-describe('members that change at random', () => {
+describe('random membership changes', () => {
   const revealing = [2, 12];
 
   it('leave a correct raft clean', () => {
     for (const { kind, explanation } of trials({}, revealing)) assert.equal(kind, null, explanation);
   });
 
-  it('find two changes at once', () => {
+  it('expose the bug two-changes-at-once', () => {
     const kinds = trials({ bug: 'two-changes-at-once' }, revealing).map(({ kind }) => kind);
     assert(
       kinds.some((kind) => kind === 'leader-completeness' || kind === 'election-safety'),
@@ -38,7 +38,7 @@ describe('members that change at random', () => {
     });
   }
 
-  it('are confirmed by the cluster, and as many as at first when all is over', () => {
+  it('are confirmed by the cluster, and end at the original cluster size', () => {
     const campaign = campaignOf(members);
     let [changes, losses] = [0, 0];
     for (const seed of [1, 2, 3]) {
@@ -53,7 +53,7 @@ describe('members that change at random', () => {
     assert(changes >= 10 && losses >= 1, `${changes} changes, ${losses} disks lost`);
   });
 
-  it('take turns only for models that can do that', () => {
+  it('are in the profile rotation only for models that support them', () => {
     const turns = (model: string): Set<string> => {
       const campaign = campaignOf({ model, set: [], timeLimit: 3 });
       return new Set(Array.from({ length: 12 }, (_, seed) => profileOf(campaign, seed).name));

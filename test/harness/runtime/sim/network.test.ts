@@ -10,7 +10,7 @@ import { openLink, type LinkRule } from '../../../../harness/contract/world.ts';
 const n1 = nodeId(1);
 const n2 = nodeId(2);
 
-/** A network of this character, with what arrives in it. */
+/** A network with these conditions, and a record of the messages that arrive. */
 function lay(character: Partial<NetworkPersonality>): {
   network: SimNetwork;
   scheduler: Scheduler;
@@ -42,23 +42,23 @@ const ascending = (numbers: readonly number[]): number[] => [...numbers].sort((a
 const all = (count: number): number[] => Array.from({ length: count }, (_, at) => at);
 
 describe('the simulated network', () => {
-  it('delivers everything once and in order when it is calm', () => {
+  it('delivers everything once and in order when it is quiet', () => {
     assert.deepEqual(carry(100, {}), all(100));
   });
 
-  it('reorders messages that travel alone, and loses none of them', () => {
+  it('reorders messages on unordered links, and loses none', () => {
     const arrived = carry(100, { ordered: false });
     assert.notDeepEqual(arrived, all(100));
     assert.deepEqual(ascending(arrived), all(100));
   });
 
-  it('loses and duplicates about as many as its character says', () => {
+  it('loses and duplicates messages at about the configured ratios', () => {
     const lost = 1000 - carry(1000, { lossRatio: 0.2 }).length;
     const doubled = carry(1000, { duplicateRatio: 0.2 }).length - 1000;
     for (const count of [lost, doubled]) assert(count > 150 && count < 250, `${count} of 1000`);
   });
 
-  it('is quiet in the end, whatever its character', () => {
+  it('is reliable after its stabilization time', () => {
     const bad = { lossRatio: 0.5, duplicateRatio: 0.5, latency: { minUs: 1e6, meanUs: 0, tailRatio: 0 } };
     const { network, scheduler, arrived } = lay({ ...bad, ordered: false, quietFromMs: 1000 });
     const send = (): void => all(100).forEach((number) => network.send(n1, n2, number));
@@ -68,12 +68,12 @@ describe('the simulated network', () => {
     assert(arrived.every(({ atUs }) => atUs < 2.01e6));
   });
 
-  it('a link that resets or duplicates by its rule does so too', () => {
+  it('applies the reset and duplicate ratios of a link rule', () => {
     assert(carry(1000, {}, { resetRatio: 0.5 }).length < 600);
     assert(carry(1000, {}, { duplicateRatio: 0.5 }).length > 1400);
   });
 
-  it('a held link delivers everything, late, once it passes again', () => {
+  it('delivers all held messages once a link passes again', () => {
     const { network, scheduler, arrived } = lay({});
     network.setRule(n1, n2, { ...openLink, mode: 'hold' });
     for (const message of [1, 2, 3]) network.send(n1, n2, message);
@@ -90,7 +90,7 @@ describe('the simulated network', () => {
   });
 
   for (const mode of ['drop', 'reset', 'refuse'] as const) {
-    it(`a link in mode ${mode} takes what is under way too, and gives nothing back`, () => {
+    it(`loses messages for good in mode ${mode}, including those in flight`, () => {
       const { network, scheduler, arrived } = lay({});
       network.send(n1, n2, 'under way');
       network.setRule(n1, n2, { ...openLink, mode });
@@ -102,7 +102,7 @@ describe('the simulated network', () => {
     });
   }
 
-  it('a cut is directed', () => {
+  it('cuts only one direction', () => {
     const { network, scheduler, arrived } = lay({});
     network.setRule(n1, n2, { ...openLink, mode: 'drop' });
     network.send(n2, n1, 'back');
@@ -110,7 +110,7 @@ describe('the simulated network', () => {
     assert.equal(arrived.length, 1);
   });
 
-  it('delays, jitter and bandwidth make messages late', () => {
+  it('applies delay, jitter and bandwidth limits', () => {
     const arrivalUs = (rule: Partial<LinkRule>): number => {
       const { network, scheduler, arrived } = lay({});
       network.setRule(n1, n2, { ...openLink, ...rule });
@@ -132,7 +132,7 @@ describe('a latency', () => {
     return sum / 20_000;
   };
 
-  it('has the mean that it says, and its tail makes it longer', () => {
+  it('has its configured mean, which the long tail raises', () => {
     const plain = mean({ minUs: 1000, meanUs: 2000, tailRatio: 0 });
     assert(plain > 2900 && plain < 3100, String(plain));
     assert(mean({ minUs: 1000, meanUs: 2000, tailRatio: 0.1 }) > 6000);

@@ -20,7 +20,7 @@ const seeds = 12;
 
 describe('seeds of earlier releases', () => {
   for (const [model, hash] of Object.entries(pinned))
-    it(`play the same runs of ${model}`, () => {
+    it(`reproduce the same runs of ${model}`, () => {
       const campaign = campaignOf({ model, set: [], timeLimit: 8 });
       const tally = new Tally();
       for (let at = 0; at < seeds; at++) tally.add(runTrial(campaign, firstSeed + at));

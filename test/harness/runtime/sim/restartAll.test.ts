@@ -1,4 +1,6 @@
-/** What only the disks remember: the fault `restart-all` finds a store that forgets, and leaves a correct one clean. */
+/**
+ * Only disks survive the fault `restart-all`, so it exposes a store that does not persist, and passes a correct one.
+ */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../../harness/runtime/sim/trial.ts';
@@ -12,12 +14,12 @@ describe('restart-all in the simulator', () => {
   const seeds = [1, 2, 3];
 
   for (const model of ['raft', 'leader-follower', 'quorum', 'eventual', 'causal', 'crdt']) {
-    it(`${model} goes on from its disks`, () => {
+    it(`${model} recovers from its disks`, () => {
       for (const { kind, explanation } of trials({ model }, seeds)) assert.equal(kind, null, explanation);
     });
   }
 
-  it('finds a log that is not on disk', () => {
+  it('exposes a log that is not persisted', () => {
     const kinds = trials({ bug: 'log-not-persisted' }, seeds).map(({ kind }) => kind);
     assert(kinds.some((kind) => kind !== null));
   });

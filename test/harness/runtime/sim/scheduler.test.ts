@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
 
 describe('the scheduler', () => {
-  it('takes things by time, and at the same time in the order in which they were planned', () => {
+  it('runs events in time order, and breaks ties by insertion order', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(20), { maxLength: 200 }), (times) => {
         const scheduler = new Scheduler();
@@ -24,7 +24,7 @@ describe('the scheduler', () => {
     );
   });
 
-  it('plans nothing in the past, and takes what is planned while it runs', () => {
+  it('runs events that other events schedule, and never in the past', () => {
     const scheduler = new Scheduler();
     const times: number[] = [];
     scheduler.at(10, () => {
@@ -35,7 +35,7 @@ describe('the scheduler', () => {
     assert.deepEqual(times, [10, 15]);
   });
 
-  it('runs up to a time, the time itself included, and leaves the clock there', () => {
+  it('runs up to and including a given time, and leaves the clock there', () => {
     const scheduler = new Scheduler();
     const times: number[] = [];
     for (const atUs of [5, 10, 11]) scheduler.at(atUs, () => times.push(atUs));

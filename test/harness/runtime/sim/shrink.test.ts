@@ -24,7 +24,7 @@ async function scenarioOf(subject: Subject, seed: number) {
 
 describe('the scenario of a seed', () => {
   for (const model of ['raft', 'quorum', 'causal'])
-    it(`is the same run of ${model} until the final reads, also when it is traced and has been stored`, async () => {
+    it(`replays the same run of ${model} until the final reads, even when traced and serialized`, async () => {
       const subject = subjectOf({ model });
       const { original, scenario } = await scenarioOf(subject, 3);
       const replayed = await record(subject, JSON.parse(JSON.stringify(scenario)) as typeof scenario);

@@ -19,7 +19,7 @@ interface Changes {
 
 const same = (run: Run): Run => run;
 
-/** The toy model, whose third message of all carries something that nobody looks at. */
+/** The toy model, with an unused extra field in its third message. */
 function withNoise(noise: unknown): typeof toy {
   let messages = 0;
   return {
@@ -61,14 +61,14 @@ function simulateToy(
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
 
 describe('a simulation', () => {
-  it('does the same for the same seed, in any order, and something else for another seed', () => {
+  it('has the same hash for the same seed in any order, and a different hash for another seed', () => {
     const once = seeds.map((seed) => simulateToy(seed).hash);
     const backwards = [...seeds].reverse().map((seed) => simulateToy(seed).hash);
     assert.deepEqual(backwards.reverse(), once);
     assert.equal(new Set(once).size, seeds.length);
   });
 
-  it('has another hash when one message differs, however deep, or one event of the history', () => {
+  it('has a different hash if one nested message field or one history event differs', () => {
     const noises = [undefined, [{ entry: { value: 1 } }], [{ entry: { value: 2 } }], [{ entry: {} }]];
     const traces = noises.map((noise) => simulateToy(1, noise ? { model: withNoise(noise) } : {}));
     for (const { history } of traces) assert.deepEqual(history, traces[0]?.history);
@@ -86,7 +86,7 @@ describe('a simulation', () => {
     assert.equal(new Set(hashes).size, hashes.length);
   });
 
-  it('lets a run do its work: operations succeed, nodes die and come back, the history is well-formed', () => {
+  it('completes a run: operations succeed, nodes crash and restart, and the history is well-formed', () => {
     const { history, probes, failure, timeNs } = simulateToy(1);
     assert.equal(failure, null);
     assert(operationsOf(history).filter(({ completion }) => completion?.type === 'ok').length > 20);
@@ -96,24 +96,24 @@ describe('a simulation', () => {
     for (const [at, op] of history.entries()) assert.equal(op.index, at);
   });
 
-  it('breaks no invariant when the host keeps its laws', () => {
+  it('violates no invariant if the host obeys its laws', () => {
     for (const seed of seeds) assert.equal(simulateToy(seed).failure, null);
   });
 
   for (const flaw of ['early-output', 'lossy-disk'] as const) {
-    it(`finds what is lost when the host breaks its laws: ${flaw}`, () => {
+    it(`detects lost data if the host breaks its laws: ${flaw}`, () => {
       const kinds = seeds.map((seed) => simulateToy(seed, { flaw }).failure?.kind);
       assert(kinds.includes('durable'));
     });
   }
 
-  it('reports a core that throws as a crash, with its words', () => {
+  it('reports a core that throws as a crash, with the error message', () => {
     const { failure } = simulateToy(1, { bug: 'throws' });
     assert.equal(failure?.kind, 'crash');
     assert.match(failure?.explanation ?? '', /planted/);
   });
 
-  it('does not wait for ever for a run that never ends', () => {
+  it('throws StuckRun for a run that exceeds its limit', () => {
     assert.throws(() => simulateToy(1, { limitMs: 100 }), StuckRun);
   });
 });

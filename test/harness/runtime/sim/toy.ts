@@ -1,6 +1,7 @@
 /**
- * A toy model and a toy run, just enough to exercise the simulator: every node is a durable register of its own, which
- * answers a write once its record is journaled, and tells its peers. The run writes, kills, restarts and reads.
+ * A toy model and a toy run, just enough to exercise the simulator. Every node is an independent durable register,
+ * which acknowledges a write once it is journaled and gossips it to its peers. The run writes, kills, restarts and
+ * reads.
  */
 import { Outbox } from '../../../../nodes/kernel/outbox.ts';
 import type { CoreInit, NodeModel } from '../../../../nodes/kernel/model.ts';
@@ -112,7 +113,7 @@ export const toy: NodeModel<ToyProtocol> = {
   create: (init) => new ToyCore(init),
 };
 
-/** Writes 1, 2, 3 … one after the other to n1 and kills it now and then, until the time is over; then reads once. */
+/** Writes 1, 2, 3 … to n1 in sequence and kills it now and then, until the time limit; then reads once. */
 export class ToyRun implements Run {
   private readonly prng: Prng;
   private readonly untilNs: number;

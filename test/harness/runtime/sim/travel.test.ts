@@ -1,4 +1,4 @@
-/** Networks with names in the simulator: how long messages travel there. */
+/** Message latencies on named networks in the simulator. */
 import assert from 'node:assert/strict';
 import type { Legs, NetworkLatency } from '../../../../harness/contract/latency.ts';
 import { openLink } from '../../../../harness/contract/world.ts';
@@ -14,7 +14,10 @@ import { createPrng } from '../../../../nodes/kernel/prng.ts';
 
 const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
 
-/** Sends so many messages in turn to n2 and n3, one each millisecond; when and in which order those to n2 arrive. */
+/**
+ * Sends `count` messages each to n2 and n3, one per millisecond. Returns the send time and latency of those to n2, in
+ * order of arrival.
+ */
 function travelsOf(travel: NetworkLatency, count: number, isDisturbed = false): readonly [number, number][] {
   const scheduler = new Scheduler();
   const travels: [number, number][] = [];
@@ -31,13 +34,13 @@ function travelsOf(travel: NetworkLatency, count: number, isDisturbed = false): 
   return travels;
 }
 
-/** Messages that store take 50 ms, all others 1 ms. */
+/** Write messages take 50 ms, all others 1 ms. */
 const slowWrites: NetworkLatency = (() => {
   const legs: Legs = { write: { kind: 'constant', ms: 50 }, other: { kind: 'constant', ms: 1 } };
   return { name: 'slow-writes', places: ['here'], between: { here: { here: legs } } };
 })();
 
-/** How long a client waits for the answer to its write, in ms; the cluster has had a second to find a leader. */
+/** The latency of a client's write, in ms, once the cluster has had time to elect a leader. */
 function writeMs(model: string, path: string): number {
   const found = models.find(({ name }) => name === model);
   assert(found);
@@ -61,12 +64,12 @@ function writeMs(model: string, path: string): number {
       if (outcome.kind === 'answer' && outcome.status === 200) endUs ||= scheduler.nowUs;
     });
   scheduler.runUntil(5_000_000);
-  assert(endUs > 0, 'nobody answered the write');
+  assert(endUs > 0, 'no node acknowledged the write');
   return (endUs - 3_000_000) / 1000;
 }
 
 describe('a named network in the simulator', () => {
-  it('has messages travel for as long as it says, whichever left first', () => {
+  it('delays each message independently, according to its distribution', () => {
     assert(travelsOf(networkNamed('5ms'), 100).every(([, us]) => us === 5000));
     const heavy = travelsOf(networkNamed('lnkd-disk'), 5000);
     const sorted = heavy.map(([, us]) => us).sort((a, b) => a - b);
@@ -74,12 +77,12 @@ describe('a named network in the simulator', () => {
     assert(heavy.some(([sentUs], at) => sentUs < (heavy[at - 1]?.[0] ?? 0)));
   });
 
-  it('draws the same for a link, whatever happens on another one', () => {
+  it('samples the same latencies for a link, whatever happens on another link', () => {
     const travel = networkNamed('lnkd-disk');
     assert.deepEqual(travelsOf(travel, 200, true), travelsOf(travel, 200));
   });
 
-  it('knows the messages that ask to store something', () => {
+  it('applies the write latency to messages that store data', () => {
     for (const [model, path, least, most] of [
       ['raft', '/put', 51, 58],
       ['leader-follower', '/put', 51, 58],

@@ -33,12 +33,12 @@ describe('a trial', () => {
     }
   });
 
-  it('is decided though its network was too slow for clients: in the end it is not', () => {
+  it('has a verdict even on a network too slow for clients, because the network recovers', () => {
     const long = campaignOf({ ...flags, timeLimit: 8 });
     for (const seed of [513432, 810771]) assert.equal(runTrial(long, seed).unknown, null);
   });
 
-  it('does as its repro line says: the profile of its turn, named, changes nothing', () => {
+  it('is unchanged when its repro line names the profile explicitly', () => {
     for (const seed of seeds) {
       const profile = profileOf(campaign, seed).name;
       const alone = runTrial(campaignOf({ ...flags, profile }), seed);
@@ -47,7 +47,7 @@ describe('a trial', () => {
   });
 
   for (const flaw of ['early-output', 'lossy-disk'] as const) {
-    it(`finds what is lost when the host breaks its laws: ${flaw}`, () => {
+    it(`detects lost data if the host breaks its laws: ${flaw}`, () => {
       const crashes = campaignOf({ ...flags, profile: 'crash' });
       const kinds = Array.from({ length: 30 }, (_, at) => runTrial({ ...crashes, flaw }, at).kind);
       assert(kinds.some((kind) => kind !== null));
@@ -59,11 +59,11 @@ describe('a trial', () => {
       campaignOf({ ...flags, faults, faultInterval: 0.5, profile: 'crash' });
     const kinds = (of: Campaign): (string | null)[] => [1, 2, 3, 4].map((seed) => runTrial(of, seed).kind);
 
-    it('finds outputs that leave before they are durable', () => {
+    it('detects outputs that are sent before they are durable', () => {
       assert(kinds({ ...plan('disk'), flaw: 'early-output' }).some((kind) => kind !== null));
     });
 
-    it('finds a journal that reads on behind the damage, which no kill shows', () => {
+    it('detects a journal that reads past corruption, which a kill does not expose', () => {
       assert(kinds({ ...plan('disk'), flaw: 'reads-past-damage' }).some((kind) => kind !== null));
       assert.deepEqual(kinds({ ...plan('kill'), flaw: 'reads-past-damage' }), [null, null, null, null]);
     });
@@ -73,7 +73,7 @@ describe('a trial', () => {
     });
   });
 
-  it('finds that the time of day orders nothing when clocks are wrong', () => {
+  it('finds that wall-clock timestamps violate linearizability under clock faults', () => {
     const plan = (timestamps: string): Campaign =>
       campaignOf({
         ...flags,
@@ -88,7 +88,7 @@ describe('a trial', () => {
     assert.deepEqual(kinds(plan('logical')), [null, null, null]);
   });
 
-  it('finds a planted bug, and names what is violated', () => {
+  it('finds a planted bug, and explains the violation', () => {
     const planted = campaignOf({ ...flags, bug: 'ack-before-commit', profile: 'partition', timeLimit: 8 });
     const failures = Array.from({ length: 10 }, (_, seed) => runTrial(planted, seed)).filter(
       ({ kind }) => kind !== null,
@@ -99,7 +99,7 @@ describe('a trial', () => {
 });
 
 describe('a plan', () => {
-  it('every profile plans runs that differ, within its time limit', () => {
+  it('varies by seed and stays within the time limit, in every profile', () => {
     for (const profile of simProfiles) {
       const plans = seeds.map((seed) => planTrial({ ...campaign, profile }, seed));
       assert(new Set(plans.map((plan) => JSON.stringify(plan.config.schedule))).size > 1, profile.name);
@@ -111,7 +111,7 @@ describe('a plan', () => {
     }
   });
 
-  it('crashes are mostly shorter than an election, and sometimes hit all nodes at once', () => {
+  it('has crashes that are mostly shorter than an election, and sometimes hit all nodes at once', () => {
     const profile = simProfiles.find(({ name }) => name === 'crash') ?? null;
     const entries = seeds.flatMap((seed) => planTrial({ ...campaign, profile }, seed).config.schedule);
     const short = entries.filter(({ durationMs }) => durationMs <= 150);
@@ -119,7 +119,7 @@ describe('a plan', () => {
     assert(entries.some(({ params }) => params['target'] === 'all'));
   });
 
-  it('takes what was given, and leaves the rest to the seed', () => {
+  it('uses the given options, and leaves the rest to the seed', () => {
     const given = campaignOf({
       ...flags,
       nodes: 4,
@@ -140,7 +140,7 @@ describe('a plan', () => {
     assert(drawn.size > 1);
   });
 
-  it('has the latencies of the network that was asked for, and the rest of the character as it was', () => {
+  it('uses the requested network, and is otherwise unchanged', () => {
     const there = campaignOf({ ...flags, latency: 'LAN' });
     for (const seed of seeds) {
       const { config, personality } = planTrial(there, seed);
@@ -152,14 +152,14 @@ describe('a plan', () => {
     }
   });
 
-  it('a character draws only from its own stream', () => {
+  it('has profile parameters that depend only on their random stream', () => {
     for (const profile of simProfiles)
       assert.deepEqual(profile.draw(createPrng(1)), profile.draw(createPrng(1)));
   });
 });
 
 describe('a repro line', () => {
-  it('names everything that was given, and nothing else', () => {
+  it('includes every option that was given, and no others', () => {
     assert.equal(
       simReproLine({ ...flags, timeLimit: 8 }, { seed: 12, profile: 'crash' }),
       'npm run sim -- --model raft --seeds 1 --seed 12 --profile crash',
@@ -194,7 +194,7 @@ describe('the tally', () => {
     return tally.summary();
   };
 
-  it('sums up the same whatever the order in which trials come', () => {
+  it('gives the same summary for trials in any order', () => {
     const trials = [
       trial(1),
       trial(2, { kind: 'crash' }),
@@ -209,7 +209,7 @@ describe('the tally', () => {
     );
   });
 
-  it('its hash covers every trace, and which seed it belongs to', () => {
+  it('has a hash that covers every trace and its seed', () => {
     const { hash } = sum([trial(1), trial(2)]);
     assert.notEqual(sum([trial(1), trial(3)]).hash, hash);
     assert.notEqual(sum([trial(1), trial(2, { hash: 'another' })]).hash, hash);

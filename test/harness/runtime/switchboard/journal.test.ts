@@ -11,7 +11,7 @@ import { Switchboard } from '../../../../harness/runtime/switchboard/switchboard
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 
-describe('the journal of messages', () => {
+describe('the message journal', () => {
   let folder = '';
   let file = '';
   const letter = { from: 'n1', to: 'n2', sentNs: 5, line: '{"body":{"id":9007199254740993}}' };
@@ -27,7 +27,7 @@ describe('the journal of messages', () => {
   });
   afterEach(() => rmSync(folder, { recursive: true }));
 
-  it('has the times of the run, and messages as they were written', () => {
+  it('records times relative to the run, and messages verbatim', () => {
     const startedNs = process.hrtime.bigint();
     const journal = new Journal(file, startedNs);
     journal.note('arrived', letter);
@@ -51,7 +51,7 @@ describe('the journal of messages', () => {
     assert.match(message, /^"first x+ … x+ last"$/);
   });
 
-  it('fills neither disk nor memory, and ends with a whole line', () => {
+  it('stops at its size limit, after a complete line', () => {
     const journal = new Journal(file, 0n, 200_000);
     for (let count = 0; count < 10_000; count++) journal.note('arrived', letter);
     journal.close();
@@ -60,7 +60,7 @@ describe('the journal of messages', () => {
     assert.ok(written().length > 100);
   });
 
-  it('is done without where it cannot be written', () => {
+  it('ignores a file that cannot be written', () => {
     const journal = new Journal(join(folder, 'nowhere', 'messages.jsonl'), 0n);
     journal.note('arrived', letter);
     journal.close();

@@ -1,4 +1,4 @@
-/** Each service keeps what it claims, as the checkers of the project judge it. */
+/** Each service provides the guarantee that it claims, according to Ordeal's checkers. */
 import assert from 'node:assert/strict';
 import { services } from '../../../../harness/runtime/switchboard/services/index.ts';
 import type { Service } from '../../../../harness/runtime/switchboard/services/service.ts';
@@ -16,7 +16,7 @@ const newService = (name: string, seed = 1): Service => {
   return make(createPrng(seed));
 };
 
-/** Three clients take turns at a register, one request after the other. */
+/** The history of three clients that access a register, one request at a time. */
 function played(name: string, seed: number): readonly Op[] {
   const service = newService(name, seed);
   const prng = createPrng(seed).fork('clients');
@@ -42,8 +42,8 @@ function holds(name: string, level: Guarantee): boolean {
   );
 }
 
-describe('the services of Maelstrom', () => {
-  it('keep what they claim, and no more', () => {
+describe('the Maelstrom services', () => {
+  it('provide the guarantees that they claim, and no stronger ones', () => {
     const levels = ['linearizable', 'sequential'] as const;
     const held = (name: string): readonly string[] => levels.filter((level) => holds(name, level));
     assert.deepEqual(held('lin-kv'), ['linearizable', 'sequential']);
@@ -61,7 +61,7 @@ describe('the services of Maelstrom', () => {
   });
 
   for (const name of ['lin-kv', 'seq-kv', 'lww-kv'])
-    it(`${name} compares values deeply, and says what does not fit`, () => {
+    it(`${name} compares values deeply, and returns the right error codes`, () => {
       const store = newService(name);
       const missing = store.answer('n1', { type: 'cas', key: 1, from: 0, to: 1 });
       assert.equal(missing['code'], 20);
@@ -74,7 +74,7 @@ describe('the services of Maelstrom', () => {
       assert.equal(store.answer('n1', { type: 'jump' })['code'], 10);
     });
 
-  it('lin-tso counts', () => {
+  it('lin-tso returns consecutive timestamps', () => {
     const source = newService('lin-tso');
     const next = (): JsonObject => source.answer('n1', { type: 'ts' });
     assert.deepEqual(

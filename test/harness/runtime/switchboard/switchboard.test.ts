@@ -26,7 +26,7 @@ describe('the switchboard', () => {
   let lastId = 0;
   const ask = (dest: typeof n1, body: JsonObject, timeoutMs: number): Promise<Answer> =>
     board.ask({ src: `c${dest.slice(1)}`, dest, body: { ...body, msg_id: ++lastId } }, timeoutMs);
-  /** Answers `init` as a node does. */
+  /** Responds to `init` as a node does. */
   const begin = async (node: typeof n1): Promise<void> => {
     const asked = ask(node, { type: 'init' }, 10_000);
     const { src, body } = JSON.parse(told[node]?.find((line) => line.includes('"init"')) ?? '{}') as Told;
@@ -44,7 +44,7 @@ describe('the switchboard', () => {
   });
   afterEach(() => time.stop());
 
-  it('lets a node read its init first, and what came before it then', async () => {
+  it('delivers init first, then the messages that arrived before it', async () => {
     board.hear(n1, '{"src":"n1","dest":"n2","body":{"type":"hello"}}');
     await new Promise((resolve) => setTimeout(resolve, 5));
     assert.deepEqual(told[n2], []);
@@ -52,7 +52,7 @@ describe('the switchboard', () => {
     await eventually('the greeting', () => last(n2).body['type'] === 'hello');
   });
 
-  it('passes lines on as they were printed', async () => {
+  it('forwards lines unchanged', async () => {
     await begin(n2);
     const line = '{"dest":"n2","src":"c7","id":9,"body":{"id":9007199254740993,"one":1.0}}';
     board.hear(n1, line);
@@ -81,7 +81,7 @@ describe('the switchboard', () => {
     assert.equal(told[n1]?.length, 2);
   });
 
-  it('cuts nodes off from each other, and from no service', async () => {
+  it('partitions nodes from each other, but not from services', async () => {
     await begin(n2);
     board.setRule(n1, n2, { ...openLink, mode: 'hold' });
     const before = told[n2]?.length;
@@ -91,7 +91,7 @@ describe('the switchboard', () => {
     await eventually('the cut', () => board.report().traffic[0]?.held === 1);
     assert.equal(told[n2]?.length, before);
     board.setRule(n1, n2, openLink);
-    await eventually('what was held', () => last(n2).body['type'] === 'late');
+    await eventually('the held message', () => last(n2).body['type'] === 'late');
   });
 
   it('times out on missing responses, and fails at once for a node that has exited', async () => {
@@ -131,7 +131,7 @@ describe('the switchboard', () => {
     );
   });
 
-  it('knows a storm', async () => {
+  it('detects a message storm', async () => {
     await begin(n2);
     const count = 50_000;
     for (let said = 0; said < count; said++) board.hear(n1, '{"dest":"n2","body":{"type":"again"}}');

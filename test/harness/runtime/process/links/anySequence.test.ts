@@ -5,7 +5,7 @@ import { eventually } from '../../../../eventually.ts';
 import { a, b, httpAnswer, LinkBench, RecordingServer, quietly } from './linkBench.ts';
 
 describe('links under any sequence of pass, hold and delay', () => {
-  it('lose, reorder and invent no byte', async () => {
+  it('never lose, reorder or invent a byte', async () => {
     const rule = fc.record({
       mode: fc.constantFrom<LinkRule['mode']>('pass', 'hold'),
       delayMs: fc.constantFrom(0, 0, 3),
@@ -34,7 +34,7 @@ describe('links under any sequence of pass, hold and delay', () => {
           await bench.rule(a, openLink);
           await bench.rule(b, openLink);
           await eventually(
-            'every answer',
+            'every response',
             () => client.received.length === sent.map(httpAnswer).join('').length,
           );
           assert.deepEqual(bench.server.requests, sent);
@@ -55,7 +55,7 @@ describe('links under any sequence of pass, hold and delay', () => {
     const bench = await new LinkBench(server).open();
     const client = bench.client();
     client.post('in pieces');
-    await eventually('the answer', () => client.answers()[0] === 'in pieces');
+    await eventually('the response', () => client.answers()[0] === 'in pieces');
     assert.equal(bench.traffic(b).passed, 1);
     bench.close();
   });

@@ -7,7 +7,7 @@ import { RealTime } from '../../../../../harness/runtime/process/links/realTime.
 import { eventually } from '../../../../eventually.ts';
 import { a, b, httpAnswer, LinkBench, RecordingServer } from './linkBench.ts';
 
-/** Longer than a link waits for the first word of a client. */
+/** Longer than a link waits for a client's first byte. */
 const writeMs = 350;
 const otherMs = 5;
 
@@ -24,7 +24,7 @@ const latency: NetworkLatency = {
 const write = { type: 'write' };
 const read = { type: 'read' };
 
-/** A server that answers each batch with one message, and knows which messages came in which order. */
+/** A server that responds to each batch with fixed messages, and records the messages that it receives in order. */
 class NodeServer extends RecordingServer {
   constructor(said: readonly unknown[] = []) {
     super(() => httpAnswer(JSON.stringify({ messages: said })));
@@ -49,7 +49,7 @@ describe('links on a network with latencies', () => {
   });
   afterEach(() => bench.close());
 
-  it('carry each message of a reference model alone: a slow one holds up none', async () => {
+  it('deliver each message of a reference model separately, so a slow one delays no other', async () => {
     const client = bench.client();
     client.post(batch(write, read), '/peer');
     client.post(batch(read), '/peer');
@@ -68,7 +68,7 @@ describe('links on a network with latencies', () => {
     for (const node of [a, b]) other.mesh.introduce(node, () => false);
     try {
       other.client().post(batch(read), '/peer');
-      await eventually('the answer', () => asking.messages.length === 1);
+      await eventually('the response', () => asking.messages.length === 1);
       assert.deepEqual(asking.messages, [{ type: 'version' }]);
       assert.match(asking.requests[0] ?? '', /^\{"from":"n2",/);
     } finally {
@@ -89,14 +89,14 @@ describe('links on a network with latencies', () => {
     client.post(batch(write), '/peer');
     await eventually('its receipt', () => client.received.split('{"messages":[]}').length === 3);
     await bench.rule(a, { mode: 'drop' });
-    await eventually('dropped under way', () => bench.traffic(a).dropped === 1);
+    await eventually('a drop in flight', () => bench.traffic(a).dropped === 1);
     await bench.rule(a, openLink);
     bench.client().post(batch(read), '/peer');
     await eventually('the next one', () => server.messages.length === 2);
     assert.deepEqual(server.messages, [read, read]);
   });
 
-  it('lose what comes to a node that is down, and deliver again when it is back on another port', async () => {
+  it('lose messages to a node that is down, and deliver again once it restarts on another port', async () => {
     const client = bench.client();
     client.post(batch(read), '/peer');
     await eventually('the first message', () => server.messages.length === 1);
@@ -116,21 +116,21 @@ describe('links on a network with latencies', () => {
     }
   });
 
-  it('carry everything else whole and late, in the order of its connection', async () => {
+  it('delay other requests as a whole, in connection order', async () => {
     const client = bench.client();
     const startedMs = performance.now();
     client.post('{"messages":[1]}');
     client.socket.write('GET /g HTTP/1.1\r\n\r\n');
     client.post('no messages', '/peer');
-    await eventually('all answers', () => client.answers().length === 3);
+    await eventually('all responses', () => client.answers().length === 3);
     assert.deepEqual(server.requests, ['{"messages":[1]}', '', 'no messages']);
-    assert(performance.now() - startedMs >= writeMs + otherMs, 'there and back');
+    assert(performance.now() - startedMs >= writeMs + otherMs, 'a full round trip');
   });
 });
 
-describe('real time', () => {
+describe('the real-time scheduler', () => {
   for (const isExact of [true, false])
-    it(`does everything in order and nothing early, ${isExact ? 'exactly' : 'at leisure'}`, async () => {
+    it(`runs events in order and never early, in ${isExact ? 'exact' : 'coarse'} mode`, async () => {
       const time = new RealTime(isExact);
       const done: string[] = [];
       const startedMs = performance.now();
@@ -142,7 +142,7 @@ describe('real time', () => {
       plan('third', 20.5);
       plan('first', 0.3);
       plan('second', 5.7);
-      await eventually('three of them', () => done.length === 3);
+      await eventually('three events', () => done.length === 3);
       time.stop();
       assert.deepEqual(done, ['first', 'second', 'third']);
       plan('never', 0);

@@ -26,8 +26,8 @@ const post = (body: string): string =>
   `POST /p HTTP/1.1\r\ncontent-LENGTH: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
 const get = 'GET /k HTTP/1.1\r\nHost: x\r\n\r\n';
 
-describe('cutting a stream into messages', () => {
-  it('finds the same messages however the bytes are cut', () => {
+describe('the frame parser', () => {
+  it('finds the same messages however the bytes are split', () => {
     const message = fc.oneof(fc.constant(get), fc.string({ maxLength: 300, unit: 'grapheme' }).map(post));
     fc.assert(
       fc.property(
@@ -43,7 +43,7 @@ describe('cutting a stream into messages', () => {
     );
   });
 
-  it('loses, adds and reorders no byte of any stream, however little like HTTP', () => {
+  it('never loses, adds or reorders a byte, even in a stream that is not HTTP', () => {
     const piece = fc.oneof(
       fc.constantFrom(
         get,
@@ -74,25 +74,25 @@ describe('cutting a stream into messages', () => {
     ['a chunked body', 'POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n'],
     ['two different lengths', 'POST / HTTP/1.1\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n'],
     [
-      'a length beside an encoding',
+      'both a length and an encoding',
       'POST / HTTP/1.1\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n',
     ],
-    ['a length that is none', 'POST / HTTP/1.1\r\nContent-Length: -1\r\n\r\n'],
-    ['a body too large to hold back', `POST / HTTP/1.1\r\nContent-Length: ${frameBytesMax + 1}\r\n\r\n`],
+    ['an invalid length', 'POST / HTTP/1.1\r\nContent-Length: -1\r\n\r\n'],
+    ['a body too large to buffer', `POST / HTTP/1.1\r\nContent-Length: ${frameBytesMax + 1}\r\n\r\n`],
     [
       'a body that waits for 100 Continue',
       'PUT / HTTP/1.1\r\nexpect: 100-Continue\r\nContent-Length: 9\r\n\r\n',
     ],
     ['a tunnel', 'CONNECT x:1 HTTP/1.1\r\n\r\n'],
     ['another protocol', 'PRI * HTTP/2.0\r\n\r\n'],
-    ['a head without end', `GET /${'x'.repeat(70_000)}`],
+    ['an oversized header', `GET /${'x'.repeat(70_000)}`],
     ['the first bytes of something else', 'hello\n'],
     ['a line in capitals', 'VOTE 3 1\n'],
     ['a line that begins like a request', 'PUT /k1 5\r\n'],
-    ['words in capitals that may have no end', 'PUT k1'],
-    ['lines that end as in no HTTP', 'GET / HTTP/1.1\n'],
+    ['an unterminated line in capitals', 'PUT k1'],
+    ['non-HTTP line endings', 'GET / HTTP/1.1\n'],
   ] as const) {
-    it(`turns opaque at ${name}, and hands the bytes over as they are`, () => {
+    it(`turns opaque at ${name}, and passes the bytes through`, () => {
       const parser = requestParser();
       const frames = feed(parser, Buffer.from(get + head), []);
       assert.equal(parser.opaque, true);
@@ -101,7 +101,7 @@ describe('cutting a stream into messages', () => {
     });
   }
 
-  it('knows which responses have no body: interim, 204, 304, and responses to HEAD', () => {
+  it('expects no body in interim, 204 and 304 responses, or in responses to HEAD', () => {
     const methods = ['HEAD', 'GET', 'GET', 'POST'];
     const messages = [
       'HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n',

@@ -1,4 +1,4 @@
-/** A mesh of two toy nodes in the process of the test: raw clients at one end, a recording server at the other. */
+/** An in-process mesh of two toy nodes: raw clients at one end, a recording server at the other. */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { nodeId } from '../../../../../nodes/kernel/ids.ts';
 import { listenOnFreePort } from '../../../../../harness/runtime/process/freePort.ts';
@@ -11,7 +11,7 @@ import { openLink, type LinkRule } from '../../../../../harness/contract/world.t
 export const a = nodeId(1);
 export const b = nodeId(2);
 
-/** A server that keeps what it is sent and answers each request with its body. */
+/** A server that records each request and echoes its body. */
 export class RecordingServer {
   readonly requests: string[] = [];
   readonly sockets = new Set<Socket>();
@@ -44,7 +44,7 @@ export class RecordingServer {
   }
 }
 
-/** A client that sends raw requests and keeps what comes back. */
+/** A client that sends raw requests and records what it receives. */
 export class RawClient {
   received = '';
   /** `open`, `end` for an orderly end, or the code of the error. */
@@ -62,7 +62,7 @@ export class RawClient {
     this.socket.write(httpRequest(body, path));
   }
 
-  /** Bodies of the answers so far. */
+  /** The bodies of the responses so far. */
   answers(): string[] {
     return this.received.split(/HTTP\/1\.1 200 OK\r\nContent-Length: \d+\r\n\r\n/).slice(1);
   }
@@ -76,7 +76,7 @@ export function httpAnswer(body: string): string {
   return `HTTP/1.1 200 OK\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
 }
 
-/** Two nodes; `b` is a recording server, and clients speak for `a`. */
+/** Two nodes: `b` is a recording server, and the clients act as `a`. */
 export class LinkBench {
   readonly mesh: Mesh;
   readonly server: RecordingServer;
@@ -102,7 +102,7 @@ export class LinkBench {
     return client;
   }
 
-  /** Puts a rule on the link `from` → the other one. */
+  /** Sets the rule of the link from `from` to the other node. */
   rule(from: typeof a, rule: Partial<LinkRule>): Promise<void> {
     return this.mesh.set([{ from, to: from === a ? b : a, rule: { ...openLink, ...rule } }]);
   }

@@ -18,7 +18,7 @@ describe('links', () => {
     const client = bench.client();
     client.post('one');
     client.post('two');
-    await eventually('both answers', () => client.answers().length === 2);
+    await eventually('both responses', () => client.answers().length === 2);
     assert.deepEqual(client.answers(), ['one', 'two']);
     assert.equal(bench.traffic(a).passed, 2);
     assert.equal(bench.traffic(b).passed, 2);
@@ -28,7 +28,7 @@ describe('links', () => {
   it('hold requests, and deliver all of them, in order, when they pass again', async () => {
     const client = bench.client();
     client.post('before');
-    await eventually('the first answer', () => client.answers().length === 1);
+    await eventually('the first response', () => client.answers().length === 1);
     await bench.rule(a, { mode: 'hold' });
     for (const body of ['1', '2', '3']) client.post(body);
     await eventually('three held', () => bench.traffic(a).held === 3);
@@ -36,7 +36,7 @@ describe('links', () => {
     assert.deepEqual(bench.server.requests, ['before']);
     assert.equal(client.state, 'open');
     await bench.rule(a, openLink);
-    await eventually('all answers', () => client.answers().length === 4);
+    await eventually('all responses', () => client.answers().length === 4);
     assert.deepEqual(bench.server.requests, ['before', '1', '2', '3']);
   });
 
@@ -54,7 +54,7 @@ describe('links', () => {
   it('deliver a held request whose connection the receiver has closed meanwhile', async () => {
     const client = bench.client();
     client.post('first');
-    await eventually('the first answer', () => client.answers().length === 1);
+    await eventually('the first response', () => client.answers().length === 1);
     await bench.rule(a, { mode: 'hold' });
     client.post('stale');
     await eventually('held', () => bench.traffic(a).held === 1);
@@ -81,15 +81,15 @@ describe('links', () => {
     const client = bench.client();
     client.post('heard');
     await eventually('the request', () => bench.server.requests.length === 1);
-    await eventually('the answer is held', () => bench.traffic(b).held === 1);
+    await eventually('the response is held', () => bench.traffic(b).held === 1);
     await quietly();
     assert.equal(client.received, '');
     await bench.rule(b, openLink);
-    await eventually('the answer', () => client.answers().length === 1);
+    await eventually('the response', () => client.answers().length === 1);
   });
 
   for (const mode of ['drop', 'reset', 'refuse'] as const) {
-    it(`${mode} answers one way: the request takes effect, the sender sees a reset`, async () => {
+    it(`${mode} responses only: the request takes effect, and the sender sees a reset`, async () => {
       await bench.rule(b, { mode });
       const client = bench.client();
       client.post('heard');
@@ -100,10 +100,10 @@ describe('links', () => {
     });
   }
 
-  it('drop a message whole and reset its connection, which never goes on', async () => {
+  it('drop a whole message and reset its connection, so nothing after it arrives', async () => {
     const client = bench.client();
     client.post('before');
-    await eventually('the first answer', () => client.answers().length === 1);
+    await eventually('the first response', () => client.answers().length === 1);
     await bench.rule(a, { mode: 'drop' });
     await quietly();
     assert.equal(client.state, 'open');
@@ -117,10 +117,10 @@ describe('links', () => {
     assert.ok(bench.traffic(a).dropped >= 1);
   });
 
-  it('reset connections at once, and every new one', async () => {
+  it('reset existing and new connections at once', async () => {
     const client = bench.client();
     client.post('before');
-    await eventually('the first answer', () => client.answers().length === 1);
+    await eventually('the first response', () => client.answers().length === 1);
     await bench.rule(a, { mode: 'reset' });
     await eventually('the reset', () => client.state === 'ECONNRESET');
     const later = bench.client();
@@ -132,7 +132,7 @@ describe('links', () => {
   it('refuse: reset the old connections, refuse new ones, and accept again on the same port', async () => {
     const client = bench.client();
     client.post('before');
-    await eventually('the first answer', () => client.answers().length === 1);
+    await eventually('the first response', () => client.answers().length === 1);
     await bench.rule(a, { mode: 'refuse' });
     await eventually('the reset', () => client.state === 'ECONNRESET');
     const refused = bench.client();
@@ -140,11 +140,11 @@ describe('links', () => {
     await bench.rule(a, openLink);
     const healed = bench.client();
     healed.post('after');
-    await eventually('the answer', () => healed.answers().length === 1);
+    await eventually('the response', () => healed.answers().length === 1);
     assert.deepEqual(bench.server.requests, ['before', 'after']);
   });
 
-  it('deliver new messages at once when healed, whatever the cut was', async () => {
+  it('deliver new messages at once when healed, in every cut mode', async () => {
     /** How long a message takes after this cut was healed. */
     const healedMs = async (mode: LinkRule['mode']): Promise<number> => {
       await bench.rule(a, { mode });
@@ -156,7 +156,7 @@ describe('links', () => {
       const client = bench.client();
       const startedMs = performance.now();
       client.post('fresh');
-      await eventually(`an answer after ${mode}`, () => client.answers().length === 1);
+      await eventually(`a response after ${mode}`, () => client.answers().length === 1);
       return performance.now() - startedMs;
     };
     for (const mode of ['hold', 'drop', 'reset', 'refuse'] as const) {
@@ -167,7 +167,7 @@ describe('links', () => {
     }
   });
 
-  it('delay with jitter, and keep the order all the same', async () => {
+  it('delay with jitter, but preserve order', async () => {
     await bench.rule(a, { delayMs: 20, jitterMs: 30 });
     const client = bench.client();
     const sent = Array.from({ length: 30 }, (_, index) => String(index));
@@ -176,14 +176,14 @@ describe('links', () => {
       client.post(body);
       await quietly(1);
     }
-    await eventually('all answers', () => client.answers().length === sent.length);
+    await eventually('all responses', () => client.answers().length === sent.length);
     assert.ok(performance.now() - startedMs >= 20);
     assert.deepEqual(bench.server.requests, sent);
     assert.equal(bench.traffic(a).delayed, sent.length);
     assert.equal(bench.traffic(b).delayed, 0);
   });
 
-  it('deliver at once what a slow link still has when it is healed', async () => {
+  it('deliver delayed messages at once when healed', async () => {
     await bench.rule(a, { delayMs: 600_000 });
     const client = bench.client();
     client.post('slow');
@@ -193,7 +193,7 @@ describe('links', () => {
     await eventually('the request', () => bench.server.requests.length === 1);
   });
 
-  it('limit the bandwidth of all connections of a link together', async () => {
+  it('share a bandwidth limit among all connections of a link', async () => {
     await bench.rule(a, { bytesPerSecond: 20_000 });
     const startedMs = performance.now();
     const clients = [bench.client(), bench.client()];
@@ -220,19 +220,19 @@ describe('links', () => {
     const client = bench.client();
     client.post('again');
     await eventually('twice', () => bench.server.requests.length === 2);
-    await eventually('the answer', () => client.answers().length === 1);
+    await eventually('the response', () => client.answers().length === 1);
     await quietly();
     assert.deepEqual(client.answers(), ['again']);
     assert.equal(bench.traffic(a).duplicated, 1);
     assert.equal(bench.server.connections, 2);
   });
 
-  it('carry what cannot be framed as it is, and never resume it after a drop', async () => {
+  it('pass an unframed stream through, and never resume it after a drop', async () => {
     const client = bench.client();
     client.socket.write('POST /p HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n');
     await eventually('the first piece', () => bench.traffic(a).passed > 0);
-    // A reset that finds bytes unread reaches their reader as an orderly end: libuv hides it behind what it has just read.
-    await eventually('the answer to it', () => client.received !== '');
+    // If a reset arrives while bytes are unread, libuv reports it to the reader as an orderly end.
+    await eventually('its response', () => client.received !== '');
     await bench.rule(a, { mode: 'drop' });
     client.socket.write('3\r\ndef\r\n');
     await eventually('the reset', () => client.state === 'ECONNRESET');
@@ -256,7 +256,7 @@ describe('links', () => {
     echo.close();
   });
 
-  it('pass on at once what waits for 100 Continue, whatever its size', async () => {
+  it('stream a request that expects 100 Continue, whatever its size', async () => {
     const body = 'x'.repeat(20 * 1024 * 1024);
     let bytes = 0;
     const server = createHttpServer((request, response) => {
@@ -268,9 +268,9 @@ describe('links', () => {
     client.socket.write(
       `PUT / HTTP/1.1\r\nHost: b\r\nExpect: 100-continue\r\nContent-Length: ${body.length}\r\n\r\n`,
     );
-    await eventually('the word to go on', () => client.received.includes('100 Continue'));
+    await eventually('100 Continue', () => client.received.includes('100 Continue'));
     client.socket.write(body);
-    await eventually('the answer', () => client.received.endsWith('done'));
+    await eventually('the response', () => client.received.endsWith('done'));
     assert.equal(bytes, body.length);
     server.close();
   });
@@ -284,7 +284,7 @@ describe('links', () => {
     'GET /k1\r\n',
     '\u0000\u0001',
   ])
-    it(`pass on ${JSON.stringify(said)}, which is no HTTP`, async () => {
+    it(`pass on ${JSON.stringify(said)}, which is not HTTP`, async () => {
       const echo = createServer((socket) => socket.pipe(socket));
       bench.mesh.setPort(b, await listenOnFreePort(echo));
       const client = bench.client();
@@ -297,7 +297,7 @@ describe('links', () => {
     const greeter = createServer((socket) => socket.end('hello\n'));
     bench.mesh.setPort(b, await listenOnFreePort(greeter));
     const client = bench.client();
-    await eventually('its word', () => client.received === 'hello\n');
+    await eventually('its greeting', () => client.received === 'hello\n');
     greeter.close();
   });
 
@@ -307,10 +307,10 @@ describe('links', () => {
     client.socket.end();
     await eventually('the end', () => client.state === 'end');
     assert.deepEqual(client.answers(), ['last']);
-    await eventually('the server lets go', () => bench.server.sockets.size === 0);
+    await eventually('the server closes its socket', () => bench.server.sockets.size === 0);
   });
 
-  it('hold back a fast sender instead of filling the memory', async () => {
+  it('apply back pressure to a fast sender instead of buffering without limit', async () => {
     await bench.rule(a, { mode: 'hold' });
     const client = bench.client();
     const big = httpRequest('x'.repeat(64 * 1024));
