@@ -7,7 +7,7 @@ import { checkerOf, objectCheckers } from '../../../harness/verdict/levels.ts';
 import { guarantees } from '../../../nodes/kernel/model.ts';
 import { parseDrawing } from './notation.ts';
 
-/** The kinds of all anomalies that some checker or level finds in a drawn history. */
+/** The kinds of all anomalies that any checker or level finds in a drawn history. */
 function kindsIn(drawing: string): Set<string> {
   const { spec: name, history } = parseDrawing(drawing);
   const spec = specNamed(name);
@@ -21,7 +21,7 @@ function kindsIn(drawing: string): Set<string> {
   );
 }
 
-describe('names of anomalies', () => {
+describe('anomaly names', () => {
   for (const [what, drawing, kinds] of [
     [
       'register',
@@ -32,7 +32,7 @@ describe('names of anomalies', () => {
     ['set', 'p0  |- read -> [7] -|', ['phantom']],
     ['queue', 'p0  |- dequeue -> 7 -|', ['unexpected']],
   ] as const)
-    it(`call a value that was never written a garbage read (${what}), whatever found it`, () => {
+    it(`call a read of an unwritten value a garbage read in every checker (${what})`, () => {
       const found = kindsIn(`spec: ${what}\n${drawing}`);
       for (const kind of kinds) assert(found.has(kind), `${kind} is not among ${[...found].join()}`);
       const others = [...found].filter((kind) => nameOfAnomaly(kind) !== 'garbage read');
@@ -42,7 +42,7 @@ describe('names of anomalies', () => {
       );
     });
 
-  it('are the kinds themselves where the literature has no other', () => {
+  it('fall back to the kind if the literature has no other name', () => {
     for (const kind of ['non-linearizable', 'G-single', 'toString']) assert.equal(nameOfAnomaly(kind), kind);
   });
 });

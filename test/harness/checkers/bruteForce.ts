@@ -1,5 +1,7 @@
-/** The obvious twin of the linearizability checker: tries every order of every subset. For about
- * ten operations. */
+/**
+ * A brute-force reference for the linearizability checker: tries every order of every subset. Practical for about ten
+ * operations.
+ */
 import type { Call } from './calls.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';
 
@@ -29,14 +31,14 @@ export function isLinearizable(spec: SequentialSpec, calls: readonly Call[]): bo
   return search(calls, spec.init());
 }
 
-/** What was invoked up to `index`; what completed only later may have happened, with the answer that it got. */
+/** The calls invoked up to `index`. Those that completed later become optional, but keep their outputs. */
 export function cutAt(calls: readonly Call[], index: number): Call[] {
   return calls
     .filter((call) => call.start <= index)
     .map((call) => (call.end <= index ? call : { ...call, end: Infinity }));
 }
 
-/** The end of the first completion that makes the history wrong; Infinity when none does. */
+/** The index of the first completion that makes the history non-linearizable, or Infinity if there is none. */
 export function firstWrongEnd(spec: SequentialSpec, calls: readonly Call[]): number {
   const ends = calls.map((call) => call.end).sort((a, b) => a - b);
   return ends.find((end) => end < Infinity && !isLinearizable(spec, cutAt(calls, end))) ?? Infinity;

@@ -1,16 +1,15 @@
 /**
- * The operations of a history as a checker of sequential specs sees them: intervals between two events, key by key.
+ * The operations of a history as intervals between events, grouped by key.
  *
- * Time is the order of the history: an operation lasts from the index of its invocation to the index of its
- * completion. Two operations are ordered only if one completed at a smaller index than the other was invoked at, so
- * the intervals are closed and nothing depends on the clock.
+ * An operation lasts from the index of its invocation to the index of its completion. One precedes another only if it
+ * completed before the other was invoked, so intervals are closed and timestamps are ignored.
  */
 import type { History } from '../../../harness/history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../../harness/history/columns/operations.ts';
 import type { Operation } from '../../../harness/contract/event.ts';
 import type { Input, Output, SequentialSpec } from '../../../harness/specs/spec.ts';
 
-/** One operation with its interval. An open one (info, or no completion) ends never and answered nothing. */
+/** An operation with its interval. An open operation (info, or no completion) never ends and has no output. */
 export interface Call {
   readonly operation: Operation;
   readonly input: Input;
@@ -21,13 +20,13 @@ export interface Call {
   readonly end: number;
 }
 
-/** Everything that concerns one key, or everything there is when keys are not independent. */
+/** The operations on one key, or all operations if keys are not independent. */
 export interface Partition {
   /** Undefined for operations without a key, and for specs that cannot be split. */
   readonly key: string | undefined;
-  /** What must be explained, and open operations that may have taken effect, by start. */
+  /** The completed operations and the open ones that may have taken effect, sorted by start. */
   readonly calls: readonly Call[];
-  /** What surely did not happen. It constrains nothing, but explains much when somebody saw it. */
+  /** Failed operations. They constrain nothing, but can explain a value that was read. */
   readonly failed: readonly Operation[];
 }
 
@@ -46,8 +45,8 @@ function callOf(history: History, row: number): Call {
 }
 
 /**
- * Splits a history by key. Operations that failed are set apart; observers without an answer are dropped, because an
- * operation that changes no state and tells nothing is explained by any order. O(events).
+ * Splits a history by key. Failed operations are listed separately. Open observers are dropped, because an operation
+ * with no effect and no output fits any order. O(events).
  */
 export function partitionsOf(history: History, spec: SequentialSpec): Partition[] {
   const { length, outcome } = history.operations;

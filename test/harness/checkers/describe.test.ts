@@ -8,14 +8,14 @@ function inWords(f: string, value: Json, key: string): string {
   });
 }
 
-describe('operations in words', () => {
-  it('say of a sale what it names once', () => {
+describe('describeOperation', () => {
+  it('omits the key of a sale that already names its product', () => {
     const sale = { producto_id: 'p1', cantidad: 2, region: 'EU' };
     assert.match(inWords('sell', sale, 'p1'), /^sell 2 of p1 in EU by process 1/);
     assert.match(inWords('sell', sale, 'p2'), /^sell 2 of p1 in EU on p2 by/);
   });
 
-  it('say on which key they are, though a value is called the same', () => {
+  it('includes the key even if a value has the same name', () => {
     assert.match(inWords('cas', ['x', 'y'], 'x'), /^cas .* on x by/);
     assert.match(inWords('write', { owner: 'x' }, 'x'), /^write .* on x by/);
     assert.match(inWords('write', 'x', 'x'), /^write x on x by/);

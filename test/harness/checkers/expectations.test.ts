@@ -5,7 +5,7 @@ import type { Op, OpType } from '../../../harness/contract/event.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 
-/** A write that ended like this, and what was expected of it. */
+/** The verdict for a write with this completion and this expected outcome. */
 function verdictOf(end: { type: OpType; error?: string } | null, outcome: Expected['outcome']) {
   const common = { timeNs: 0, process: 0, f: 'write', key: 'x', value: 1, node: nodeId(1) } as const;
   const events: Op[] = [
@@ -21,8 +21,8 @@ function verdictOf(end: { type: OpType; error?: string } | null, outcome: Expect
   return expectations.check(history, nodeBudget(1000));
 }
 
-describe('what a directed test expects', () => {
-  it('an answer: refusals, timeouts and silence are none', () => {
+describe('the expectations checker', () => {
+  it('reports a rejection, timeout or missing response when success is expected', () => {
     assert.equal(verdictOf({ type: 'ok' }, 'answer').valid, true);
     for (const end of [
       { type: 'fail', error: '503 no quorum' },
@@ -39,7 +39,7 @@ describe('what a directed test expects', () => {
     );
   });
 
-  it('a refusal: only an acknowledgement is none', () => {
+  it('reports only an acknowledgement when a rejection is expected', () => {
     const { valid, anomalies } = verdictOf({ type: 'ok' }, 'refusal');
     assert.deepEqual([valid, anomalies[0]?.kind], [false, 'not-refused']);
     for (const end of [
@@ -50,18 +50,18 @@ describe('what a directed test expects', () => {
       assert.equal(verdictOf(end, 'refusal').valid, true);
   });
 
-  it('something that the test needs: without it nothing is shown', () => {
+  it('returns unknown if an operation that the test depends on fails', () => {
     assert.equal(verdictOf({ type: 'ok' }, 'done').valid, true);
     assert.equal(verdictOf({ type: 'fail', error: '503' }, 'done').valid, 'unknown');
   });
 
-  it('of an operation that the history does not have, nothing is known', () => {
+  it('returns unknown if an expectation refers to a missing operation', () => {
     const event = expectedEvent({ op: 7, outcome: 'refusal', since: 'a majority was out of reach' });
     const history = History.of([{ index: 0, timeNs: 0, process: 'nemesis', type: 'info', ...event }]);
     assert.equal(expectations.check(history, nodeBudget(1000)).valid, 'unknown');
   });
 
-  it('nothing of runs without a directed test', () => {
+  it('finds no expectations in a run without a directed test', () => {
     const history = History.of([{ index: 0, timeNs: 0, process: 0, type: 'invoke', f: 'read', value: null }]);
     assert.deepEqual(expectations.check(history, nodeBudget(1000)).stats, { expected: 0 });
   });

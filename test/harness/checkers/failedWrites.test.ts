@@ -1,4 +1,4 @@
-/** Every checker names the operation that would have written what nobody else wrote. */
+/** If only a failed operation wrote a value that was read, every checker must name that operation. */
 import assert from 'node:assert/strict';
 import { unlimited } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
@@ -26,8 +26,8 @@ function explanations(drawing: string): readonly string[] {
   });
 }
 
-describe('what only a failed operation wrote', () => {
-  it('is said to come from it, be it a write or a cas, and also from a cas that did not match', () => {
+describe('a value written only by a failed operation', () => {
+  it('is attributed to the failed write, failed cas or mismatched cas', () => {
     for (const [drawing, name] of [
       ['p0  |- write 7 -x  |- read -> 7 -|', 'write 7'],
       ['p0  |- write 1 -|  |- cas [1,7] -x  |- read -> 7 -|', 'cas [1,7]'],
@@ -39,7 +39,7 @@ describe('what only a failed operation wrote', () => {
       }
   });
 
-  it('does not come from one that began later', () => {
+  it('is not attributed to a write that started after the read', () => {
     for (const explanation of explanations('p0  |- read -> 7 -|  |- write 7 -x'))
       assert.doesNotMatch(explanation, /failed/);
   });

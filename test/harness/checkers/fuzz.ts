@@ -1,14 +1,14 @@
 /**
- * Differential fuzzing: a fast checker and its slow, obvious twin must agree on every history. The seed is fixed, so
- * that `npm test` tries the same histories everywhere; `ORDEAL_FUZZ_RUNS` sets how many, `ORDEAL_FUZZ_SCALE` multiplies
- * each property's default, and `ORDEAL_FUZZ_SEED` tries others. A failure is shrunk, and prints the seed and the path that
- * repeat it.
+ * Differential fuzzing: a fast checker and its slow reference implementation must agree on every history. The seed is
+ * fixed, so `npm test` tries the same histories everywhere. `ORDEAL_FUZZ_RUNS` sets the number of runs,
+ * `ORDEAL_FUZZ_SCALE` multiplies each property's default, and `ORDEAL_FUZZ_SEED` changes the seed. A failure is
+ * shrunk, and prints the seed and path that reproduce it.
  */
 import fc from 'fast-check';
 
 const seedDefault = 20_241_109;
 
-/** A mocha test: `property` throws where the twins differ. */
+/** Defines a mocha test. `property` must throw if the checker and its reference disagree. */
 export function agreesOn<T>(
   title: string,
   arbitrary: fc.Arbitrary<T>,

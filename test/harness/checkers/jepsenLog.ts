@@ -1,4 +1,4 @@
-/** Reads two formats of recorded histories, for tests alone: logs of Jepsen's etcd test, and Porcupine's kv logs. */
+/** Test-only parsers for two recorded formats: logs of Jepsen's etcd test, and Porcupine's kv logs. */
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
@@ -13,8 +13,8 @@ function etcdValue(text: string): Json {
 }
 
 /**
- * `INFO jepsen.util - 3 :invoke :cas [1 2]`. A failed cas saw another value: it is a completed operation, answered
- * with false. A read that timed out constrains nothing.
+ * `INFO jepsen.util - 3 :invoke :cas [1 2]`. A failed cas saw another value, so it becomes a completed operation that
+ * returned false. A read that timed out constrains nothing.
  */
 export function parseEtcdLog(text: string): Op[] {
   const line = /^INFO\s+jepsen\.util\s+-\s+(\d+)\s+:(invoke|ok|fail|info)\s+:(read|write|cas)\s+(.*)$/gm;

@@ -1,16 +1,17 @@
 /**
- * Histories as people draw them. A line is a process, columns are time:
+ * Parses histories drawn as timelines. Each line is a process, and columns are time:
  *
  *     spec: register
- *     says: read of x by process 0 (ops 4–5) answered 1, but …     (only of invalid ones; a line per anomaly)
- *     checker: convergence                                         (where it is not linearizable)
+ *     says: read of x by process 0 (ops 4–5) returned 1, but …     (invalid histories only; one line per anomaly)
+ *     checker: convergence                                         (if not the linearizability checker)
  *
  *     p0  |- x: write 1 -|                      |- x: read -> 1 -|
  *     p1                   |- x: write 2 -|
  *
- * `-|` completes, `-x` fails, `-?` is left open. What stands after `->` is the answer, else it repeats the question;
- * words are strings, everything else is JSON. A key is optional. Operations that touch in a column overlap. After an
- * open operation, a line goes on as a new process (0, then 100, 200 …). `p0@n1` asks node n1. `#` begins a comment.
+ * `-|` completes, `-x` fails, and `-?` stays open. The output follows `->` and defaults to the input. Words are
+ * strings, and everything else is JSON. The key is optional. Operations that share a column overlap. After an open
+ * operation, the line continues as a new process (0, then 100, 200 …). `p0@n1` sends requests to node n1. `#` starts
+ * a comment.
  */
 import type { Op } from '../../../harness/contract/event.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
@@ -19,7 +20,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 export interface DrawnHistory {
   readonly spec: string;
   readonly says: readonly string[];
-  /** The checker that it is drawn for; empty where that goes without saying. */
+  /** The checker to run, or empty for the default. */
   readonly checker: string;
   readonly history: readonly Op[];
 }
@@ -34,7 +35,7 @@ export function parseDrawing(text: string): DrawnHistory {
     lines.flatMap((line) => (line.startsWith(`${name}: `) ? [line.slice(name.length + 2).trim()] : []));
   const events = lines.flatMap((line) => eventsOf(line));
   if (events.length === 0) throw new Error('nothing is drawn');
-  // Closed intervals: what begins in the column in which something else ends overlaps it.
+  // Intervals are closed: an operation that starts in the column where another ends overlaps it.
   const order = events.sort((a, b) => a.column - b.column || rank(a) - rank(b));
   const history = order.map(({ column, ...event }, index) => ({
     ...event,

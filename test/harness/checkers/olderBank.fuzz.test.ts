@@ -1,4 +1,4 @@
-/** Banks whose accounts nobody opens: right if they are from some balances, whichever these were. */
+/** A bank whose accounts are never opened is valid if it is valid for some initial balances. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { unlimited } from '../../../harness/checkers/budget.ts';
@@ -30,7 +30,7 @@ function answered(f: string, value: Json, draw: Draw): Pick<Op, 'type' | 'value'
   return { type: 'ok', value: { a: held, b: total - held } };
 }
 
-/** Events of a few processes; one that got no answer does nothing more. */
+/** A random history of a few processes. A process stops after an operation with an unknown outcome. */
 function historyFrom(tape: readonly number[]): Op[] {
   const draw = drawFrom(tape);
   const open = new Map<number, { readonly f: string; readonly value: Json }>();
@@ -55,10 +55,13 @@ function historyFrom(tape: readonly number[]): Op[] {
   return events;
 }
 
-/** More than all transfers of a history move. */
+/** An upper bound on the total amount that a history transfers. */
 const balanceMax = 16;
 
-/** Whether some balances at first explain the calls. Those of reads are few, and whoever is poor refuses everything. */
+/**
+ * Whether some initial balances explain the calls. Reads fix the total, and a very low balance explains any
+ * rejection.
+ */
 function isRightFromSomewhere(
   bankSpec: typeof bank,
   hasReads: boolean,
@@ -74,7 +77,7 @@ function isRightFromSomewhere(
   return false;
 }
 
-/** Tries every way of putting the calls of all processes into one order. */
+/** Tries every interleaving of the processes' calls. */
 function isSequential(spec: SequentialSpec, calls: readonly Call[]): boolean {
   const search = (left: readonly Call[], state: unknown): boolean => {
     if (left.every(({ end }) => end === Infinity)) return true;
@@ -98,13 +101,13 @@ function isSequential(spec: SequentialSpec, calls: readonly Call[]): boolean {
   return search(calls, spec.init());
 }
 
-describe('a bank that was there before the history', () => {
+describe('a bank that predates the history', () => {
   const histories = fc.array(fc.nat(), { minLength: 30, maxLength: 60 }).map(historyFrom);
   const twins = { linearizable: isLinearizable, sequential: isSequential };
   for (const spec of [bank, overdraftBank])
     for (const level of ['linearizable', 'sequential'] as const)
       agreesOn(
-        `is ${level} if it is from some balances (${spec.name})`,
+        `is ${level} exactly if it is for some initial balances (${spec.name})`,
         histories,
         (events) => {
           const history = History.of(events);
@@ -119,7 +122,7 @@ describe('a bank that was there before the history', () => {
         300,
       );
 
-  it('is still one that begins with what is said, or with what is opened', () => {
+  it('is not assumed if the history has initial balances or opens accounts', () => {
     const shows = (value: Json, ...before: readonly Omit<Op, 'index' | 'timeNs' | 'process'>[]): History =>
       History.of(
         [

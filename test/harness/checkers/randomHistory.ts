@@ -1,6 +1,6 @@
 /**
- * Histories of a correct object, made from a tape of random numbers, and ways to spoil them. Wrong answers are answers
- * that the object really gave at another time: invented values would make every wrong history an easy one.
+ * Generates histories of a correct object from a tape of random numbers, and corrupts them. A corrupted output is one
+ * that the object really returned at another time, because invented values would be too easy to detect.
  */
 import type { Op } from '../../../harness/contract/event.ts';
 import { specNamed } from '../../../harness/specs/index.ts';
@@ -13,7 +13,7 @@ import type { UnorderedQueueState } from '../../../harness/specs/unorderedQueue.
 import type { VersionedState } from '../../../harness/specs/versionedRegister.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
-/** Draws numbers below `below`. */
+/** Returns a random non-negative integer less than `below`. */
 export type Draw = (below: number) => number;
 
 /** The numbers of a tape, then zeros. */
@@ -24,11 +24,11 @@ export function drawFrom(tape: readonly number[]): Draw {
 
 interface Behaviour {
   readonly spec: SequentialSpec;
-  /** A random operation; `unique` is a number that nobody else gets. */
+  /** A random operation. `unique` is different for every call. */
   input(draw: Draw, unique: number): Input;
-  /** What a correct object answers in a state. */
+  /** The output of a correct object in this state. */
   answer(state: unknown, input: Input): Json;
-  /** Whether an answer may tell what the operation did, which nobody knows without it. */
+  /** Whether the effect of an operation may be unknown without its output. */
   readonly tells?: true;
 }
 
@@ -57,7 +57,7 @@ function answerOfSet(state: unknown, { f, value }: Input): Json {
   return f === 'contains' ? elements.includes(value as number) : value;
 }
 
-/** The newest version, once it is known. */
+/** Reports the newest version once it is known. */
 function answerOfVersions(state: unknown, { f, value }: Input): Json {
   const { value: held, version, isTold } = state as VersionedState;
   if (f === 'read') return [isTold ? version : null, held];
@@ -77,7 +77,7 @@ const answerOfReentrant = (state: unknown, input: Input): Json => {
   return isAgain ? { client: input.value, fence } : answerOfOwners(state, input);
 };
 
-/** The greatest element that waits, and now and then one that came out before. */
+/** Dequeues the greatest waiting element, or occasionally redelivers one. */
 function answerOfBag(state: unknown, { f, value }: Input): Json {
   const { waiting, repeatable } = state as UnorderedQueueState;
   if (f === 'enqueue') return value;
@@ -85,7 +85,7 @@ function answerOfBag(state: unknown, { f, value }: Input): Json {
   return name === undefined ? null : (JSON.parse(name) as Json);
 }
 
-/** Every message gets the next offset but one, and a poll shows two of them. */
+/** Offsets increase by two, and a poll returns up to two messages. */
 function answerOfLog(state: unknown, { f, value }: Input): Json {
   const [[messages, committed]] = state as readonly [LogState];
   if (f === 'commit') return value;
@@ -237,13 +237,13 @@ export interface HistoryShape {
   readonly operations: number;
   readonly processes: number;
   readonly keys: number;
-  /** One of so many operations crashes, before or after it took effect; 0 is never. */
+  /** One in this many operations crashes, before or after taking effect; 0 means never. */
   readonly crashOneIn: number;
-  /** One of so many operations fails without effect; 0 is never. */
+  /** One in this many operations fails without effect; 0 means never. */
   readonly failOneIn: number;
 }
 
-/** A history that a correct object made: every operation takes effect at a random moment inside its interval. */
+/** A history of a correct object: every operation takes effect at a random moment within its interval. */
 export function correctHistory(behaviour: Behaviour, draw: Draw, shape: HistoryShape): Op[] {
   const { spec } = behaviour;
   const history: Op[] = [];
@@ -297,7 +297,7 @@ export function correctHistory(behaviour: Behaviour, draw: Draw, shape: HistoryS
   return history;
 }
 
-/** Gives some answers of an operation to others of the same kind. */
+/** Replaces some outputs with those of other operations of the same kind. */
 export function spoiled(history: readonly Op[], draw: Draw, answers: number): Op[] {
   const wrong = [...history];
   for (let times = 0; times < answers; times++) {
@@ -305,7 +305,7 @@ export function spoiled(history: readonly Op[], draw: Draw, answers: number): Op
     const to = completed[draw(Math.max(1, completed.length))];
     const others = completed.filter((op) => op.f === to?.f && op !== to);
     const from = others[draw(Math.max(1, others.length))];
-    // What a blind write answers says nothing: only answers that differ from the question are worth changing.
+    // This is harmless for a blind write, whose output is ignored.
     if (to && from) wrong[to.index] = { ...to, value: from.value };
   }
   return wrong;

@@ -3,7 +3,7 @@ import { sessionNumbers } from '../../../harness/checkers/sessionNumbers.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import type { Op, OpType } from '../../../harness/contract/event.ts';
 
-/** Each pair is an operation of a process, one after the other. */
+/** The session numbers of sequential operations, each given as a process and a completion type. */
 function sessionsOf(...operations: readonly [process: number, type: OpType][]): readonly number[] {
   const events = operations.flatMap(([process, type]) => [
     [process, 'invoke'] as const,
@@ -23,9 +23,9 @@ function sessionsOf(...operations: readonly [process: number, type: OpType][]): 
 }
 
 describe('sessions', () => {
-  it('are what processes did; an open operation after which its process goes on is one of its own', () => {
+  it('follow processes, but an open operation gets its own if its process continues', () => {
     assert.deepEqual(sessionsOf([7, 'ok'], [3, 'ok'], [7, 'ok']), [0, 1, 0]);
-    assert.deepEqual(sessionsOf([7, 'ok'], [7, 'info']), [0, 0], 'it ends its session');
+    assert.deepEqual(sessionsOf([7, 'ok'], [7, 'info']), [0, 0], 'a final open operation stays in its session');
     assert.deepEqual(sessionsOf([7, 'ok'], [7, 'info'], [3, 'ok'], [7, 'ok']), [0, 2, 1, 0]);
     assert.deepEqual(sessionsOf([7, 'info'], [7, 'info'], [7, 'info']), [2, 1, 0]);
   });

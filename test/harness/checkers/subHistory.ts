@@ -1,4 +1,4 @@
-/** The operations that events belong to, to look at a sub-history alone. */
+/** Maps events to their operations, to check a sub-history on its own. */
 import type { History } from '../../../harness/history/columns/history.ts';
 
 /** The rows of `history.operations` of these events. */

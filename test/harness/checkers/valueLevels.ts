@@ -1,4 +1,4 @@
-/** The levels that follow values from writes to reads and say what contradicts them, the strongest first. */
+/** The levels that match reads to writes and explain their violations, strongest first. */
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 
 export const valueLevels = [

@@ -36,8 +36,8 @@ const lossyRegister = determinised<Json>({
   observers: ['read'],
 });
 
-describe('a spec of your own', () => {
-  it('a stack: what was pushed last is popped first', () => {
+describe('a custom spec', () => {
+  it('can model a stack and explain its violations', () => {
     const valid = verdictOf(
       stack,
       'p0  |- push 1 -|  |- push 2 -|  |- pop -> 2 -|',
@@ -59,7 +59,7 @@ describe('a spec of your own', () => {
     ]);
   });
 
-  it('starts from what it is told', () => {
+  it('starts from the given initial value', () => {
     const counting = defineSpec<number>({
       name: 'counting',
       init: (initial) => Number(initial ?? 0),
@@ -72,14 +72,14 @@ describe('a spec of your own', () => {
     assert.deepEqual([from(7), from(6)], [true, false]);
   });
 
-  it('is told what is wrong with its definition, all at once', () => {
+  it('is rejected with all problems of its definition listed', () => {
     assert.throws(
       () => defineSpec({ name: '', observers: [1] } as never),
       /invalid spec: `name` must be a non-empty string; `step` must be .*; `init` must be .*; `observers` must be/,
     );
   });
 
-  it('is told of fields that it misspells, which would change the verdict', () => {
+  it('is rejected if a field is misspelled', () => {
     const step = (state: Json): Json => state;
     const misspelt = { name: 'mine', init: null, step, observer: ['read'] };
     assert.throws(
@@ -97,7 +97,7 @@ describe('a spec of your own', () => {
 
   for (const [what, step, says] of [
     [
-      'changes a state in place',
+      'mutates its state',
       (state: Json): Json => {
         (state as Json[]).push(1);
         return state;
@@ -105,18 +105,18 @@ describe('a spec of your own', () => {
       /the spec bad threw an error on 'push': step must return a new state instead of mutating its arguments/,
     ],
     [
-      'answers nothing',
+      'returns undefined',
       () => undefined as never,
       /the state returned by step contains undefined, which is not JSON/,
     ],
     [
-      'answers what is no JSON',
+      'returns a value that is not JSON',
       () => new Map() as never,
       /the state returned by step contains a Map, which is not JSON/,
     ],
-    ['answers NaN in a list', () => [NaN], /contains NaN, which is not JSON/],
-    ['answers a function', () => [() => 1] as never, /contains a function, which is not JSON/],
-    ['answers what holds itself', () => cyclic, /is circular or nested too deeply/],
+    ['returns NaN in a list', () => [NaN], /contains NaN, which is not JSON/],
+    ['returns a function', () => [() => 1] as never, /contains a function, which is not JSON/],
+    ['returns a circular value', () => cyclic, /is circular or nested too deeply/],
     [
       'throws',
       () => {
@@ -125,13 +125,13 @@ describe('a spec of your own', () => {
       /the spec bad threw an error on 'push': out of paper/,
     ],
   ] as const)
-    it(`makes no verdict when it ${what}, and the reason says so`, () => {
+    it(`gives an unknown verdict with a reason if its step ${what}`, () => {
       const { valid, reason = '' } = pushing(step);
       assert.equal(valid, 'unknown');
       assert.match(reason, says);
     });
 
-  it('makes no verdict when it has no first state', () => {
+  it('gives an unknown verdict if it has no initial state', () => {
     const bad = defineSpec<Json>({ name: 'bad', init: () => undefined as never, step: (state) => state });
     const { valid, reason = '' } = verdictOf(bad, 'p0  |- push 1 -|');
     assert.equal(valid, 'unknown');
@@ -139,8 +139,8 @@ describe('a spec of your own', () => {
   });
 });
 
-describe('a spec that leaves a choice', () => {
-  it('a lossy register: a write may be lost, but what was read stays', () => {
+describe('a nondeterministic spec', () => {
+  it('can model a register that may lose a write until it is read', () => {
     const read = (...values: readonly Json[]): unknown => {
       const reads = values.map((value) => `  |- read -> ${JSON.stringify(value)} -|`).join('');
       return verdictOf(lossyRegister, `p0  |- write 1 -|  |- write 2 -|${reads}`).valid;
@@ -149,7 +149,7 @@ describe('a spec that leaves a choice', () => {
     assert.deepEqual([read(2, 1), read(1, 2), read(null, 1)], [false, false, false]);
   });
 
-  it('explains with all states that were possible', () => {
+  it('lists all possible states in explanations', () => {
     const [anomaly] = verdictOf(lossyRegister, 'p0  |- write 1 -|  |- read -> 3 -|').anomalies;
     assert.equal(
       anomaly?.explanation,

@@ -14,7 +14,7 @@ function named(name: string): SequentialSpec {
   return spec;
 }
 
-/** Whether a spec allows these operations one after the other. */
+/** Whether a spec allows these operations in sequence. */
 function allows(name: string, steps: readonly Step[], initial: Json = null): boolean {
   const spec = named(name);
   let state = spec.init(initial);
@@ -27,7 +27,7 @@ function allows(name: string, steps: readonly Step[], initial: Json = null): boo
 }
 
 describe('the specs of banks, inventories, bounded counters, tokens, ids and leaders', () => {
-  it('bank: transfers move money, and a refusal saw too little', () => {
+  it('bank: transfers move money, and are rejected only if funds are insufficient', () => {
     const initial = { a: 10, b: 0 };
     const move = { from: 'a', to: 'b', amount: 4 };
     assert(
@@ -54,7 +54,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     assert(!allows('bank', [['transfer', move, false]], initial));
     assert(
       allows('bank', [['read', null, { b: 0, a: 10, c: 0 }]], initial),
-      'an empty account need not be shown',
+      'an empty account may be omitted',
     );
     assert(
       allows('bank', [
@@ -67,10 +67,10 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     assert(
       allows('overdraft-bank', [['transfer', { from: '__proto__', to: 'b', amount: 1 }, null]], initial),
     );
-    assert(allows('bank', [['read', null, [10, 0]]], [10, 0]), 'in the order of the accounts');
+    assert(allows('bank', [['read', null, [10, 0]]], [10, 0]), 'balances as a list');
   });
 
-  it('bank: pays no more than there is, overdraft-bank does', () => {
+  it('bank: forbids overdrafts, which overdraft-bank allows', () => {
     const steps: readonly Step[] = [
       ['open', { a: 10, b: 5 }, null],
       ['transfer', { from: 'b', to: 'a', amount: 9 }, null],
@@ -81,7 +81,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     assert.throws(() => named('bank').init({ a: -1 }), /cannot be negative.*overdraft-bank/);
   });
 
-  it('versioned-register: versions grow, and belong to their values', () => {
+  it('versioned-register: versions increase, and each identifies one value', () => {
     const wrote = (value: Json, version: number): Step => ['write', [null, value], [version, value]];
     const read = (...answer: readonly Json[]): Step => ['read', [null, null], answer];
     assert(
@@ -112,20 +112,20 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     );
   });
 
-  it('owner-lock: one owner at a time, whoever asks, with growing tokens', () => {
+  it('owner-lock: one owner at a time, identified by the response, with increasing tokens', () => {
     const acquired = (client: string, fence: number): Step => ['acquire', `id ${fence}`, { client, fence }];
     const released = (client: string): Step => ['release', 'another id', { client, fence: 0 }];
     for (const name of ['owner-lock', 'reentrant-lock']) {
       assert(allows(name, [acquired('a', 1), released('a'), acquired('b', 2), ['acquire', 'x', false]]));
       assert(!allows(name, [acquired('a', 1), acquired('b', 2)]), 'two owners');
-      assert(!allows(name, [acquired('a', 1), released('b')]), 'released by another one');
+      assert(!allows(name, [acquired('a', 1), released('b')]), 'released by another client');
       assert(!allows(name, [acquired('a', 2), released('a'), acquired('b', 1)]), 'an older token');
-      assert(!allows(name, [['acquire', 'x', false]]), 'refused, though it was free');
+      assert(!allows(name, [['acquire', 'x', false]]), 'rejected although the lock was free');
     }
     const again = [acquired('a', 1), acquired('a', 1), released('a')];
     assert(!allows('owner-lock', again));
     assert(allows('reentrant-lock', [...again, released('a'), acquired('b', 2)]));
-    assert(!allows('reentrant-lock', [...again, acquired('b', 2)]), 'released once too few');
+    assert(!allows('reentrant-lock', [...again, acquired('b', 2)]), 'one release is missing');
   });
 
   it('unordered queues: any order, each element once, or at least once', () => {
@@ -140,7 +140,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     assert(allows('at-least-once-queue', [...put(1), ...taken(1, null, 1)]));
   });
 
-  it('write-order: a read lists all that was written', () => {
+  it('write-order: a read returns all written values', () => {
     const written: readonly Step[] = [
       ['write', 1, 1],
       ['write', 2, 2],
@@ -150,7 +150,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     assert.throws(() => allows('write-order', [['add', 1, 1]]), TypeError);
   });
 
-  it('counters, banks and inventories: 0.1 and 0.2 are 0.3, however it is rounded', () => {
+  it('counters, banks and inventories: 0.1 + 0.2 equals 0.3, up to rounding', () => {
     const counted: readonly Step[] = [
       ['add', 0.1, null],
       ['add', 0.2, null],
@@ -187,7 +187,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     );
   });
 
-  it('inventory: a product has one stock, sold in any region while there is any', () => {
+  it('inventory: a product has one stock, shared by all regions', () => {
     const lot = (cantidad: number, region = 'sur'): Json => ({ producto_id: 7, cantidad, region });
     const stocked: Step = ['restock', lot(2), null];
     assert(allows('inventory', [stocked, ['sell', lot(2), true], ['read', lot(1), 0]]));
@@ -205,7 +205,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
         ],
         2,
       ),
-      'where keys name the products',
+      'products identified by key',
     );
     assert(allows('inventory', [['read', { producto_id: 7, region: 'sur' }, 5]], [lot(3), lot(2)]));
   });
@@ -233,7 +233,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     );
   });
 
-  it('fenced-lock: tokens grow, whoever holds it', () => {
+  it('fenced-lock: tokens increase, regardless of the holder', () => {
     assert(
       allows('fenced-lock', [
         ['acquire', 'a', 3],
@@ -256,7 +256,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     );
   });
 
-  it('unique-ids: gives no id twice; 1 and "1" are two', () => {
+  it('unique-ids: no id is generated twice; 1 and "1" are distinct', () => {
     assert(
       allows('unique-ids', [
         ['generate', null, 1],
@@ -273,7 +273,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     );
   });
 
-  it('leader: one a term; who knows of none says nothing', () => {
+  it('leader: one per term; a response without a leader constrains nothing', () => {
     const told = (leader: Json, term: Json): Step => ['leader', null, { leader, term }];
     assert(
       allows('leader', [told('n1', 1), told('n2', 2), told(null, 2), told('n1', 1), ['leader', null, null]]),
@@ -281,7 +281,7 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     assert(!allows('leader', [told('n1', 1), told('n2', 2), told('n2', 1)]));
   });
 
-  it('do without an answer what they do with one that changes the state', () => {
+  it('apply the same state change when the output is unknown', () => {
     for (const name of ['bank', 'inventory', 'bounded-counter']) {
       const menu = menuOf(name);
       const { spec } = menu;

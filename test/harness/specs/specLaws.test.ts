@@ -9,7 +9,7 @@ import { behaviours, drawFrom } from '../checkers/randomHistory.ts';
 describe('every sequential spec', () => {
   const tapes = fc.array(fc.nat(0xffff), { minLength: 30, maxLength: 40 });
 
-  /** Calls `visit` with states that operations really lead to, and an operation with the answer it gets there. */
+  /** Calls `visit` with reachable states, each with an operation and its correct output. */
   function walk(
     behaviour: (typeof behaviours)[number],
     tape: readonly number[],
@@ -42,21 +42,21 @@ describe('every sequential spec', () => {
     });
   };
 
-  holds('leaves its states alone', (spec) => (state, asked, output) => {
+  holds('does not mutate its states', (spec) => (state, asked, output) => {
     const before = JSON.stringify(state);
     spec.step(state, asked, output);
     spec.step(state, asked, 'unknown');
     assert.equal(JSON.stringify(state), before);
   });
 
-  holds('changes no state in an observer, whatever the answer', (spec) => (state, asked, _, next) => {
+  holds('does not change the state in an observer, even with an unknown output', (spec) => (state, asked, _, next) => {
     if (!spec.observers.includes(asked.f)) return;
     assert.equal(spec.nameOf(next), spec.nameOf(state));
     assert.equal(spec.nameOf(spec.step(state, asked, 'unknown')), spec.nameOf(state));
   });
 
   holds(
-    'does without an answer what it does with one that changes the state',
+    'applies the same state change when the output is unknown',
     (spec) => (state, asked, _, next) => {
       if (spec.nameOf(next) === spec.nameOf(state)) return;
       assert.equal(spec.nameOf(spec.step(state, asked, 'unknown')), spec.nameOf(next));
@@ -64,7 +64,7 @@ describe('every sequential spec', () => {
     behaviours.filter(({ tells }) => !tells),
   );
 
-  it('allows without some answers all that it allows with them', () => {
+  it('still allows a sequence when some outputs are unknown', () => {
     for (const behaviour of behaviours)
       fc.assert(
         fc.property(tapes, fc.array(fc.boolean(), { minLength: 8, maxLength: 8 }), (tape, isAnswered) => {
@@ -82,7 +82,7 @@ describe('every sequential spec', () => {
       );
   });
 
-  it('promises in its footprints what its steps do, in every state and for every answer', () => {
+  it('has footprints that match its steps, for every state and output', () => {
     for (const behaviour of behaviours)
       fc.assert(
         fc.property(tapes, (tape) => {
@@ -120,7 +120,7 @@ describe('every sequential spec', () => {
     else assert.equal(spec.nameOf(next), 'leaves' in print ? spec.nameOf(print.leaves) : name, what);
   }
 
-  it('gives equal names to equal values alone', () => {
+  it('gives two values the same name exactly if they are equal', () => {
     const value = fc.jsonValue({ maxDepth: 2 }) as fc.Arbitrary<Json>;
     fc.assert(
       fc.property(value, value, (a, b) => {

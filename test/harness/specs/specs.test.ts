@@ -4,7 +4,7 @@ import { specNamed, specs } from '../../../harness/specs/index.ts';
 import { describeOperation } from '../../../harness/specs/describe.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
-/** `f value → answer` a step; whether a spec allows them one after the other. */
+/** Whether a spec allows these steps in sequence. Each is an operation name, its input and its output. */
 function allows(
   name: string,
   steps: readonly (readonly [f: string, asked: Json, answered?: Json])[],
@@ -21,7 +21,7 @@ function allows(
 }
 
 describe('the sequential specs', () => {
-  it('have names of their own, and operations with described values', () => {
+  it('have unique names and documented operations', () => {
     assert.equal(new Set(specs.map(({ name }) => name)).size, specs.length);
     for (const { operations, observers, meaning } of specs) {
       assert(meaning.length > 0 && operations.length > 0);
@@ -31,7 +31,7 @@ describe('the sequential specs', () => {
     }
   });
 
-  it('register: reads what was written last, null at first', () => {
+  it('register: reads return the last write, initially null', () => {
     assert(
       allows('register', [
         ['read', null, null],
@@ -51,7 +51,7 @@ describe('the sequential specs', () => {
         ['write', 'inconsistent'],
         ['read', null, null],
       ]),
-      'a value is not an answer',
+      'the value "inconsistent" is not mistaken for a step result',
     );
     assert(
       allows('register', [
@@ -67,7 +67,7 @@ describe('the sequential specs', () => {
     );
   });
 
-  it('queue and append: hold lists at first, and nothing else', () => {
+  it('queue and append: the initial value must be a list', () => {
     for (const name of ['queue', 'append'])
       for (const initial of ['ab', 7, true, { a: 1 }])
         assert.throws(() => specNamed(name)?.init(initial), /must be a list, not /, name);
@@ -76,7 +76,7 @@ describe('the sequential specs', () => {
     assert.deepEqual(specNamed('append')?.init(''), specNamed('append')?.init([]));
   });
 
-  it('cas-register: compares before it sets; false saw another value', () => {
+  it('cas-register: cas sets the value on a match, and returns false otherwise', () => {
     assert(
       allows('cas-register', [
         ['cas', [null, 1]],
@@ -156,7 +156,7 @@ describe('the sequential specs', () => {
     );
   });
 
-  it('set: an element is there once, until it is removed', () => {
+  it('set: holds each element once, until it is removed', () => {
     assert(
       allows('set', [
         ['add', 1],
@@ -182,7 +182,7 @@ describe('the sequential specs', () => {
     );
   });
 
-  it('counter: sums up', () => {
+  it('counter: reads return the sum of all adds', () => {
     assert(
       allows('counter', [
         ['read', null, 0],
@@ -199,7 +199,7 @@ describe('the sequential specs', () => {
     );
   });
 
-  it('queue: first in, first out; empty answers null', () => {
+  it('queue: first in, first out; returns null when empty', () => {
     assert(
       allows('queue', [
         ['dequeue', null, null],
@@ -223,7 +223,7 @@ describe('the sequential specs', () => {
     );
   });
 
-  it('lock: one holds it at a time, and only that one releases it', () => {
+  it('lock: has one holder at a time, and only the holder can release it', () => {
     assert(
       allows('lock', [
         ['acquire', 'a'],
@@ -266,7 +266,7 @@ describe('the sequential specs', () => {
     );
   });
 
-  it('describe operations as people write them', () => {
+  it('format operations as function calls', () => {
     assert.equal(describeOperation({ f: 'write', value: 5 }, { value: 5 }), 'write(5)');
     assert.equal(describeOperation({ f: 'read', value: null }, { value: 3 }), 'read() → 3');
     assert.equal(describeOperation({ f: 'read', value: null }, { value: null }), 'read() → null');

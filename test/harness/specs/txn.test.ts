@@ -11,7 +11,7 @@ import {
 } from '../../../harness/specs/txn.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
-/** Transactions one after the other, as answered; whether the spec allows them. */
+/** Whether the spec allows these completed transactions in sequence. */
 function allows(spec: SequentialSpec<Store>, ...transactions: readonly Json[]): boolean {
   let state = spec.init();
   for (const value of transactions) {
@@ -22,8 +22,8 @@ function allows(spec: SequentialSpec<Store>, ...transactions: readonly Json[]): 
   return true;
 }
 
-describe('the specs of transactions', () => {
-  it('list-append: reads whole lists, its own appends too; null and [] are the same', () => {
+describe('the transactional specs', () => {
+  it('list-append: reads return whole lists, including own appends; null equals []', () => {
     assert(
       allows(
         listAppend,
@@ -48,7 +48,7 @@ describe('the specs of transactions', () => {
     assert(!allows(listAppend, [['append', 'x', 1]], [['r', 'x', null]]));
   });
 
-  it('rw-register: reads what was written last, null at first', () => {
+  it('rw-register: reads return the last write, initially null', () => {
     assert(
       allows(
         rwRegister,
@@ -89,7 +89,7 @@ describe('the specs of transactions', () => {
     );
   });
 
-  it('begins with what it is told', () => {
+  it('start from the given initial value', () => {
     const state = rwRegister.init({ x: 7 });
     const value = [
       ['r', 'x', 7],
@@ -98,7 +98,7 @@ describe('the specs of transactions', () => {
     assert.notEqual(rwRegister.step(state, { f: 'txn', value }, { value }), 'inconsistent');
   });
 
-  it('without an answer, reads tell nothing and writes take effect', () => {
+  it('ignore reads and apply writes when the output is unknown', () => {
     const micro = fc.tuple(fc.constantFrom('r', 'append'), fc.constantFrom('x', 'y'), fc.nat({ max: 5 }));
     fc.assert(
       fc.property(fc.array(fc.array(micro, { maxLength: 4 }), { maxLength: 4 }), (transactions) => {
@@ -124,7 +124,7 @@ describe('the specs of transactions', () => {
     );
   });
 
-  it('refuses what is no transaction of its micro-operations', () => {
+  it('throw on malformed transactions and unsupported micro-operations', () => {
     for (const [spec, value] of [
       [listAppend, 5],
       [listAppend, [['w', 'x', 1]]],
@@ -137,7 +137,7 @@ describe('the specs of transactions', () => {
     assert.throws(() => rwRegister.step(rwRegister.init(), { f: 'read', value: null }, 'unknown'), TypeError);
   });
 
-  it('has names, and transactions in words', () => {
+  it('are registered by name, and format transactions and states', () => {
     for (const spec of [listAppend, rwRegister, longForkStore]) assert.equal(specNamed(spec.name), spec);
     const input = {
       f: 'txn',

@@ -1,6 +1,6 @@
 /**
- * Specs in which only an answer tells what an operation did: what it took from a queue, who got a lock, which version a
- * write was given. Their twins try everything that it can have done.
+ * Specs in which only the output reveals an operation's effect: the element dequeued, the owner of a lock, or the
+ * version of a write. Their reference specs enumerate all possible effects.
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
@@ -20,7 +20,7 @@ type Step = (state: Json, input: Input, output: Output) => readonly Json[];
 const without = (list: readonly Json[], element: Json): readonly Json[] =>
   list.toSpliced(list.indexOf(element), 1);
 
-/** Elements that wait, and those that may come out again. */
+/** The state is the waiting elements and those that may be redelivered. */
 const queueOf =
   (mayRepeat: boolean): Step =>
   (state, { f, value }, output) => {
@@ -38,7 +38,9 @@ const queueOf =
 
 const owners = ['c0', 'c1'];
 
-/** Who holds it, how often, and the last token. Without an answer it was anybody. */
+/**
+ * The state is the holder, its hold count and the last token. With an unknown output, the owner may be any client.
+ */
 const lockOf =
   (isReentrant: boolean): Step =>
   (state, { f }, output) => {
@@ -57,7 +59,7 @@ const lockOf =
     });
   };
 
-/** More than the versions of all writes of a history. */
+/** An upper bound on the versions in a history. */
 const versionMax = 12;
 
 const versions: Step = (state, { f, value }, output) => {
@@ -76,7 +78,7 @@ const versions: Step = (state, { f, value }, output) => {
     .map((next) => [next, to]);
 };
 
-/** Offsets below and above those that were told. */
+/** Candidate offsets, which extend below and above all reported ones. */
 const places = Array.from({ length: 24 }, (_, at) => at - 7);
 
 const logs: Step = (state, { f, value }, output) => {
@@ -105,16 +107,16 @@ const twins = new Map<string, { readonly init: Json; readonly step: Step }>([
   ['versioned-register', { init: [-1, null], step: versions }],
 ]);
 
-describe('what an operation without an answer did', () => {
+describe('operations with an unknown output', () => {
   const tapes = fc.array(fc.nat(0xffff), { minLength: 40, maxLength: 60 });
   for (const behaviour of behaviours.filter(({ tells }) => tells)) {
     const { spec } = behaviour;
     const twin = twins.get(spec.name);
-    it(`${spec.name} has a twin`, () => assert(twin));
+    it(`${spec.name} has a reference spec`, () => assert(twin));
     if (!twin) continue;
     const every = determinised<Json>({ name: spec.name, init: () => [twin.init], step: twin.step });
     agreesOn(
-      `is anything that it can have done (${spec.name})`,
+      `may have had any of their possible effects (${spec.name})`,
       tapes,
       (tape) => {
         const draw = drawFrom(tape);

@@ -15,7 +15,9 @@ import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 import { parseDrawing } from '../notation.ts';
 import type { Anomaly } from '../../../../harness/contract/verdict.ts';
 
-/** What is said of a drawing of a cas register. Values are written twice, so that no special case decides it. */
+/**
+ * The first anomaly in a drawn cas-register history. Values must be written twice, so that no special case applies.
+ */
 function anomalyIn(...lines: readonly string[]): Anomaly {
   const { history } = parseDrawing(lines.join('\n'));
   const verdict = linearizable(casRegister).check(History.of(history), unlimited);
@@ -25,8 +27,8 @@ function anomalyIn(...lines: readonly string[]): Anomaly {
   return anomaly;
 }
 
-describe('explanations of what the search refuses', () => {
-  it('a value that was replaced, with the writers that it could have come from', () => {
+describe('explanations of violations found by search', () => {
+  it('report an overwritten value and its possible writers', () => {
     const { explanation, ops, prefix, key } = anomalyIn(
       'p0  |- x: write 1 -|                                              |- x: read -> 1 -|',
       'p1                    |- x: write 1 -|       |- x: write 2 -|',
@@ -44,7 +46,7 @@ describe('explanations of what the search refuses', () => {
     assert.equal(key, 'x');
   });
 
-  it('states that were possible, and what it contradicts', () => {
+  it('list the possible states and the conflicting operations', () => {
     const { explanation, ops } = anomalyIn(
       'p0  |- write 1 -|  |- write 1 -|  |- write 2 -|     |- cas [1, 3] -|',
       'p1                                |- write 3 -|',
@@ -64,7 +66,7 @@ describe('explanations of what the search refuses', () => {
     );
   });
 
-  it('the completion that it names does not depend on what came later', () => {
+  it('blame the same completion regardless of later operations', () => {
     const wrong = [
       'p0  |- write 1 -|  |- write 1 -|  |- write 2 -|  |- read -> 1 -|',
       'p1                                                 |- read -> 2 -|',
@@ -73,14 +75,14 @@ describe('explanations of what the search refuses', () => {
     assert.equal(anomalyIn(...wrong, ...later).explanation, anomalyIn(...wrong).explanation);
   });
 
-  it('keeps the end of a long prefix, and finds contradictions among thousands of operations', () => {
+  it('keep the end of a long prefix, and find conflicts among thousands of operations', () => {
     const writes = Array.from({ length: 2_000 }, () => '|- write 1 -|').join(' ');
     const { explanation, ops, prefix = [] } = anomalyIn(`p0  ${writes} |- write 2 -| |- read -> 1 -|`);
     assert.match(
       explanation,
       /but write 2 .* was acknowledged before the read started, and 1 was not written again\./,
     );
-    // The last writes of the value, what replaced it, and the read: not all the writes, though each takes part.
+    // Only the last writes of the value, the overwrite and the read are listed, although all writes are in the core.
     assert.deepEqual(
       ops,
       Array.from({ length: 2 * (8 + 2) }, (_, at) => 2 * 1_992 + at),
@@ -90,7 +92,7 @@ describe('explanations of what the search refuses', () => {
   });
 });
 
-describe('explanations of what special cases refuse', () => {
+describe('explanations of violations found by special cases', () => {
   function explained(spec: SequentialSpec, drawing: string): Anomaly {
     const verdict = linearizable(spec).check(History.of(parseDrawing(drawing).history), unlimited);
     assert.equal(verdict.stats['keys decided by search'], undefined);
@@ -117,11 +119,11 @@ describe('explanations of what special cases refuse', () => {
     ],
   ];
   for (const [spec, drawing, sentence] of wrong)
-    it(`${spec.name}: the first contradiction, whatever is wrong later`, () => {
+    it(`report the first violation, even if there are later ones (${spec.name})`, () => {
       assert.equal(explained(spec, drawing).explanation, sentence);
     });
 
-  it('an operation that was in flight at the contradiction is told with its answer', () => {
+  it('stay correct if a write is in flight at the violation', () => {
     const { explanation, ops } = explained(
       register,
       [
@@ -136,7 +138,7 @@ describe('explanations of what special cases refuse', () => {
     assert.deepEqual(ops, [0, 1, 2, 4, 5, 6]);
   });
 
-  it('a cas in flight that did not match is not told to have matched', () => {
+  it('do not treat an in-flight mismatched cas as a write', () => {
     const { explanation, ops } = explained(
       casRegister,
       [
@@ -152,8 +154,8 @@ describe('explanations of what special cases refuse', () => {
   });
 });
 
-describe('explanations of histories whose spec fails', () => {
-  it('say as much as is known', () => {
+describe('explanations when the spec throws', () => {
+  it('report the violation and why it cannot be explained', () => {
     const drawing = 'p0  |- put 5 -| |- append a -| |- get -> x -|';
     const verdict = linearizable(kv).check(History.of(parseDrawing(drawing).history), unlimited);
     assert.equal(verdict.valid, false);
@@ -170,10 +172,10 @@ describe('explanations of histories whose spec fails', () => {
   });
 });
 
-describe('what an explanation costs', () => {
+describe('the cost of an explanation', () => {
   const caveat = ' (The search ran out of budget; an earlier or smaller counterexample may exist.)';
 
-  /** A budget that counts what is spent of it and of its parts. */
+  /** A budget that counts the nodes charged to it and to its shares. */
   class Counted implements Budget {
     spent = 0;
     private readonly budget: Budget;
@@ -199,7 +201,7 @@ describe('what an explanation costs', () => {
     }
   }
 
-  /** What is said of the first anomaly, and what it cost in nodes to find it and to say that. */
+  /** The first anomaly, and the nodes spent on finding it and on explaining it. */
   function told(
     history: History,
     spec: SequentialSpec,
@@ -215,7 +217,7 @@ describe('what an explanation costs', () => {
     return { anomaly, found, explained: counted.spent - found };
   }
 
-  it('is a part of the budget that is left, and what was not looked for is said to be', () => {
+  it('is limited to a fraction of the remaining budget, with a note if it runs out', () => {
     const load = { operations: 10_000, clients: 10, keys: 1, values: 5, seed: 1 };
     const history = withCorruptedRead(registerHistory(load));
     const whole = told(history, casRegister, unlimited);
@@ -223,7 +225,7 @@ describe('what an explanation costs', () => {
     const left = 80_000;
     const short = told(history, casRegister, nodeBudget(whole.found + left));
     assert(whole.explained > short.explained);
-    // The last slice may go beyond what is left.
+    // The last slice may exceed the limit.
     assert(short.explained <= explanationPart * left + 4_096, `${short.explained} nodes`);
     assert(short.anomaly.explanation.endsWith(caveat), short.anomaly.explanation);
     const none = told(history, casRegister, nodeBudget(whole.found));
@@ -231,7 +233,7 @@ describe('what an explanation costs', () => {
     assert(none.anomaly.explanation.endsWith(caveat), none.anomaly.explanation);
   });
 
-  it('is little for a short history, which is explained in full with nothing left', () => {
+  it('is low enough to explain a short history in full with no budget left', () => {
     const history = withCorruptedRead(
       registerHistory({ operations: 60, clients: 5, keys: 1, values: 5, seed: 2 }),
     );
@@ -239,7 +241,7 @@ describe('what an explanation costs', () => {
     assert.equal(told(history, casRegister, nodeBudget(found)).anomaly.explanation, anomaly.explanation);
   });
 
-  it('where a special case refutes, its own proof stands', () => {
+  it('is capped for a special case, which falls back to its original proof', () => {
     const ops: Op[] = [];
     const operations = 40_000;
     for (let at = 0; at < operations; at++) {

@@ -33,7 +33,7 @@ describe('golden histories', () => {
     });
 
   for (const [name, text] of drawingsIn('invalid'))
-    it(`${name} is not linearizable, and says why`, () => {
+    it(`${name} is not linearizable, with the expected explanation`, () => {
       const { spec, says, history } = parseDrawing(text);
       const { valid, anomalies } = verdictOf(spec, history);
       assert.equal(valid, false);

@@ -24,13 +24,13 @@ function finished(search: Search): Search {
   return search;
 }
 
-describe('what is contradicted by the last operations alone', () => {
+describe('refuting a search from its last operations', () => {
   const shape: HistoryShape = { operations: 18, processes: 4, keys: 1, crashOneIn: 8, failOneIn: 10 };
   const few = behaviours.filter(({ spec }) => ['cas-register', 'register', 'lock'].includes(spec.name));
   const seen = { refuted: 0, possible: 0 };
   for (const [at, behaviour] of few.entries())
     agreesOn(
-      `is contradicted by all (${behaviour.spec.name}, menu ${at})`,
+      `implies that the full search fails too (${behaviour.spec.name}, workload ${at})`,
       fc.tuple(fc.array(fc.nat(0xffff), { minLength: 220, maxLength: 260 }), fc.nat(0xffff)),
       ([tape, cutAt]) => {
         const draw = drawFrom(tape);
@@ -40,7 +40,7 @@ describe('what is contradicted by the last operations alone', () => {
         const search = finished(begun(history, behaviour.spec));
         const { window, problem, automaton } = search;
         if (window.count < 2) return;
-        // Any two completions: what lies between them, and whether it lets the later one be reached.
+        // Pick two completions, and check whether the operations between them can reach the later one.
         const cut = 1 + (cutAt % (window.count - 1));
         const last = cut + ((cutAt >>> 5) % (window.count - cut));
         const since = window.end[cut - 1] ?? 0;
@@ -55,16 +55,16 @@ describe('what is contradicted by the last operations alone', () => {
       },
       400,
     );
-  it('and is found in some', () => {
+  it('succeeds on some generated histories and fails on others', () => {
     assert(seen.refuted > 0 && seen.possible > 0, JSON.stringify(seen));
   });
 });
 
-describe('an impasse', () => {
+describe('a stuck search', () => {
   const longHistory = (seed: number): History =>
     registerHistory({ operations: 4_000, clients: 8, keys: 1, values: 5, seed });
 
-  /** Searches with an eye on impasses. */
+  /** Runs a search with stall detection. */
   function watched(search: Search): Search {
     const impasse = new Impasse(search);
     while (search.status === 'searching') {
@@ -74,7 +74,7 @@ describe('an impasse', () => {
     return search;
   }
 
-  it('is seen long before all was tried, at the same completion', () => {
+  it('is refuted in less than half the nodes, at the same completion', () => {
     for (let seed = 1; seed <= 6; seed++) {
       const history = withCorruptedRead(longHistory(seed));
       const patient = finished(begun(history));
@@ -86,7 +86,7 @@ describe('an impasse', () => {
     }
   });
 
-  it('is never seen where there is none', () => {
+  it('is never refuted if the history is linearizable', () => {
     for (let seed = 1; seed <= 3; seed++)
       assert.equal(watched(begun(longHistory(seed))).status, 'linearizable');
   });

@@ -8,7 +8,7 @@ import { register } from '../../../../harness/specs/register.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { behaviours, correctHistory, type Draw } from '../randomHistory.ts';
 
-/** Appends operations one after the other, each of a process of its own. */
+/** Builds a history event by event. */
 class Recorder {
   readonly history: Op[] = [];
 
@@ -28,8 +28,8 @@ class Recorder {
   }
 
   /**
-   * Writes all at once, of values that are written twice each, so that no special case fits; then two values are read
-   * that cannot both be the last one. Every set of writes must be tried before it is known to be wrong.
+   * Concurrent writes, with each value written twice so that no special case applies, followed by reads of two values
+   * that cannot both be final. Refuting this requires trying every subset of the writes.
    */
   hardKey(key: string, clients: number): void {
     for (let client = 0; client < clients; client++) this.event(client, 'invoke', 'write', key, client >> 1);
@@ -58,7 +58,7 @@ describe('the linearizability checker', () => {
     );
   });
 
-  it('finds the violation of an easy key while a hard one is undecided', () => {
+  it('finds the violation on an easy key while a hard key stays unknown', () => {
     const recorder = new Recorder();
     recorder.hardKey('hard', 24);
     recorder.write(0, 'easy', 1);
@@ -73,7 +73,7 @@ describe('the linearizability checker', () => {
     assert.equal(verdict.reason, 'the check ran out of budget; no result for 1 key: hard');
   });
 
-  it('says unknown, and why, when the budget is used up', () => {
+  it('returns unknown with a reason when the budget runs out', () => {
     const recorder = new Recorder();
     recorder.hardKey('hard', 24);
     const verdict = linearizable(register).check(History.of(recorder.history), nodeBudget(10_000));
@@ -84,7 +84,7 @@ describe('the linearizability checker', () => {
     assert(searched >= 10_000 && searched < 15_000, `${searched} nodes of 10000`);
   });
 
-  it('says unknown, and why, when the memory is used up', () => {
+  it('returns unknown with a reason when memory runs out', () => {
     const recorder = new Recorder();
     recorder.hardKey('hard', 24);
     const checker = linearizable(register, { memoryWordsMax: 10_000 });
@@ -93,7 +93,7 @@ describe('the linearizability checker', () => {
     assert.match(verdict.reason ?? '', /memory/);
   });
 
-  it('counts every key as undecided that the budget did not reach, and those that ran out of memory before', () => {
+  it('reports keys as unknown if the budget or memory ran out before they were decided', () => {
     const easy = new Recorder();
     for (const key of ['a', 'b', 'c']) {
       easy.write(0, key, 1);
@@ -113,7 +113,7 @@ describe('the linearizability checker', () => {
     assert.match(small.reason ?? '', /no result for 1 key: hard/);
   });
 
-  it('counts very many violated keys, but looks for the operations of the first ones only', () => {
+  it('counts all violated keys, but locates the operations of only the first ones', () => {
     const recorder = new Recorder();
     const keys = Array.from({ length: 100 }, (_, at) => `k${at}`);
     for (const key of keys) {
@@ -137,7 +137,7 @@ describe('the linearizability checker', () => {
     assert.deepEqual(anomalies[64]?.ops, [8 * 64 + 7]);
   });
 
-  it('decides a hard key although the searches of others fill the memory', () => {
+  it('decides all hard keys even if their searches do not fit in memory together', () => {
     const recorder = new Recorder();
     for (let key = 0; key < 40; key++) recorder.hardKey(`hard${key}`, 8);
     const checker = linearizable(register, { memoryWordsMax: 60_000 });
@@ -146,7 +146,7 @@ describe('the linearizability checker', () => {
     assert.equal(verdict.stats['undecidedKeys'], 0);
   });
 
-  it('says which procedure decided how many keys', () => {
+  it('reports how many keys each method decided', () => {
     const recorder = new Recorder();
     for (const key of ['a', 'b']) recorder.write(0, key, 1);
     recorder.hardKey('c', 4);
@@ -155,7 +155,7 @@ describe('the linearizability checker', () => {
     assert.equal(stats['keys decided by search'], 1);
   });
 
-  it('finds a violation although the spec fails at another key', () => {
+  it('finds a violation even if the spec throws on another key', () => {
     const recorder = new Recorder();
     recorder.event(0, 'invoke', 'append', 'strange', 5);
     recorder.event(0, 'ok', 'append', 'strange', 5);
@@ -177,7 +177,7 @@ describe('the linearizability checker', () => {
     );
   });
 
-  it('starts from the initial value that it is told', () => {
+  it('starts from the given initial value', () => {
     const recorder = new Recorder();
     recorder.read(0, 'x', 0);
     assert.equal(linearizable(register).check(History.of(recorder.history), unlimited).valid, false);
@@ -197,7 +197,7 @@ describe('the linearizability checker', () => {
     assert.equal(linearizable(register).check(History.of(recorder.history), unlimited).valid, true);
   });
 
-  it('gives the same verdict again, to the last word', () => {
+  it('is deterministic, including its explanations', () => {
     for (const behaviour of behaviours) {
       const history = correctHistory(behaviour, draws(7), {
         operations: 60,

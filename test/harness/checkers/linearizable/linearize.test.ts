@@ -65,7 +65,7 @@ describe('the linearization for a report', () => {
     assert.deepEqual(seen, new Set([true, false]));
   });
 
-  it('is a real prefix, and says so, when the budget runs out', () => {
+  it('is a legal prefix, marked unknown, when the budget runs out', () => {
     const [behaviour] = behaviours;
     assert.ok(behaviour);
     const prng = createPrng(1);

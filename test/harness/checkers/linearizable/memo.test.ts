@@ -3,7 +3,7 @@ import { known, Memo } from '../../../../harness/checkers/linearizable/memo.ts';
 import { OpenGroups } from '../../../../harness/checkers/linearizable/openGroups.ts';
 import { never } from '../../../../harness/history/columns/operations.ts';
 
-/** Open operations with these codes, one after the other. */
+/** Groups of open operations with these codes, started in this order. */
 function openGroups(codes: readonly number[]): OpenGroups {
   const length = codes.length;
   return new OpenGroups(
@@ -18,7 +18,7 @@ function openGroups(codes: readonly number[]): OpenGroups {
   );
 }
 
-/** Words with so many of each group used. */
+/** Packs the used count of each group into words. */
 function words(groups: OpenGroups, counts: readonly number[]): Int32Array {
   const used = new Int32Array(groups.words);
   for (const [group, count] of counts.entries()) {
@@ -29,7 +29,7 @@ function words(groups: OpenGroups, counts: readonly number[]): Int32Array {
 }
 
 describe('groups of open operations', () => {
-  it('count those with the same code, in the order of their starts', () => {
+  it('are formed by code, and sorted by start', () => {
     const groups = openGroups([7, 5, 7, 7, 5, 9]);
     assert.deepEqual([...groups.code], [7, 5, 9]);
     assert.deepEqual([...groups.starts], [0, 2, 3, 1, 4, 5]);
@@ -40,7 +40,7 @@ describe('groups of open operations', () => {
     );
   });
 
-  it('of any size and number fit into words, field beside field', () => {
+  it('pack their counts into bit fields, for any group size', () => {
     for (const size of [1, 2, 3, 4, 7, 8, 100]) {
       const groups = openGroups(Array.from({ length: size * 40 }, (_, at) => at % 40));
       const counts = Array.from({ length: 40 }, (_, group) => (group * 7) % (size + 1));
@@ -57,7 +57,7 @@ describe('the memo of configurations', () => {
   const isNew = (memo: Memo, number: number, state: number, mask: number, counts: Int32Array): boolean =>
     memo.add(number, state, Int32Array.of(mask, ...counts)) !== known;
 
-  it('knows equal configurations, and no others', () => {
+  it('recognises equal configurations, and no others', () => {
     const memo = new Memo(1, new Int32Array(0), { wordsLeft: 1e6 }, 1);
     const none = new Int32Array(0);
     for (let number = 0; number < 20; number++)
@@ -66,7 +66,7 @@ describe('the memo of configurations', () => {
     for (let state = 0; state < 20; state++) assert(!isNew(memo, 3, state, 7, none));
   });
 
-  it('knows what used at least as many of every group', () => {
+  it('treats a configuration as visited if a stored one subsumes it', () => {
     const groups = openGroups([1, 1, 1, 2, 2, ...Array.from({ length: 30 }, (_, at) => at + 3)]);
     const counts = (...first: readonly number[]): Int32Array => words(groups, first);
     const memo = new Memo(1, groups.guards, { wordsLeft: 1e6 }, 1);
@@ -81,7 +81,7 @@ describe('the memo of configurations', () => {
     assert(isNew(memo, 0, 0, 4, counts(3, 2)));
   });
 
-  it('takes its memory from the allowance', () => {
+  it('charges its memory to the allowance', () => {
     const allowance = { wordsLeft: 1e6 };
     const memo = new Memo(1, new Int32Array(0), allowance, 1);
     for (let number = 0; number < 10_000; number++) memo.add(number, 0, Int32Array.of(1));

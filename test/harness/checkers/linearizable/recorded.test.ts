@@ -1,6 +1,6 @@
 /**
- * Verdicts on recorded histories of real systems, where a folder with them is named in ORDEAL_HISTORIES: `EXPECTED.txt`
- * (a file name and true or false a line), `etcd-logs/` and `kv-logs/`.
+ * Checks recorded histories of real systems, if ORDEAL_HISTORIES names a folder with `etcd-logs/`, `kv-logs/` and
+ * `EXPECTED.txt` (one line per file: its name, then true or false).
  */
 import { History } from '../../../../harness/history/columns/history.ts';
 import assert from 'node:assert/strict';

@@ -46,7 +46,7 @@ function search(history: History, spec: SequentialSpec, slice = 1_000, stepsBack
   return begun;
 }
 
-/** The calls at places of a problem. */
+/** The calls at these positions of a problem. */
 function callsAt(calls: readonly Call[], { start }: Search['problem'], places: Iterable<number>): Call[] {
   return [...places].map((place) => {
     const call = calls.find((other) => other.start === start[place]);
@@ -55,7 +55,7 @@ function callsAt(calls: readonly Call[], { start }: Search['problem'], places: I
   });
 }
 
-/** Steps through an order, and checks that it keeps to the intervals. */
+/** Asserts that an order is legal and respects real time. */
 function assertLegal(
   spec: SequentialSpec,
   calls: readonly Call[],
@@ -65,7 +65,7 @@ function assertLegal(
   let state = spec.init();
   for (const [at, call] of order.entries()) {
     for (const later of order.slice(at + 1))
-      assert(later.end > call.start, `${later.start} ended before ${call.start} began`);
+      assert(later.end > call.start, `${later.start} ended before ${call.start} started`);
     const next = spec.step(state, call.input, call.output);
     assert(next !== 'inconsistent', `${spec.describe(call.input, call.output)} in ${spec.nameOf(state)}`);
     state = next;
@@ -85,7 +85,7 @@ function assertExplained(found: Search, calls: readonly Call[]): void {
   assert(possible.size > 0);
 }
 
-/** What is left when all but some calls are relaxed. */
+/** The calls up to `end`, with all but `kept` relaxed. */
 function relaxed(spec: SequentialSpec, calls: readonly Call[], kept: readonly Call[], end: number): Call[] {
   return cutAt(calls, end).flatMap((call) => {
     if (kept.some((other) => other.start === call.start)) return [call];
@@ -96,9 +96,9 @@ function relaxed(spec: SequentialSpec, calls: readonly Call[], kept: readonly Ca
 describe('the window search', () => {
   for (const [at, behaviour] of behaviours.entries()) {
     const { spec } = behaviour;
-    const title = `(${spec.name}, menu ${at})`;
+    const title = `(${spec.name}, workload ${at})`;
     agreesOn(
-      `agrees with brute force, proves what it accepts and explains what it refuses ${title}`,
+      `agrees with brute force, with a legal order or an explanation ${title}`,
       tapes,
       (tape) => {
         const history = historyOf(behaviour, tape, small);
@@ -140,7 +140,7 @@ describe('the window search', () => {
     );
 
     agreesOn(
-      `finds contradictions that hold on their own and lack nothing ${title}`,
+      `finds cores that are non-linearizable and minimal ${title}`,
       tapes,
       (tape) => {
         const history = historyOf(behaviour, tape, small);

@@ -1,12 +1,12 @@
 /**
- * The slow twin of the window search: Wing & Gong's search with Lowe's memo, as it is in the books. It chooses among all
- * operations that start before the first end of what is left, open ones included, and remembers the sets of operations
- * that it has linearized with the states that they led to. No rule leaves anything out.
+ * A slow reference for the window search: the textbook Wing & Gong search with Lowe's memo. It tries every operation,
+ * including open ones, that starts before the first remaining completion, and memoises each set of linearized
+ * operations with the resulting state. It does no other pruning.
  */
 import type { Call } from '../calls.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 
-/** Whether the completed calls, with some of the open ones, have a legal order; undefined when `turnsMax` is too few. */
+/** Whether the completed calls and some of the open ones have a legal order. Undefined if `turnsMax` is exceeded. */
 export function wingGongLowe(
   spec: SequentialSpec,
   calls: readonly Call[],

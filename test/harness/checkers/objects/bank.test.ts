@@ -7,7 +7,7 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 
 type Step = readonly [f: string, value: Json, type: 'ok' | 'fail' | 'info', answered?: Json];
 
-/** One after the other: valid, and the kinds of anomalies. */
+/** The validity and the anomaly kinds of a sequential history. */
 function judged(steps: readonly Step[], reads: 'current' | 'past' = 'current'): [unknown, string[]] {
   const events = steps.flatMap(([f, value, type, answered = value], at): Op[] => {
     const op = { timeNs: at, process: at, f };
@@ -27,14 +27,14 @@ const nobody = { a: null, b: null };
 const open = (type: Step[2]): Step => ['open', { a: 5, b: 5 }, type];
 const read = (balances: Json): Step => ['read', null, 'ok', balances];
 
-describe('accounts that are opened', () => {
-  it('say what the total is', () => {
+describe('opened accounts', () => {
+  it('determine the expected total', () => {
     assert.deepEqual(judged([open('ok'), read({ a: 4, b: 6 })]), [true, []]);
     assert.deepEqual(judged([open('info'), read({ a: 4, b: 5 })]), [false, ['wrong-total']]);
     assert.deepEqual(judged([open('ok'), open('ok'), read({ a: 11, b: -1 })]), [false, ['negative-balance']]);
   });
 
-  it('may not be there before that was acknowledged, and must be there afterwards', () => {
+  it('may be missing until the opening is acknowledged, but not afterwards', () => {
     assert.deepEqual(judged([open('info'), read(nobody), open('ok'), read({ a: 5, b: 5 })]), [true, []]);
     assert.deepEqual(judged([read({}), read({ a: 0 }), open('ok'), read({ a: 5, b: 5 })]), [true, []]);
     assert.deepEqual(judged([read({}), open('ok'), read({})]), [false, ['wrong-total']]);
@@ -46,12 +46,12 @@ describe('accounts that are opened', () => {
     ]);
   });
 
-  it('may be missing all together in a read of the past, and never in part', () => {
+  it('may all be missing from an old snapshot, but not just some of them', () => {
     assert.deepEqual(judged([open('ok'), read(nobody), read({ a: 4, b: 6 })], 'past'), [true, []]);
     assert.deepEqual(judged([open('ok'), read({ a: 5, b: null })], 'past'), [false, ['nil-balance']]);
   });
 
-  it('are not there when every attempt failed', () => {
+  it('do not exist if every attempt to open them failed', () => {
     assert.equal(judged([open('fail'), read({ a: 5, b: 5 })])[0], false);
   });
 });

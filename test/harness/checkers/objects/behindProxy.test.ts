@@ -42,7 +42,7 @@ describe('convergence behind a single proxy', () => {
     assert.equal(verdictOf('21221222222'), true);
   });
 
-  it('is violated if a stale replica keeps showing through', () => {
+  it('is violated if a stale value keeps reappearing', () => {
     assert.equal(verdictOf('22122122122'), false);
   });
 
@@ -65,7 +65,7 @@ describe('an overwritten value behind a proxy', () => {
     assert.equal(verdictOf('111111', { checker }), false);
   });
 
-  it('may win if each write can have reached another replica', () => {
+  it('may win if each write can have reached a different replica', () => {
     assert.equal(verdictOf('111111', { checker, leaderless: true }), true);
   });
 

@@ -1,4 +1,4 @@
-/** Every checker of objects, whether the specification promises it or a workload asks for it. */
+/** All object checkers, both those that the spec implies and those that a workload may request. */
 import type { Checker } from '../../../../harness/checkers/checker.ts';
 import {
   convergence,

@@ -1,4 +1,4 @@
-/** Compares a checker with its twin on random histories. */
+/** Compares a checker with its reference implementation on random histories. */
 import { unlimited } from '../../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../../harness/checkers/checker.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
@@ -8,7 +8,7 @@ import { historyOf, menuOf, tapes, type Menu } from './randomObjects.ts';
 import { deedsOf, type Deed } from './deeds.ts';
 import type { Verdict } from '../../../../harness/contract/verdict.ts';
 
-/** Both twins on the same random histories, of one key or two. */
+/** Runs the checker on random histories with one or two keys, and passes each verdict to `compare`. */
 export function twins(
   title: string,
   menu: Menu,
@@ -44,7 +44,7 @@ export function amountsOf(deeds: readonly Deed[]): (readonly [Deed, number])[] {
   return deeds.filter(({ f }) => f === 'add').map((deed) => [deed, deed.asked as number] as const);
 }
 
-/** Registers whose answers hold several values, most of which one operation wrote. */
+/** Registers whose reads return siblings, most of which have a single writer. */
 export const siblingsMenu: Menu = {
   spec: menuOf('register').spec,
   ask: (draw) => (draw(2) === 0 ? ['read', null] : ['write', draw(6)]),
@@ -57,7 +57,7 @@ export const siblingsMenu: Menu = {
 
 const logMenu = menuOf('log');
 
-/** Logs with many commits, some of which they forget. */
+/** Logs with many commits, some of which are lost. */
 export const commitsMenu: Menu = {
   ...logMenu,
   ask: (draw) => (draw(2) === 0 ? ['commit', draw(4)] : ['committed', null]),

@@ -1,18 +1,18 @@
-/** The operations of a history as the definitions of the object checkers speak of them. */
+/** A flat representation of operations, for the reference implementations of the object checkers. */
 import { operationsOf, type Op, type Operation } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 
-/** An operation as the definitions speak of it. */
+/** An invocation merged with its completion. */
 export interface Deed {
   readonly f: string;
   readonly key: string;
   readonly asked: Json;
-  /** The answer, as JSON with sorted keys; undefined when there is none. */
+  /** The output, or undefined if the operation did not succeed. */
   readonly answer: Json | undefined;
   readonly start: number;
   /** Infinity when open. */
   readonly end: number;
-  /** The last event of it, whatever it says. */
+  /** The index of its last event, of any type. */
   readonly last: number;
   readonly isOk: boolean;
   readonly process: Op['process'];
@@ -51,7 +51,7 @@ export const same = (a: Json | undefined, b: Json | undefined): boolean =>
 export const elementsOf = (answer: Json | undefined): readonly Json[] =>
   Array.isArray(answer) ? (answer as readonly Json[]) : [];
 
-/** One value a key: what an operation saw and what it left; null when neither. */
+/** The values that a register operation read and wrote, each omitted if there is none. */
 export function valuesOf({ f, asked, answer, isOk }: Deed): { saw?: Json; left?: Json } {
   const meant = (value: Json): Json => (value === '' ? null : value);
   if (f === 'read' || f === 'get') return isOk ? { saw: meant(answer ?? null) } : {};

@@ -15,7 +15,7 @@ import {
 } from './finalTwins.ts';
 import { boundsTwin } from './twins.ts';
 
-/** Siblings of fewer values, so that what final reads show was often written. */
+/** Siblings from a smaller range, so that final reads often return values that were written. */
 const fewSiblingsMenu: Menu = {
   ...siblingsMenu,
   ask: (draw) => (draw(2) === 0 ? ['read', null] : ['write', draw(4)]),
@@ -27,7 +27,7 @@ const fewSiblingsMenu: Menu = {
   final: ['read', null],
 };
 
-describe('checkers of what is there in the end agree with their definitions', () => {
+describe('final-state checkers agree with their definitions', () => {
   for (const name of ['register', 'set', 'counter', 'append', 'inventory']) {
     const menu = menuOf(name);
     twins(`convergence of ${name}`, menu, convergence(menu.spec), (verdict, { deeds, history }) => {
@@ -101,7 +101,7 @@ describe('checkers of what is there in the end agree with their definitions', ()
       unread += keys.length;
     });
   }
-  it('enough keys could not be read back', () => {
+  it('the generated histories include enough unreadable keys', () => {
     assert.ok(unread > 20, `${unread}`);
   });
 

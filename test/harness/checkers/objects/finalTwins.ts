@@ -1,16 +1,16 @@
-/** The obvious twins of the checkers that ask what is there in the end: convergence, lost writes, keys that nobody can read. */
+/** Reference implementations of the final-state checkers: convergence, lost writes and unreadable keys. */
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { elementsOf, isSiblings, same, valuesOf, type Deed } from './deeds.ts';
 
-/** The final phase of a key: its last final read at each node. */
+/** The successful reads of a key that started after its last update. */
 export function finalReadsOf(deeds: readonly Deed[], spec: SequentialSpec): Deed[] {
   const changes = deeds.filter(({ f }) => !spec.observers.includes(f));
   const lastChange = Math.max(-1, ...changes.map(({ last }) => last));
   return deeds.filter(({ f, isOk, start }) => spec.observers.includes(f) && isOk && start > lastChange);
 }
 
-/** Whether a node was asked about the key at the end, and never answered: it may have what the others lack. */
+/** Whether some node received final reads of the key and served none. It may have data that the others lack. */
 export function isSomeoneSilentTwin(
   deeds: readonly Deed[],
   failed: readonly Deed[],
@@ -23,7 +23,7 @@ export function isSomeoneSilentTwin(
   return asked.some(({ node }) => !asked.some((other) => other.isOk && other.node === node));
 }
 
-/** Whether something was acknowledged that nobody can have removed, and every attempt to read it in the end was refused. */
+/** Whether the key has acknowledged data that cannot have been removed, and all its final reads failed. */
 export function isUnreadTwin(
   deeds: readonly Deed[],
   failed: readonly Deed[],
@@ -50,7 +50,7 @@ export function lastPerNodeTwin(reads: readonly Deed[]): Deed[] {
   return reads.filter((read) => !reads.some((other) => other.node === read.node && other.start > read.start));
 }
 
-/** How many disjoint spans at the end hold a read of every node, each like the last one of its node. */
+/** The number of disjoint final rounds in which every node returned its last value. */
 export function quietRoundsTwin(
   reads: readonly Deed[],
   nameOf: (answer: Json | undefined) => string,
@@ -63,7 +63,7 @@ export function quietRoundsTwin(
     ...reads.filter(({ node, answer }) => nameOf(answer) !== finalName(node)).map(({ end }) => end),
   );
   const quiet = reads.filter(({ start }) => start > changed);
-  /** The most rounds after an index: try every end of the first one. */
+  /** The maximum number of rounds after an index, trying every possible end of the first round. */
   const most = (after: number): number =>
     Math.max(
       0,
@@ -78,7 +78,9 @@ export function quietRoundsTwin(
   return most(changed);
 }
 
-/** Whether the key lost a write: what all nodes answer last was never written, initial, or surely replaced. */
+/**
+ * Whether the key lost a write: every node's last read returned an unwritten, initial or certainly overwritten value.
+ */
 export function lostValueTwin(
   deeds: readonly Deed[],
   all: readonly Deed[],
@@ -121,7 +123,7 @@ export function lostValueTwin(
   };
 }
 
-/** The transitive closure of: later at the same node in the same process; read the value of its only writer. */
+/** The transitive closure of two relations: process order at the same node, and reads-from with a single writer. */
 function knowledgeTwin(deeds: readonly Deed[]): (later: Deed, earlier: Deed) => boolean {
   const useful = deeds.filter(
     (deed) => valuesOf(deed).saw !== undefined || valuesOf(deed).left !== undefined,
@@ -138,7 +140,7 @@ function knowledgeTwin(deeds: readonly Deed[]): (later: Deed, earlier: Deed) => 
         deed.start > a.start &&
         deed.start < b.start,
     );
-    // All that the node told that process of the key, without another one in between.
+    // The process must not have accessed the key through another node in between.
     return a.isOk && a.key === b.key && between.every(({ node }) => node === a.node);
   };
   const direct = (a: Deed, b: Deed): boolean => {

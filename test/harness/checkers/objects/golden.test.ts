@@ -37,7 +37,7 @@ describe('golden histories of objects', () => {
     });
 
   for (const [name, drawn] of drawingsIn('unknown'))
-    it(`${name} is undecided for ${drawn.checker}, and it says why`, () => {
+    it(`${name} is unknown for ${drawn.checker}, with the expected reason`, () => {
       const { valid, anomalies, reason } = verdictOn(drawn);
       assert.deepEqual(
         { valid, anomalies, reason },
@@ -46,7 +46,7 @@ describe('golden histories of objects', () => {
     });
 
   for (const [name, drawn] of drawingsIn('invalid'))
-    it(`${name} is refused by ${drawn.checker}, and it says why`, () => {
+    it(`${name} is rejected by ${drawn.checker}, with the expected explanation`, () => {
       const { valid, anomalies } = verdictOn(drawn);
       assert.equal(valid, false);
       assert.deepEqual(

@@ -23,7 +23,7 @@ function named(name: string): SequentialSpec {
   return spec;
 }
 
-/** A history in which each operation is completed at once. */
+/** A sequential history of successful operations. */
 function history(...steps: readonly (readonly [f: string, asked: Json, answered: Json])[]): History {
   const ops = steps.flatMap(([f, asked, answered], at): Op[] => [
     { index: 2 * at, timeNs: at, process: at % 3, type: 'invoke', f, value: asked },
@@ -37,14 +37,14 @@ const verdictOf = (checker: Checker, from: History): unknown => {
   return reason === undefined ? valid : [valid, reason];
 };
 
-describe('object checkers and whatever stands in a history', () => {
+describe('object checkers on unusual input', () => {
   const anything = fc
     .jsonValue({ maxDepth: 2 })
     .map((value) => value as Json)
     .filter((value) => JSON.stringify(value).length < 200);
   for (const spec of specs)
     agreesOn(
-      `${spec.name}: any JSON as question and answer is survived`,
+      `do not throw on arbitrary JSON inputs and outputs (${spec.name})`,
       fc.array(fc.tuple(fc.nat(9), anything, anything, fc.nat(3)), { maxLength: 8 }),
       (steps) => {
         const ops = steps.flatMap(([at, asked, answered, outcome], step): Op[] => {
@@ -61,14 +61,14 @@ describe('object checkers and whatever stands in a history', () => {
       40,
     );
 
-  it('elements may be objects, whatever the order of their fields', () => {
+  it('compare object elements regardless of field order', () => {
     const from = history(['add', { a: 1, b: 2 }, null], ['read', null, [{ b: 2, a: 1 }]]);
     assert.equal(verdictOf(setFull(named('set')), from), true);
     const twice = history(['add', { a: 1 }, null], ['read', null, [{ a: 1 }, { a: 1 }]]);
     assert.equal(verdictOf(setFull(named('set')), twice), false);
   });
 
-  it('1 and "1", 0 and null, and __proto__ are elements of their own', () => {
+  it('treat 1, "1", 0, null and __proto__ as distinct elements', () => {
     const from = history(
       ['add', 1, null],
       ['add', '1', null],
@@ -80,7 +80,7 @@ describe('object checkers and whatever stands in a history', () => {
     assert.equal(verdictOf(setFull(named('set')), history(['add', 0, null], ['read', null, [null]])), false);
   });
 
-  it('an answer of the wrong form decides nothing', () => {
+  it('return unknown for a malformed response', () => {
     assert.deepEqual(verdictOf(setFull(named('set')), history(['read', null, 7])), [
       'unknown',
       'read by process 0 (ops 0–1) returned 7, which is not a list',
@@ -91,7 +91,7 @@ describe('object checkers and whatever stands in a history', () => {
     ]);
   });
 
-  it('fractions and huge amounts are not added up', () => {
+  it('return unknown for fractional or huge amounts', () => {
     const fraction = history(['add', 0.1, null], ['add', 0.2, null], ['read', null, 0.3]);
     assert.deepEqual(verdictOf(counterBounds(named('counter')), fraction), [
       'unknown',
@@ -104,7 +104,7 @@ describe('object checkers and whatever stands in a history', () => {
     ]);
   });
 
-  it('operations of another object are not judged', () => {
+  it('return unknown for operations of another spec', () => {
     assert.deepEqual(verdictOf(setFull(named('set')), history(['launch', 1, null])), [
       'unknown',
       'set has no operation launch',
@@ -115,7 +115,7 @@ describe('object checkers and whatever stands in a history', () => {
     ]);
   });
 
-  it('null in a queue looks like an empty queue', () => {
+  it('return unknown if null was enqueued', () => {
     const [checker] = objectCheckers(named('queue'));
     assert(checker);
     assert.deepEqual(verdictOf(checker, history(['enqueue', null, null], ['dequeue', null, null])), [
@@ -124,13 +124,13 @@ describe('object checkers and whatever stands in a history', () => {
     ]);
   });
 
-  it('thousands of wrong answers are counted, and few explained', () => {
+  it('count thousands of anomalies but explain only a few', () => {
     const phantoms = Array.from({ length: 5_000 }, (_, at) => at);
     const { anomalies, stats } = setFull(named('set')).check(history(['read', null, phantoms]), unlimited);
     assert.deepEqual([anomalies.length, stats['phantom']], [16, 5_000]);
   });
 
-  it('the initial state is known from the beginning', () => {
+  it('take the initial state into account', () => {
     const gone = history(['read', null, [2]]);
     const { anomalies } = setFull(named('set'), { initial: [1, 2] }).check(gone, unlimited);
     assert.deepEqual(
@@ -148,7 +148,7 @@ describe('object checkers and whatever stands in a history', () => {
 describe('object checkers and their budgets', () => {
   for (const menu of menus)
     agreesOn(
-      `${menu.spec.name}: a budget that is used up makes a verdict unknown, never another one`,
+      `an exhausted budget can only change a verdict to unknown (${menu.spec.name})`,
       fc.tuple(tapes, fc.nat(30)),
       ([tape, nodes]) => {
         const from = columnsOf(menu, tape);
@@ -161,8 +161,8 @@ describe('object checkers and their budgets', () => {
     );
 });
 
-describe('object checkers of long histories', () => {
-  it('a hundred thousand operations are no matter', () => {
+describe('object checkers on long histories', () => {
+  it('handle a hundred thousand operations', () => {
     const steps = Array.from({ length: 100_000 }, (_, at) => ['add', at, null] as const);
     const all = steps.map(([, element]) => element);
     const from = history(...steps, ['read', null, all], ['read', null, all.slice(1)]);
@@ -170,7 +170,7 @@ describe('object checkers of long histories', () => {
     assert.deepEqual([stats['stable'], stats['lost']], [99_999, 1]);
   });
 
-  it('a thousand reads of a growing set cost what they list', () => {
+  it('handle a thousand reads of a growing set', () => {
     const all: number[] = [];
     const steps = Array.from({ length: 1_000 }, (_, at): (readonly [string, Json, Json])[] => {
       all.push(at);

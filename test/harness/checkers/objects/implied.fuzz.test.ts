@@ -12,16 +12,16 @@ import { commitsMenu, siblingsMenu } from './compared.ts';
 import { checkersOf } from './checkersOf.ts';
 import { columnsOf, menus, tapes } from './randomObjects.ts';
 
-/** All that a linearizable history of this object must not be refused by. */
+/** The checkers that must not reject a linearizable history of this spec. */
 function impliedCheckers(spec: SequentialSpec): readonly Checker[] {
   return [...checkersOf(spec), ...(spec.name === 'set' ? [setFull(spec, { linearizable: true })] : [])];
 }
 
-/** Of the committed offset the spec of a log says only how small it may be: two nodes may differ in it for ever. */
+/** The log spec gives only a lower bound for the committed offset, so two nodes may disagree on it forever. */
 const isOfCommitted = ({ kind, explanation }: Anomaly): boolean =>
   kind === 'diverged' && explanation.includes('(committed ');
 
-describe('a linearizable history of an object passes every checker of it', () => {
+describe('a linearizable history passes all object checkers of its spec', () => {
   const titled = [
     ...menus.map((menu) => [menu.spec.name, menu] as const),
     ['register, several values', siblingsMenu] as const,
@@ -47,7 +47,7 @@ describe('a linearizable history of an object passes every checker of it', () =>
       },
       300,
     );
-    it(`${title}: enough histories were linearizable`, () => {
+    it(`${title}: enough generated histories are linearizable`, () => {
       assert.ok(linearizable > 15, `${linearizable}`);
     });
   }

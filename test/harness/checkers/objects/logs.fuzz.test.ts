@@ -1,4 +1,4 @@
-/** The checkers of logs agree with their definitions, every pair of operations compared. */
+/** Compares the log checkers with reference implementations that examine every pair of operations. */
 import assert from 'node:assert/strict';
 import { logOffsets, noLostWrites } from '../../../../harness/checkers/objects/index.ts';
 import type { Verdict } from '../../../../harness/contract/verdict.ts';
@@ -14,7 +14,7 @@ const isAnswered =
   (name: string) =>
   ({ f, isOk }: Deed): boolean =>
     f === name && isOk;
-/** Whether a poll tells what stands at an offset. */
+/** Whether a poll covers an offset. */
 const tellsOf =
   (offset: number) =>
   (poll: Deed): boolean => {
@@ -24,7 +24,7 @@ const tellsOf =
     );
   };
 
-/** What is wrong with a log; what was lost is skipped, too. */
+/** The kinds of anomalies in a log. A lost message counts as skipped. */
 function faultsOf(deeds: readonly Deed[]): Set<string> {
   const faults = new Set<string>();
   const fault = (kind: string, isThere: boolean): unknown => isThere && faults.add(kind);
@@ -70,7 +70,7 @@ function faultsOf(deeds: readonly Deed[]): Set<string> {
   return faults;
 }
 
-/** Whether the node had answered a greater offset just before, and no other commit can have taken its place. */
+/** Whether the node's previous response had a higher offset, and no other commit can have replaced it. */
 function isForgotten(read: Deed, deeds: readonly Deed[]): boolean {
   const answerOf = ({ answer }: Deed): number => (answer ?? 0) as number;
   const commits = deeds.filter(({ f }) => f === 'commit');
@@ -91,7 +91,7 @@ function isForgotten(read: Deed, deeds: readonly Deed[]): boolean {
   );
 }
 
-/** Whether every node passes over an acknowledged message in the end; undefined where one may still have it. */
+/** Whether the final polls at every node skip an acknowledged message. Undefined if a node may still have it. */
 function isLost(send: Deed, deeds: readonly Deed[], failed: readonly Deed[]): boolean | undefined {
   const isLook = ({ f }: Deed): boolean => f === 'poll' || f === 'committed';
   const lastChange = Math.max(...deeds.filter((deed) => !isLook(deed)).map(({ last }) => last));
@@ -108,7 +108,7 @@ function isLost(send: Deed, deeds: readonly Deed[], failed: readonly Deed[]): bo
   return nodes.some(isTold) || !deeds.filter(isAnswered('poll')).some(shows) ? undefined : false;
 }
 
-describe('the checkers of logs agree with their definitions', () => {
+describe('the log checkers agree with their definitions', () => {
   const menu = menuOf('log');
   const seen = new Set<string>();
 
@@ -124,9 +124,9 @@ describe('the checkers of logs agree with their definitions', () => {
     for (const kind of kindsIn(verdict)) seen.add(kind);
   };
   twins('log-offsets', menu, logOffsets(), compare);
-  twins('log-offsets, committed ones', commitsMenu, logOffsets(), compare);
+  twins('log-offsets with committed offsets', commitsMenu, logOffsets(), compare);
 
-  it('log-offsets: every kind of anomaly was seen', () => {
+  it('log-offsets: the generated histories include every kind of anomaly', () => {
     assert.equal(seen.size, 9, [...seen].join());
   });
 
@@ -140,7 +140,7 @@ describe('the checkers of logs agree with their definitions', () => {
     else if (fates.includes(undefined)) assert.equal(valid, 'unknown');
   });
 
-  it('no-lost-writes: enough messages were lost', () => {
+  it('no-lost-writes: the generated histories include enough lost messages', () => {
     assert(lost > 5, `${lost}`);
   });
 });

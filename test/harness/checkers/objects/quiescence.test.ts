@@ -10,7 +10,7 @@ import type { Verdict } from '../../../../harness/contract/verdict.ts';
 
 const folder = new URL('../histories/objects/invalid/', import.meta.url);
 
-/** Drawn histories that are refused for their final reads alone. */
+/** Drawn histories that are invalid only because of their final reads. */
 const refusedInTheEnd = [
   'replicas-diverged',
   'lost-register-replaced',
@@ -22,7 +22,7 @@ const refusedInTheEnd = [
 
 const heal: Op = { index: 0, timeNs: 0, process: 'nemesis', type: 'info', f: 'heal', value: null };
 
-/** What the checker of a drawing says of it when the nemesis acts before it, or after it. */
+/** The verdict for a drawn history with a heal event before or after it. */
 function verdictOf(name: string, healed: 'before' | 'after'): Verdict {
   const drawn = parseDrawing(readFileSync(new URL(`${name}.txt`, folder), 'utf8'));
   const spec = specNamed(drawn.spec);
@@ -35,13 +35,13 @@ function verdictOf(name: string, healed: 'before' | 'after'): Verdict {
   return checker.check(History.of(events.map((event, index) => ({ ...event, index }))), unlimited);
 }
 
-describe('the end of a history', () => {
+describe('reads count as final only after the last heal', () => {
   for (const name of refusedInTheEnd) {
-    it(`comes after everything was healed: ${name} is undecided if that comes later`, () => {
+    it(`${name} is unknown if the heal follows the reads`, () => {
       assert.equal(verdictOf(name, 'after').valid, 'unknown');
     });
 
-    it(`comes after everything was healed: ${name} is refused if that came before`, () => {
+    it(`${name} is invalid if the heal precedes the reads`, () => {
       assert.equal(verdictOf(name, 'before').valid, false);
     });
   }

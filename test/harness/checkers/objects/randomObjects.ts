@@ -1,6 +1,6 @@
 /**
- * Random histories of objects, small and crowded: few values, so that answers contradict each other often; failed and
- * open operations; nodes; and in half of them final reads at every node, in rounds.
+ * Generates small, highly concurrent object histories. They use few values, so outputs often conflict, and include
+ * failed and open operations and node names. Half of them end with rounds of final reads at every node.
  */
 import fc from 'fast-check';
 import { History } from '../../../../harness/history/columns/history.ts';
@@ -11,13 +11,13 @@ import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { drawFrom, type Draw } from '../randomHistory.ts';
 
-/** What is asked of an object, and what it may answer. */
+/** Generators for the inputs and outputs of an object. */
 export interface Menu {
   readonly spec: SequentialSpec;
   ask(draw: Draw): readonly [f: string, value: Json];
-  /** Any answer of the right form, most often not the right one. */
+  /** A well-formed output, which is usually incorrect. */
   answer(f: string, value: Json, draw: Draw): Json;
-  /** The question of the final reads; without one there are none. */
+  /** The input of the final reads. Without it, there are none. */
   readonly final?: readonly [f: string, value: Json];
 }
 
@@ -223,7 +223,7 @@ export function menuOf(name: string): Menu {
 
 const processes = 3;
 
-/** A history of at most `operations` operations and three rounds of final reads, as the tape says. */
+/** A history of at most `operations` operations and three rounds of final reads, determined by the tape. */
 export function historyOf(menu: Menu, tape: readonly number[], operations = 7, keys = 1): Op[] {
   const draw = drawFrom(tape);
   const nodes = draw(4);
@@ -280,7 +280,7 @@ export function historyOf(menu: Menu, tape: readonly number[], operations = 7, k
   return history;
 }
 
-/** Rounds of reads, in which every node mostly answers the same again; sometimes one refuses them all. */
+/** Adds rounds of reads in which each node usually repeats its response. Sometimes one node fails them all. */
 function finish(
   menu: Menu,
   draw: Draw,

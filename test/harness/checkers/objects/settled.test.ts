@@ -6,7 +6,7 @@ import { register } from '../../../../harness/specs/register.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 
-/** A write, everything healed at 100, then reads: [node, value, time of the answer]. */
+/** The convergence time after a write, a heal at time 100, and these reads: [node, value, response time]. */
 function settled(reads: readonly (readonly [number, Json, number])[], healed = true): number | null {
   const events: Omit<Op, 'index'>[] = [
     { timeNs: 1, process: 0, type: 'invoke', f: 'write', key: 'k', value: 1 },
@@ -23,8 +23,8 @@ function settled(reads: readonly (readonly [number, Json, number])[], healed = t
   return settledNs(History.of(events.map((event, index) => ({ ...event, index }))), register);
 }
 
-describe('how long replicas took to agree', () => {
-  it('is the time until every node shows what all show from then on', () => {
+describe('the convergence time', () => {
+  it('is the time until every node returns the final value', () => {
     const late: [number, Json, number][] = [
       [1, 1, 110],
       [2, null, 120],
@@ -40,7 +40,7 @@ describe('how long replicas took to agree', () => {
     assert.equal(settled(early), 20);
   });
 
-  it('starts anew when a node changes its mind', () => {
+  it('is extended if a node returns another value again', () => {
     const back: [number, Json, number][] = [
       [1, 1, 110],
       [2, 1, 120],
@@ -51,7 +51,7 @@ describe('how long replicas took to agree', () => {
     assert.equal(settled(back), 50);
   });
 
-  it('is not known when nodes disagree in the end, when one was read, or when nothing was healed', () => {
+  it('is null if nodes disagree at the end, only one was read, or nothing was healed', () => {
     const apart: [number, Json, number][] = [
       [1, 1, 110],
       [2, 2, 120],

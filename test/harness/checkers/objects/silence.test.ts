@@ -8,7 +8,7 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import { specNamed } from '../../../../harness/specs/index.ts';
 import { parseDrawing } from '../notation.ts';
 
-/** Each has lost something of what n1 acknowledged, if the answers of n2 and n3 are all that there is. */
+/** Each history loses a write that n1 acknowledged, unless n1 may still have it. */
 const losses: Readonly<Record<string, string>> = {
   register: `
 p0@n1  |- write 1 -|
@@ -32,7 +32,7 @@ const gone: readonly Pick<Op, 'f' | 'value'>[] = [
   { f: 'node-exited', value: { node: 'n1', why: 'exited with code 1' } },
 ];
 
-/** What a checker says of a drawing where everything was healed, and this event followed, before the first look. */
+/** The verdict for a drawn history with a heal, and then `event`, inserted before the first read. */
 function verdictOf(checker: Checker, drawing: string, event?: Pick<Op, 'f' | 'value'>): Verdict {
   const { history } = parseDrawing(drawing);
   const nemesis = { timeNs: 0, process: 'nemesis', type: 'info' } as const;
@@ -46,10 +46,10 @@ function verdictOf(checker: Checker, drawing: string, event?: Pick<Op, 'f' | 'va
   return checker.check(History.of(events.map((one, index) => ({ ...one, index }))), unlimited);
 }
 
-describe('what a node has that gave no answer in the end', () => {
+describe('a node that is unresponsive at the end', () => {
   for (const [name, drawing] of Object.entries(losses)) {
     const spec = specNamed(name) ?? assert.fail();
-    it(`is unknown, not lost: ${name}`, () => {
+    it(`makes a missing write unknown instead of lost (${name})`, () => {
       assert.equal(verdictOf(noLostWrites(spec), drawing).valid, false);
       for (const event of gone) {
         const { valid, reason } = verdictOf(noLostWrites(spec), drawing, event);
@@ -59,19 +59,19 @@ describe('what a node has that gave no answer in the end', () => {
     });
   }
 
-  it('is unknown, too, where it was asked and refused', () => {
+  it('makes a missing write unknown if its final read failed', () => {
     const spec = specNamed('counter') ?? assert.fail();
     const refused = `${losses['counter']}  |- read -> 0 -|\np0@n1                 |- read -x`;
     assert.equal(verdictOf(noLostWrites(spec), refused).valid, 'unknown');
   });
 
-  it('leaves elements of a set undecided', () => {
+  it('makes missing set elements unknown', () => {
     const spec = specNamed('set') ?? assert.fail();
     assert.equal(verdictOf(setFull(spec), losses['set'] ?? '').valid, false);
     assert.equal(verdictOf(setFull(spec), losses['set'] ?? '', gone[0]).valid, 'unknown');
   });
 
-  it('leaves open whether all nodes agree', () => {
+  it('makes convergence unknown', () => {
     const checker = convergence(specNamed('register') ?? assert.fail());
     const agreed =
       'p0@n1  |- write 1 -|\np1@n2                 |- read -> 1 -|\np2@n3                 |- read -> 1 -|';
@@ -79,14 +79,14 @@ describe('what a node has that gave no answer in the end', () => {
     assert.equal(verdictOf(checker, agreed, gone[0]).valid, 'unknown');
   });
 
-  it('is seen as soon as it answers again', () => {
+  it('counts again as soon as it responds', () => {
     const late = `${losses['counter']}\np0@n1                 |- read -> 0 -|`;
     assert.equal(verdictOf(noLostWrites(specNamed('counter') ?? assert.fail()), late, gone[0]).valid, false);
     const agreed = 'p0@n1  |- write 1 -|  |- read -> 1 -|\np1@n2                 |- read -> 1 -|';
     assert.equal(verdictOf(convergence(specNamed('register') ?? assert.fail()), agreed, gone[0]).valid, true);
   });
 
-  it('excuses nothing that is wrong whatever it has', () => {
+  it('does not excuse a value that no replica could hold', () => {
     const tooMuch = 'p0@n1  |- add 1 -|\np1@n2                 |- read -> 5 -|';
     const invented = 'p0@n1  |- write 1 -|\np1@n2                 |- read -> 5 -|';
     assert.equal(
@@ -99,7 +99,7 @@ describe('what a node has that gave no answer in the end', () => {
     );
   });
 
-  it('does not matter if it went before everything was healed', () => {
+  it('is not assumed for a node that exited before the last heal', () => {
     const { history } = parseDrawing(losses['counter'] ?? '');
     const nemesis = { timeNs: 0, process: 'nemesis', type: 'info' } as const;
     const events = [

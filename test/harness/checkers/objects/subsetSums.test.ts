@@ -1,4 +1,4 @@
-/** Subset sums, against listing every subset. */
+/** Compares subset sums with an enumeration of all subsets. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { subsetSums } from '../../../../harness/checkers/objects/subsetSums.ts';

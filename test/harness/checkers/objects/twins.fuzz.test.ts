@@ -25,10 +25,10 @@ import {
 } from './twins.ts';
 import type { Verdict } from '../../../../harness/contract/verdict.ts';
 
-/** Whether a violation was found; null where the checker leaves it open. */
+/** Whether a violation was found, or null if the result is unknown. */
 const found = ({ valid }: Verdict): boolean | null => (valid === 'unknown' ? null : !valid);
 
-/** The acquisition of who holds a lock before the first event. */
+/** A virtual acquisition for the initial owner of a lock. */
 function acquiredBefore(owner: string): Deed {
   const asked = { f: 'acquire', key: '', asked: owner, answer: owner, process: -1, node: '' };
   return { ...asked, start: -2, end: -1, last: -1, isOk: true };
@@ -108,7 +108,7 @@ describe('object checkers agree with their definitions', () => {
 
   for (const name of ['inventory', 'bounded-counter']) {
     const menu = menuOf(name);
-    // Without reads and refusals it is exactly the question whether sales and additions can be put in order.
+    // Without reads and rejections, this is equivalent to linearizability of the sales and additions.
     twins(`never-oversold of ${name}`, menu, neverOversold(menu.spec), (verdict, { history }) => {
       const orderable = partitionsOf(history, menu.spec).every(({ calls }) =>
         isLinearizable(
@@ -124,7 +124,7 @@ describe('object checkers agree with their definitions', () => {
 
   for (const initial of [null, 'c1']) {
     const { spec } = menuOf('lock');
-    const title = `mutual exclusion of a lock that ${initial === null ? 'is free' : 'somebody holds'} at first`;
+    const title = `mutual exclusion of a lock that is initially ${initial === null ? 'free' : 'held'}`;
     twins(title, menuOf('lock'), mutualExclusion(spec, { initial }), (verdict, { deeds }) => {
       const wrong = keysOf(deeds).some((key) =>
         overlapsTwin([...(initial === null ? [] : [acquiredBefore(initial)]), ...onKey(deeds, key)]),
@@ -134,12 +134,12 @@ describe('object checkers agree with their definitions', () => {
     });
   }
 
-  // These specs say nothing but what the checkers look for, so the two decide the same.
+  // These specs require only what the checkers test, so the verdicts must be equal.
   for (const name of ['fenced-lock', 'unique-ids', 'leader']) {
     const menu = menuOf(name);
     const [checker] = objectCheckers(menu.spec);
     assert.ok(checker);
-    twins(`${checker.name} of ${name} is linearizability of it`, menu, checker, (verdict, { history }) => {
+    twins(`${checker.name} is equivalent to linearizability of ${name}`, menu, checker, (verdict, { history }) => {
       const isGood = partitionsOf(history, menu.spec).every(({ calls }) => isLinearizable(menu.spec, calls));
       assert.equal(verdict.valid === false, !isGood);
     });
@@ -167,7 +167,7 @@ describe('object checkers agree with their definitions', () => {
     assert.equal(verdict.valid, expected === 0);
     if (expected > 0) replaced++;
   });
-  it('only-concurrent: enough histories showed values that had been replaced', () => {
+  it('only-concurrent: the generated histories include enough replaced siblings', () => {
     assert.ok(replaced > 5, `${replaced}`);
   });
 

@@ -1,7 +1,7 @@
 /**
- * The obvious twins of the object checkers: their definitions, word by word, with every pair compared to every other.
- * They answer how many anomalies of each kind there are, or which keys are wrong; where there is nothing to decide they
- * may answer anything, so only what the fast ones decide is compared.
+ * Reference implementations of the object checkers, which follow the definitions literally and compare all pairs.
+ * They return anomaly counts by kind, or the invalid keys. Their result is arbitrary if there is nothing to check, so
+ * only decided verdicts are compared.
  */
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
@@ -96,7 +96,7 @@ function elementTwin(
   else count(counts, isLinearizable || (final.length > 0 && !final.some(shows)) ? 'lost' : 'missing');
 }
 
-/** The size of the largest matching of dequeues to enqueues of the same element that began before they ended. */
+/** The size of a maximum matching of dequeues to enqueues of the same element that started before they ended. */
 export function matchingTwin(dequeues: readonly Deed[], enqueues: readonly Deed[]): number {
   const partner = new Map<Deed, Deed>();
   const augment = (dequeue: Deed, tried: Set<Deed>): boolean =>
@@ -116,7 +116,7 @@ export interface QueueFaults {
   readonly unmatched: number;
   readonly lost: number;
   readonly overtakes: boolean;
-  /** Elements that no empty queue was seen after. */
+  /** Whether some missing elements were enqueued after the queue was last found empty. */
   readonly undecided: boolean;
 }
 
@@ -157,7 +157,7 @@ export function queueTwin(deeds: readonly Deed[]): QueueFaults {
   };
 }
 
-/** Of moves with amounts: the least and the most that a read can have shown. */
+/** The lower and upper bounds on a read, given the updates and their amounts. */
 export function boundsTwin(
   moves: readonly (readonly [Deed, number])[],
   read: Deed,
@@ -173,7 +173,9 @@ export function boundsTwin(
   return [least, most];
 }
 
-/** Certain holdings: from the acknowledgement to the first request that can have released it. */
+/**
+ * Whether two holders overlap. A hold lasts from its acknowledgement to the first request that can have released it.
+ */
 export function overlapsTwin(deeds: readonly Deed[]): boolean {
   const holds = deeds
     .filter(({ f, isOk, answer }) => f === 'acquire' && isOk && answer !== false)
@@ -196,7 +198,7 @@ export function overlapsTwin(deeds: readonly Deed[]): boolean {
   );
 }
 
-/** How many values stand beside one that replaced them: pairs of a write and a value that its process had from its node. */
+/** The number of sibling pairs in which the writer of one value had already seen the other at the same node. */
 export function replacedSiblingsTwin(deeds: readonly Deed[]): number {
   const shownBy = (deed: Deed): readonly Json[] => {
     const { saw, left } = valuesOf(deed);

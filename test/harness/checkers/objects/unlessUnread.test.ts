@@ -11,29 +11,29 @@ const checker = unlessUnread(
   casRegister,
 );
 
-/** Of a history whose reads failed with this error. */
+/** The validity of a history whose failed reads have this error. */
 function judged(drawing: string, error = 'timeout'): Validity {
   const history = parseDrawing(drawing).history.map((op) => (op.type === 'fail' ? { ...op, error } : op));
   return checker.check(History.of(history), nodeBudget(1000)).valid;
 }
 
-describe('a level that includes that nothing is lost', () => {
+describe('a level that implies durability', () => {
   const tries = (count: number): string => '|- x: read -x  '.repeat(count);
   const alone = (end: string): string => `p0@n1  |- x: write 1 -|  ${end}  |- y: read -> null -|`;
 
-  it('is undecided where no try to read acknowledged data succeeds, whether nodes refuse or keep silent', () => {
+  it('is unknown if every read of acknowledged data fails or times out', () => {
     for (const error of ['timeout', '503 no quorum', 'connection refused'])
       assert.equal(judged(alone(tries(3)), error), 'unknown', error);
-    assert.equal(judged(`p0@n1  |- x: write 1 -|  ${tries(3)}`), 'unknown', 'nobody answers anything');
+    assert.equal(judged(`p0@n1  |- x: write 1 -|  ${tries(3)}`), 'unknown', 'no node responds');
   });
 
-  it('holds where a read fails now and then, or the run breaks off', () => {
+  it('holds if reads fail only occasionally, or the run is cut short', () => {
     assert.equal(judged(alone(tries(2))), true);
     assert.equal(judged(alone(`${tries(3)}|- x: read -> 1 -|`)), true);
     assert.equal(judged(alone(`${tries(3)}|- y: write 1 -|`)), true);
   });
 
-  it('holds where only a node was asked that is down, and others answer', () => {
+  it('holds if the failed reads all went to a node that is down while others respond', () => {
     const asked = (node: string): string => `
 p0@n1  |- x: write 1 -|                                    |- y: read -> null -|
 p1@${node}                   ${tries(3)}`;

@@ -6,7 +6,7 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import { register } from '../../../../harness/specs/register.ts';
 import { parseDrawing } from '../notation.ts';
 
-/** The verdict where every read that fails was answered so. */
+/** The verdict for a history whose failed reads have this error. */
 function verdictOf(drawing: string, error: string): Verdict {
   const { history } = parseDrawing(drawing);
   const ops = history.map((op) => (op.type === 'fail' ? { ...op, error } : op));
@@ -18,8 +18,8 @@ p0@n1  |- x: write 1 -|  |- x: read -x
 p1@n2  |- y: write 1 -|  |- x: read -x  |- y: read -> 1 -|
 p2@n1                                   |- y: read -> 1 -|`;
 
-describe('a key that no final read can get back', () => {
-  it('is lost where all nodes say that they do not have it, and have others', () => {
+describe('a key whose final reads all fail', () => {
+  it('is lost if all nodes return 404 for it while serving other keys', () => {
     const { valid, anomalies } = verdictOf(allRefuse, '404');
     assert.equal(valid, false);
     assert.match(
@@ -28,21 +28,21 @@ describe('a key that no final read can get back', () => {
     );
   });
 
-  it('is lost, too, where everything is', () => {
+  it('is lost if several nodes return 404 and no other key is readable', () => {
     const forgotten = `
 p0@n1  |- x: write 1 -|  |- x: read -> 1 -|  |- x: write 2 -|  |- x: read -x
 p1@n2                    |- x: read -> 1 -|                    |- x: read -x`;
     assert.equal(verdictOf(forgotten, '404').valid, false);
     assert.equal(verdictOf(forgotten, '503').valid, 'unknown');
-    assert.equal(verdictOf(forgotten.replaceAll('@n2', '@n1'), '404').valid, 'unknown', 'a single front');
+    assert.equal(verdictOf(forgotten.replaceAll('@n2', '@n1'), '404').valid, 'unknown', 'a single front end');
   });
 
-  it('is undecided where they refuse for other reasons', () => {
+  it('is unknown if the reads fail with other errors', () => {
     for (const error of ['503 no quorum', 'timeout', '4040'])
       assert.equal(verdictOf(allRefuse, error).valid, 'unknown', error);
   });
 
-  it('is undecided where a node was not asked, or nothing at all was found', () => {
+  it('is unknown if a node was not queried, or no read ever succeeded', () => {
     const oneRefuses = allRefuse.replace('p1@n2  |- y: write 1 -|  |- x: read -x', 'p1@n2  |- y: write 1 -|');
     assert.equal(verdictOf(oneRefuses, '404').valid, 'unknown');
     assert.equal(verdictOf(allRefuse.replaceAll('y: read -> 1 -|', 'y: read -x'), '404').valid, 'unknown');

@@ -37,7 +37,7 @@ const uniqueHistories = historiesOf({ behaviour: behaviourOf(register, true), op
 const repeatingHistories = historiesOf({ behaviour: behaviourOf(casRegister, false), operations: 10 });
 const casHistories = historiesOf({ behaviour: behaviourOf(casRegister, true), operations: 10 });
 
-describe('staleness is judged as its definitions say', () => {
+describe('staleness checkers agree with their definitions', () => {
   const regularAgrees = (spec: SequentialSpec) => (ops: readonly Op[]) => {
     const history = History.of(ops);
     const { valid, anomalies } = regular(spec).check(history, unlimited);
@@ -65,10 +65,10 @@ describe('staleness is judged as its definitions say', () => {
   agreesOn('k-atomicity with cas, unique values', casHistories, kAgrees(casRegister), 150);
 
   agreesOn(
-    'Δ and Γ are the least that are enough',
+    'Δ and Γ are minimal',
     uniqueHistories,
     (ops) => {
-      // A millisecond from event to event.
+      // Events are one millisecond apart.
       const history = History.of(ops.map((op) => ({ ...op, timeNs: op.index * 1e6 })));
       const [steps, initial] = [stepsOf(history), initialId(history, register, undefined)];
       const report = stalenessOf(history, register);
@@ -80,7 +80,7 @@ describe('staleness is judged as its definitions say', () => {
         const { valid } = deltaAtomic(ms, register).check(history, unlimited);
         assert.equal(valid, deltaMs !== null && ms >= deltaMs);
       }
-      // Stretching may make a read see what is written only later; Γ is not given then.
+      // Γ is null if a read saw a value that was written only later, although stretching could allow that.
       const gammaMs = report.gammaMs;
       if (gammaMs !== null) assert.equal(gammaMs, (least((own, by) => stretched(own, by / 2)) ?? NaN) / 2);
     },
@@ -88,7 +88,7 @@ describe('staleness is judged as its definitions say', () => {
   );
 
   agreesOn(
-    'reads are as stale as counting says',
+    'measured staleness matches a direct count',
     casHistories,
     (ops) => {
       const history = History.of(ops);
@@ -107,7 +107,10 @@ describe('staleness is judged as its definitions say', () => {
   );
 });
 
-/** Counts, for every read of a value that was written in time, what is surely newer; the lags and the reads that go back. */
+/**
+ * For each read whose value was written in time, the number of certainly newer writes. Also counts non-monotonic
+ * reads.
+ */
 function countedStaleness(
   steps: readonly Step[],
   initial: number,

@@ -41,7 +41,7 @@ p0  |- write 1 -|  |---------------- write 2 ------------------|
 p1                      |- read -> 2 -|   |- read -> 1 -|`;
 
 describe('regular', () => {
-  it('lets reads that overlap a write go back and forth', () => {
+  it('allows a new-old inversion among reads that overlap a write', () => {
     accepts(regular(register), newThenOld);
   });
 
@@ -54,7 +54,7 @@ p1                 |- write 2 -|  |- read -> 1 -|  |- read -> 2 -|  |- read -> 1
     );
   });
 
-  it('takes one of several writes of a value for enough', () => {
+  it('accepts a read if any one write of its value is eligible', () => {
     accepts(
       regular(register),
       `
@@ -63,7 +63,7 @@ p1                                |- write 1 -|  |- read -> 1 -|`,
     );
   });
 
-  it('refuses a value that was replaced before the read began', () => {
+  it('rejects a value that was overwritten before the read started', () => {
     refuses(
       regular(register),
       staleRead,
@@ -72,7 +72,7 @@ p1                                |- write 1 -|  |- read -> 1 -|`,
     );
   });
 
-  it('refuses the initial value after a write', () => {
+  it('rejects the initial value after a write', () => {
     refuses(
       regular(register),
       `
@@ -83,7 +83,7 @@ p1                    |- x: read -> null -|`,
     );
   });
 
-  it('refuses what a write replaced that ended before an earlier one did', () => {
+  it('rejects an overwritten value even if a concurrent write completes later', () => {
     refuses(
       regular(register),
       `
@@ -95,7 +95,7 @@ p2                                             |- read -> 1 -|`,
     );
   });
 
-  it('refuses what was written only after the read, or never', () => {
+  it('rejects a value that was written only after the read, or never', () => {
     refuses(
       regular(register),
       `
@@ -113,7 +113,7 @@ p0  |- write 7 -x  |- read -> 7 -|`,
     );
   });
 
-  it('holds a cas to what it found', () => {
+  it('checks the value that a cas matched like a read', () => {
     refuses(
       regular(casRegister),
       `
@@ -123,7 +123,7 @@ p0  |- write 1 -|  |- write 2 -|  |- cas [1,3] -|`,
     );
   });
 
-  it('does not judge what holds no single value', () => {
+  it('returns unknown for objects other than registers', () => {
     const { valid, reason } = verdictOf(regular(counter), `p0  |- add 1 -|`);
     assert.deepEqual(
       { valid, reason },
@@ -142,12 +142,12 @@ describe('k-atomicity', () => {
     accepts(kAtomic(2, register), newThenOld);
   });
 
-  it('with k = 1 is linearizability', () => {
+  it('equals linearizability for k = 1', () => {
     assert.equal(verdictOf(kAtomic(1, register), staleRead).valid, false);
     assert.equal(verdictOf(kAtomic(1, register), newThenOld).valid, false);
   });
 
-  it('refuses a read that k writes separate from its value', () => {
+  it('rejects a read that is separated from its write by k writes', () => {
     refuses(
       kAtomic(2, register),
       `
@@ -157,8 +157,8 @@ p0  |- write 1 -|  |- write 2 -|  |- write 3 -|  |- read -> 1 -|`,
     );
   });
 
-  it('finds what no single read shows', () => {
-    // Each of the reads misses one write, but which one comes last?
+  it('finds a violation that arises from concurrent writes', () => {
+    // Writes 2 and 3 are concurrent, but both come between the read and its write.
     const { valid, anomalies } = verdictOf(
       kAtomic(2, register),
       `
@@ -168,7 +168,7 @@ p1                 |- write 3 -|  |- read -> 1 -|`,
     assert.deepEqual([valid, anomalies[0]?.kind], [false, 'not-2-atomic']);
   });
 
-  it('takes a cas from a value to itself for a read, which makes no value newer', () => {
+  it('treats a cas from a value to itself as a read, which adds no new value', () => {
     const { valid } = verdictOf(
       kAtomic(2, casRegister),
       `
@@ -177,18 +177,18 @@ p0  |- write 2 -|  |- cas [2,2] -|  |- write 0 -|  |- write 1 -|  |- cas [2,2] -
     assert.equal(valid, false);
   });
 
-  it('does not count less than one value', () => {
+  it('throws if k is less than 1', () => {
     assert.throws(() => kAtomic(0, register), RangeError);
   });
 });
 
 describe('Δ-atomicity', () => {
-  // A column is a millisecond: 2 was there at 30, the read began at 34.
-  it('accepts reads that are late by no more than Δ', () => {
+  // One column is a millisecond: the write of 2 completed 3 ms before the read started.
+  it('accepts reads that are stale by at most Δ', () => {
     accepts(deltaAtomic(5, register), staleRead);
   });
 
-  it('refuses reads that are later', () => {
+  it('rejects reads that are stale by more than Δ', () => {
     refuses(
       deltaAtomic(2, register),
       staleRead,
@@ -197,7 +197,7 @@ describe('Δ-atomicity', () => {
     );
   });
 
-  it('is undecided where values cannot be followed', () => {
+  it('returns unknown if writes are not unique', () => {
     const { valid, reason } = verdictOf(
       deltaAtomic(2, register),
       `
@@ -209,7 +209,7 @@ p0  |- write 1 -|  |- write 1 -|  |- read -> 1 -|`,
 });
 
 describe('staleness', () => {
-  it('tells how stale reads were', () => {
+  it('reports how stale reads were', () => {
     const report = stalenessOf(
       drawn(`
 p0  |- write 1 -|  |- write 2 -|  |- write 3 -|
@@ -245,7 +245,7 @@ p1                   |- read -> 1 -|  |- read -> 2 -|`,
     assert.deepEqual([stats['reads'], stats['staleReads'], stats['deltaMs'], stats['gammaMs']], [2, 0, 0, 0]);
   });
 
-  it('holds a session to the newest version that it read', () => {
+  it('counts reads that are older than the newest version their session saw', () => {
     const report = stalenessOf(
       drawn(`
 p0  |- write 1 -|  |- write 2 -|  |- write 3 -|
@@ -255,7 +255,7 @@ p1                                               |- read -> 3 -|  |- read -> 1 -
     assert.equal(report?.nonMonotonic, 2);
   });
 
-  it('leaves out what it cannot follow, and gives no Δ then', () => {
+  it('skips reads that match no single write, and then reports no Δ', () => {
     const report = stalenessOf(
       drawn(`
 p0  |- write 1 -|  |- write 1 -|  |- read -> 1 -|  |- read -> 9 -|`),
@@ -264,15 +264,15 @@ p0  |- write 1 -|  |- write 1 -|  |- read -> 1 -|  |- read -> 9 -|`),
     assert.deepEqual([report?.reads, report?.unjudged, report?.deltaMs], [0, 2, null]);
   });
 
-  it('measures nothing of what holds no single value', () => {
+  it('measures nothing for objects other than registers', () => {
     assert.equal(stalenessOf(drawn(`p0  |- add 1 -|`), counter), undefined);
     assert.equal(verdictOf(staleness(counter), `p0  |- add 1 -|`).valid, 'unknown');
   });
 
-  it('a clock that goes back does not make reads younger than they are', () => {
+  it('clamps timestamps that go backwards', () => {
     const { history } = parseDrawing(staleRead);
     const skewed = History.of(history.map((op) => (op.index === 3 ? { ...op, timeNs: -5e9 } : op)));
-    // The write then seems to have ended when it began.
+    // The write then appears to have completed when it started.
     assert.equal(stalenessOf(skewed, register)?.ageMs.max, 15);
   });
 });

@@ -1,4 +1,6 @@
-/** Slow, obvious twins: definitions written down, for histories of one key and about a dozen operations. */
+/**
+ * Slow reference implementations that follow the definitions, for single-key histories of about a dozen operations.
+ */
 import { initialId } from '../../../../harness/checkers/accesses.ts';
 import type { History } from '../../../../harness/history/columns/history.ts';
 import { falseId } from '../../../../harness/history/columns/interner.ts';
@@ -6,7 +8,9 @@ import { failOutcome, okOutcome } from '../../../../harness/history/columns/oper
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 
-/** An operation on a register: what it saw and left (ids), from when to when; -1 and infinite times where there is none. */
+/**
+ * A register operation: the ids of the values that it read and wrote, and its interval. An open one ends at Infinity.
+ */
 export interface Step {
   readonly seen: number | undefined;
   readonly left: number | undefined;
@@ -15,7 +19,7 @@ export interface Step {
   readonly session: number;
 }
 
-/** Reads that were answered, writes and cas that did not fail; a cas that did not match is left out. */
+/** The completed reads, and the writes and cas operations that did not fail. A mismatched cas is dropped. */
 export function stepsOf(history: History): Step[] {
   const { operations, events } = history;
   const { values } = events;
@@ -42,7 +46,7 @@ export function stepsOf(history: History): Step[] {
   return steps;
 }
 
-/** Regularity, word by word; the initial value is a write before everything. */
+/** The definition of regularity. The initial value counts as a write before all operations. */
 export function isRegular(history: History, spec: SequentialSpec): boolean {
   const steps = stepsOf(history);
   const initial = { left: initialId(history, spec, undefined), start: -2, end: -1 };
@@ -61,7 +65,7 @@ export function isRegular(history: History, spec: SequentialSpec): boolean {
   );
 }
 
-/** Whether some order of steps is one of a register; one comes before another only if it ends before that begins. */
+/** Whether some order of the steps is legal for a register and respects real time. */
 export function isAtomic(steps: readonly Step[], initial: number): boolean {
   const deadEnds = new Set<string>();
   const search = (left: ReadonlySet<Step>, value: number): boolean => {
@@ -80,7 +84,7 @@ export function isAtomic(steps: readonly Step[], initial: number): boolean {
   return search(new Set(steps), initial);
 }
 
-/** A history whose reads begin earlier, by the index of events as time. */
+/** Makes all reads start earlier. Time is measured in event indices. */
 export const withEarlierReads = (steps: readonly Step[], by: number): Step[] =>
   steps.map((step) => (step.left === undefined ? { ...step, start: step.start - by } : step));
 

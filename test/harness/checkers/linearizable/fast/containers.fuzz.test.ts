@@ -42,7 +42,7 @@ const counted: Behaviour = {
   answer: (state, { f, value }) => (f === 'read' ? (state as number) : value),
 };
 
-/** Takes elements out of answers, puts others in that were added, and exchanges places. */
+/** Corrupts read results by removing, inserting or reordering elements. */
 function scrambled(history: readonly Op[], draw: Draw): Op[] {
   const wrong = spoiled(history, draw, draw(2));
   const added = history.flatMap(({ f, type, value }) => (f !== 'read' && type === 'invoke' ? [value] : []));
@@ -61,7 +61,7 @@ function scrambled(history: readonly Op[], draw: Draw): Op[] {
   return wrong;
 }
 
-/** Lets a read count one more or less. */
+/** Makes one read off by one. */
 function miscounted(history: readonly Op[], draw: Draw): Op[] {
   const wrong = spoiled(history, draw, draw(2));
   const reads = wrong.filter(({ f, type }) => f === 'read' && type === 'ok');
@@ -70,10 +70,10 @@ function miscounted(history: readonly Op[], draw: Draw): Op[] {
   return wrong;
 }
 
-/** In `npm test`. */
+/** The default number of runs. */
 const runs = 300;
 
-describe('containers with unique elements are decided as by trying all orders', () => {
+describe('special cases for containers agree with brute force', () => {
   const seen = new Map<string, number>();
   const alike = { seen };
   agreesOn(
@@ -83,7 +83,7 @@ describe('containers with unique elements are decided as by trying all orders', 
     runs,
   );
   agreesOn(
-    'FIFO queues all of whose dequeues were answered',
+    'FIFO queues without open dequeues',
     historiesOf({ behaviour: queued, operations: 12 }).map(withoutOpenDequeues),
     holdsToTwin({ ...alike, specialCase: fifoQueue, spec: queue, isWitnessAlone: true }),
     runs,
@@ -95,7 +95,7 @@ describe('containers with unique elements are decided as by trying all orders', 
     runs,
   );
   agreesOn(
-    'lists with append',
+    'append-only lists',
     historiesOf({ behaviour: listed, operations: 9, spoil: scrambled }),
     holdsToTwin({ ...alike, specialCase: listAppend, spec: append }),
     runs,
@@ -106,7 +106,7 @@ describe('containers with unique elements are decided as by trying all orders', 
     holdsToTwin({ ...alike, specialCase: unitCounter, spec: counter }),
     runs,
   );
-  it('and most of them are decided', () => {
+  it('most of the generated histories are decided', () => {
     const [valid = 0, invalid = 0, undecided = 0] = ['valid', 'invalid', 'undecided'].map((name) =>
       seen.get(name),
     );

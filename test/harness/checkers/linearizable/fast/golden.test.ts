@@ -32,14 +32,14 @@ describe('golden histories of special cases', () => {
     });
 
   for (const [name, text] of drawingsIn('invalid'))
-    it(`${name} is not linearizable, and says why`, () => {
+    it(`${name} is not linearizable, with the expected explanation`, () => {
       const { decision, says } = decided(text);
       assert(decision && !decision.valid);
       assert.deepEqual([decision.sentence], says);
     });
 
   for (const [name, text] of drawingsIn('undecided'))
-    it(`${name}: no special case decides`, () => {
+    it(`${name} is not decided by any special case`, () => {
       assert.equal(decided(text).decision, undefined);
     });
 });

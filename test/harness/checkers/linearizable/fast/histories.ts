@@ -1,4 +1,6 @@
-/** Small histories of objects whose values are unique, correct and spoiled, and what every special case must do. */
+/**
+ * Generates small valid and corrupted histories with unique values, and defines what every special case must satisfy.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { History } from '../../../../../harness/history/columns/history.ts';
@@ -18,11 +20,11 @@ export type Behaviour = Parameters<typeof correctHistory>[0];
 export interface Recipe {
   readonly behaviour: Behaviour;
   readonly operations: number;
-  /** Changes some answers, where exchanging them is not enough. */
+  /** Corrupts some outputs, for cases where swapping them is not enough. */
   readonly spoil?: (history: readonly Op[], draw: Draw) => Op[];
 }
 
-/** Histories of one key with few operations, half of them spoiled. */
+/** Short single-key histories, half of them corrupted. */
 export function historiesOf({ behaviour, operations, spoil = exchange }: Recipe): fc.Arbitrary<Op[]> {
   const shape = fc.record({
     operations: fc.integer({ min: 2, max: operations }),
@@ -41,17 +43,19 @@ export function historiesOf({ behaviour, operations, spoil = exchange }: Recipe)
 
 const exchange = (history: readonly Op[], draw: Draw): Op[] => spoiled(history, draw, 1 + draw(2));
 
-/** How a special case is held to its twin. */
+/** How a special case is compared with the brute-force reference. */
 export interface Comparison {
   readonly specialCase: SpecialCase;
   readonly spec: SequentialSpec;
-  /** Counts how it decided. */
+  /** Counts of its decisions, by result. */
   readonly seen: Map<string, number>;
-  /** Whether a witness needs that no other operation was there at all: what was never dequeued was dequeued by nobody. */
+  /**
+   * Whether a witness holds only in isolation: an element that it never dequeues may be taken by a relaxed dequeue.
+   */
   readonly isWitnessAlone?: boolean;
 }
 
-/** The special case decides as the twin does, and what it calls a proof is one. */
+/** Asserts that the special case agrees with brute force, and that its proofs hold. */
 export function holdsToTwin({
   specialCase,
   spec,
@@ -69,7 +73,10 @@ export function holdsToTwin({
   };
 }
 
-/** The witness is refused, alone or whatever became of the other operations, and names what it is about. */
+/**
+ * Asserts that the witness is non-linearizable, both alone and with the other operations relaxed, and that it
+ * includes every operation that the message mentions.
+ */
 function proves(
   part: Part,
   { rows, sentence }: Extract<Decision, { readonly valid: false }>,

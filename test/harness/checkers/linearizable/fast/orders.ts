@@ -1,4 +1,7 @@
-/** The obvious twin of every special case: it tries all orders of all subsets. For about a dozen operations. */
+/**
+ * The brute-force reference for all special cases: tries every order of every subset. Practical for about a dozen
+ * operations.
+ */
 import type { History } from '../../../../../harness/history/columns/history.ts';
 import { falseId } from '../../../../../harness/history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../../../../../harness/history/columns/operations.ts';
@@ -25,8 +28,8 @@ interface Step {
 }
 
 /**
- * Whether some order of the operations of a part is allowed. With `witness`, only those rows are held to their answers:
- * of the others, observers are left out, and the rest may have happened at any time after its start, or never.
+ * Whether the spec allows some order of the part's operations. With `witness`, all other rows are relaxed: observers
+ * are dropped, and the rest may take effect at any time after their start, or never.
  */
 export function isAllowed(part: Part, witness?: readonly number[]): boolean {
   const steps = stepsOf(part, witness);

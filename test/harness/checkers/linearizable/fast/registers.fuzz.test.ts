@@ -11,7 +11,7 @@ const written: Behaviour = {
   answer: (state, { f, value }) => (f === 'read' ? (state as Cell).value : value),
 };
 
-/** Compares with the last values, most of which are there or just gone. */
+/** Each cas expects a recent value, which is usually current or was just overwritten. */
 const compared: Behaviour = {
   spec: casRegister,
   input: (draw, unique) => {
@@ -32,10 +32,10 @@ const compared: Behaviour = {
   },
 };
 
-/** In `npm test`. */
+/** The default number of runs. */
 const runs = 400;
 
-describe('registers with unique writes are decided as by trying all orders', () => {
+describe('the special case for registers with unique writes agrees with brute force', () => {
   const seen = new Map<string, number>();
   agreesOn(
     'reads and writes',
@@ -44,7 +44,7 @@ describe('registers with unique writes are decided as by trying all orders', () 
     runs,
   );
   agreesOn(
-    'cas, those that failed are left out',
+    'cas, with mismatches recorded as failures',
     historiesOf({ behaviour: compared, operations: 12 }).map((ops) =>
       ops.map((op) => (op.type === 'ok' && op.value === false ? { ...op, type: 'fail' as const } : op)),
     ),
@@ -52,12 +52,12 @@ describe('registers with unique writes are decided as by trying all orders', () 
     runs,
   );
   agreesOn(
-    'cas, those that did not match constrain',
+    'cas, with mismatches recorded as observations',
     historiesOf({ behaviour: compared, operations: 12 }),
     holdsToTwin({ specialCase: registers, spec: casRegister, seen }),
     runs,
   );
-  it('and most of them are decided', () => {
+  it('most of the generated histories are decided', () => {
     const [valid = 0, invalid = 0, undecided = 0] = ['valid', 'invalid', 'undecided'].map((name) =>
       seen.get(name),
     );

@@ -12,7 +12,7 @@ import { behaviours } from '../../randomHistory.ts';
 import { historiesOf } from './histories.ts';
 import { wholeOf } from './orders.ts';
 
-/** What the clusters of a whole register say, with nothing left out. */
+/** Whether the full cluster analysis gives up on the register. */
 function isAmbiguous(part: Part): boolean {
   const cells = cellsOf(part);
   if (!cells) return true;
@@ -23,7 +23,7 @@ function isAmbiguous(part: Part): boolean {
   }
 }
 
-/** The operations of a history follow one another, so that every read is explained by what was written last. */
+/** A history in which the operations run sequentially. */
 function inTurn(operations: readonly (readonly [f: string, value: unknown])[]): History {
   return History.of(
     operations.flatMap(([f, value], at) => [
@@ -33,12 +33,12 @@ function inTurn(operations: readonly (readonly [f: string, value: unknown])[]): 
   );
 }
 
-describe('registers whose values repeat are recognised by their first operations', () => {
+describe('the early exit for registers with repeated values', () => {
   const few = behaviours.filter(({ spec }) => spec.name === 'register' || spec.name === 'cas-register');
   let early = 0;
   for (const behaviour of few)
     agreesOn(
-      `and clusters say so too (${behaviour.spec.name})`,
+      `triggers only if the clusters are ambiguous (${behaviour.spec.name})`,
       fc
         .tuple(historiesOf({ behaviour, operations: 40 }), fc.constantFrom<unknown>(undefined, 0, 1))
         .map(([ops, initial]) => ({ ops, initial: initial as Part['initial'] })),
@@ -49,22 +49,22 @@ describe('registers whose values repeat are recognised by their first operations
         assert(isAmbiguous(part), JSON.stringify(ops));
       },
     );
-  it('which is often', () => {
+  it('triggers on some of the generated histories', () => {
     assert(early > 0, String(early));
   });
 
-  it('not when a read that nothing explains comes first', () => {
+  it('does not trigger if a read of an unwritten value comes first', () => {
     const writes = [1, 1, 1, 1, 1, 1].map((value) => ['write', value] as const);
     const history = inTurn([['read', 7], ...writes, ['read', 1]]);
     assert.equal(repeatsEarly(wholeOf(history, register)), false);
   });
 
-  it('not when what repeats is never read', () => {
+  it('does not trigger if the repeated value is never read', () => {
     const writes = Array.from({ length: 8 }, () => ['write', 1] as const);
     assert.equal(repeatsEarly(wholeOf(inTurn(writes), register)), false);
   });
 
-  it('when what was there at first is written again and read', () => {
+  it('triggers if the initial value is written again and read', () => {
     const rest = [0, 0, 0, 0, 0].map((value) => ['read', value] as const);
     const history = inTurn([['write', 0], ...rest]);
     assert.equal(repeatsEarly({ ...wholeOf(history, casRegister), initial: 0 }), true);

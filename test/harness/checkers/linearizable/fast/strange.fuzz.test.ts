@@ -53,7 +53,7 @@ const atom = fc.constantFrom<Json>(
   JSON.parse('{"__proto__":1}') as Json,
 );
 
-/** Any operations of a spec, or what it does not know, with any values, one after the other or overlapping. */
+/** Histories of a spec's operations with arbitrary values, sequential or overlapping. */
 const strangeHistories = fc
   .record({
     spec: fc.constantFrom(...specs),
@@ -88,9 +88,9 @@ const strangeHistories = fc
     return { spec, initial, history };
   });
 
-describe('strange values', () => {
+describe('unusual values', () => {
   agreesOn(
-    'never make a special case throw, or decide what it cannot',
+    'never make a special case throw or decide incorrectly',
     strangeHistories,
     (given) => {
       const { spec, initial } = given;
@@ -107,7 +107,7 @@ describe('strange values', () => {
   );
 
   agreesOn(
-    'never make a measurement throw',
+    'never make a staleness checker throw',
     strangeHistories,
     ({ spec, initial, history: ops }) => {
       const history = History.of(ops);
@@ -119,7 +119,7 @@ describe('strange values', () => {
   );
 });
 
-/** What a spec says, unless it refuses to say anything of such values. */
+/** The result of `decide`, or undefined if the spec throws on these values. */
 function outcomeOf(decide: () => boolean): boolean | undefined {
   try {
     return decide();
