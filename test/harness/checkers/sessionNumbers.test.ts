@@ -25,7 +25,7 @@ function sessionsOf(...operations: readonly [process: number, type: OpType][]): 
 describe('sessions', () => {
   it('follow processes, but an open operation gets its own if its process continues', () => {
     assert.deepEqual(sessionsOf([7, 'ok'], [3, 'ok'], [7, 'ok']), [0, 1, 0]);
-    assert.deepEqual(sessionsOf([7, 'ok'], [7, 'info']), [0, 0], 'a final open operation stays in its session');
+    assert.deepEqual(sessionsOf([7, 'ok'], [7, 'info']), [0, 0], 'the process does not continue');
     assert.deepEqual(sessionsOf([7, 'ok'], [7, 'info'], [3, 'ok'], [7, 'ok']), [0, 2, 1, 0]);
     assert.deepEqual(sessionsOf([7, 'info'], [7, 'info'], [7, 'info']), [2, 1, 0]);
   });

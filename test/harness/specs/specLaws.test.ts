@@ -49,7 +49,7 @@ describe('every sequential spec', () => {
     assert.equal(JSON.stringify(state), before);
   });
 
-  holds('does not change the state in an observer, even with an unknown output', (spec) => (state, asked, _, next) => {
+  holds('has observers that never change the state', (spec) => (state, asked, _, next) => {
     if (!spec.observers.includes(asked.f)) return;
     assert.equal(spec.nameOf(next), spec.nameOf(state));
     assert.equal(spec.nameOf(spec.step(state, asked, 'unknown')), spec.nameOf(state));

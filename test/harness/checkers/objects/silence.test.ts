@@ -99,7 +99,7 @@ describe('a node that is unresponsive at the end', () => {
     );
   });
 
-  it('is not assumed for a node that exited before the last heal', () => {
+  it('does not include a node that exited before the last heal', () => {
     const { history } = parseDrawing(losses['counter'] ?? '');
     const nemesis = { timeNs: 0, process: 'nemesis', type: 'info' } as const;
     const events = [

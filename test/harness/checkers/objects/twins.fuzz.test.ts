@@ -139,7 +139,7 @@ describe('object checkers agree with their definitions', () => {
     const menu = menuOf(name);
     const [checker] = objectCheckers(menu.spec);
     assert.ok(checker);
-    twins(`${checker.name} is equivalent to linearizability of ${name}`, menu, checker, (verdict, { history }) => {
+    twins(`${checker.name} matches linearizability of ${name}`, menu, checker, (verdict, { history }) => {
       const isGood = partitionsOf(history, menu.spec).every(({ calls }) => isLinearizable(menu.spec, calls));
       assert.equal(verdict.valid === false, !isGood);
     });
