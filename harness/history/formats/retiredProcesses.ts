@@ -66,7 +66,6 @@ function warningOf({ processes }: Events, first: number): string {
   );
 }
 
-/** Generates unused process numbers in ascending order. */
 /** Returns a source of process numbers that the history does not use. */
 export function freeProcesses({ process, processes }: Events): () => number {
   let next = 0;

@@ -42,7 +42,6 @@ export class LinkProxy implements RuleWatcher {
   /** `refuse` closes the port, so that the kernel refuses connections. Every other mode keeps it open. */
   onRule(): void {
     const wanted = this.there.rule.mode !== 'refuse';
-    if (wanted === this.server.listening) return;
     this.settling = this.settling.then(() => this.settle(wanted));
   }
 

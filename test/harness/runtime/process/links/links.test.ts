@@ -144,6 +144,13 @@ describe('links', () => {
     assert.deepEqual(bench.server.requests, ['before', 'after']);
   });
 
+  it('keep the port open when refuse is set and lifted at once', async () => {
+    await Promise.all([bench.rule(a, { mode: 'refuse' }), bench.rule(a, openLink)]);
+    const client = bench.client();
+    client.post('after');
+    await eventually('the response', () => client.answers().length === 1);
+  });
+
   it('deliver new messages at once when healed, in every cut mode', async () => {
     /** How long a message takes after this cut was healed. */
     const healedMs = async (mode: LinkRule['mode']): Promise<number> => {
