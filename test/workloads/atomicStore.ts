@@ -1,4 +1,4 @@
-/** A key–value store in which every operation takes effect at once, and one that makes a mistake on purpose. */
+/** A key–value store in which every operation takes effect atomically, with optional injected bugs. */
 import { simulateGenerator, type Outcome, type Simulated } from '../harness/generator/simulate.ts';
 import type { Generator } from '../../harness/generator/index.ts';
 import type { Op } from '../../harness/contract/event.ts';
@@ -8,7 +8,7 @@ import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { isObserver, type Action, type Service } from '../../harness/contract/action.ts';
 
-/** A mistake: may change what an action does; null leaves it to the store. */
+/** An injected bug, which may override an action. Returning null lets the store apply it normally. */
 export type Mistake = (
   action: Action,
   data: Map<string, Json>,
@@ -138,7 +138,7 @@ function swapped(data: Data, key: string, from: Json, to: Json): Applied {
   return done;
 }
 
-/** The history of a run with its final reads, which are made by other processes. */
+/** The history of a run, followed by its final reads under new process ids. */
 export function wholeHistory({ history, finalReads, endMs }: WorkloadRun): readonly Op[] {
   const later = finalReads.history.map((op) => ({
     ...op,
@@ -153,7 +153,7 @@ export interface WorkloadRun extends Simulated {
   readonly data: ReadonlyMap<string, Json>;
 }
 
-/** Runs a workload against such a store in virtual time: operations take a while and take effect in the middle. */
+/** Runs a workload against the store in virtual time. Each operation takes effect within its interval. */
 export function runWorkload(
   workload: Workload,
   options: {

@@ -1,4 +1,7 @@
-/** Workloads by which it is judged what clients have given back must not let these forget it (harness/client/contexts.ts). */
+/**
+ * Workloads that check causal contexts must not return to a key after its context was evicted
+ * (harness/client/contexts.ts).
+ */
 import assert from 'node:assert/strict';
 import { keysMax } from '../../harness/client/contexts.ts';
 import type { Op } from '../../harness/contract/event.ts';
@@ -7,7 +10,7 @@ import { runWorkload } from './atomicStore.ts';
 
 const operationsLeast = 5_000;
 
-/** After how many other keys a process comes back to one, at most. */
+/** The maximum number of other keys that a process uses before it returns to a key. */
 function othersMax(history: readonly Op[]): number {
   const used = new Map<Op['process'], string[]>();
   let most = 0;
@@ -21,9 +24,9 @@ function othersMax(history: readonly Op[]): number {
   return most;
 }
 
-describe('clients that say what they have seen', () => {
+describe('clients that send causal contexts', () => {
   for (const workload of workloads.filter(({ entails }) => entails?.siblings))
-    it(`come back to no key of ${workload.name} that they may have forgotten`, () => {
+    it(`never return to a key whose context may have been evicted (${workload.name})`, () => {
       for (const concurrency of [5, 20]) {
         const options = { durationMs: 4_000, concurrency, crashRatio: 0 };
         const { history } = runWorkload(workload, options);

@@ -6,7 +6,7 @@ import { finders, judges, named, verdicts } from './finders.ts';
 
 const deletion = named('deletion');
 
-/** Now and then a deletion is forgotten: later, what was there is there again. */
+/** Sometimes resurrects a deleted value. */
 const resurrecting: Mistake = (action, data, prng) => {
   if (action.kind !== 'delete' && action.kind !== 'read') return null;
   const grave = `${action.key} deleted`;
@@ -20,25 +20,25 @@ const resurrecting: Mistake = (action, data, prng) => {
 };
 
 describe('workload deletion', () => {
-  it('passes a store that does what it is asked, crashes or not', () => {
+  it('accepts a correct store, with or without crashes', () => {
     for (const crashRatio of [0, 0.01]) {
       const { history } = runWorkload(deletion, { durationMs: 500, crashRatio });
       for (const [name, valid] of verdicts(judges(deletion), history)) assert.equal(valid, true, name);
     }
   });
 
-  it('finds what comes back after it was deleted', () => {
+  it('finds resurrected values', () => {
     assert.deepEqual(finders(deletion, resurrecting), ['linearizable', 'strict-serializable']);
     assert.deepEqual(finders(deletion, resurrecting, ['no-lost-writes']), ['no-lost-writes']);
   });
 
-  it('finds values that nobody wrote', () => {
+  it('finds values that were never written', () => {
     const invented: Mistake = ({ kind }, _data, prng) =>
       kind === 'read' && prng.chance(0.01) ? { result: -1 } : null;
     assert(finders(deletion, invented, ['no-lost-writes']).includes('only-written'));
   });
 
-  it('writes every value once, deletes about as often, and finds a value in every other read', () => {
+  it('writes unique values, deletes about as often, and finds a value in about half the reads', () => {
     const operations = operationsOf(runWorkload(deletion, { durationMs: 500, crashRatio: 0 }).history);
     const of = (f: string): typeof operations => operations.filter(({ invocation }) => invocation.f === f);
     const written = of('put').map(({ invocation }) => invocation.value);
@@ -48,7 +48,7 @@ describe('workload deletion', () => {
     assert(found.length > 0.4 * of('get').length, `${found.length} of ${of('get').length}`);
   });
 
-  it('is for services that can delete', () => {
+  it('requires a service that can delete, and maps operations to actions', () => {
     assert.deepEqual(deletion.needs, [['read', 'write', 'delete']]);
     assert.deepEqual(deletion.action({ f: 'delete', key: 'k1', value: null }), { kind: 'delete', key: 'k1' });
     assert.deepEqual(deletion.action({ f: 'put', key: 'k1', value: 3 }), {

@@ -1,4 +1,4 @@
-/** What finds a mistake of a store: the checkers of a workload, over a few seeds. */
+/** Runs a workload's checkers against a buggy store, over a few seeds. */
 import assert from 'node:assert/strict';
 import { nodeBudget } from '../../harness/checkers/budget.ts';
 import type { Checker } from '../../harness/checkers/checker.ts';
@@ -19,7 +19,7 @@ export function named(name: string): Workload {
   return workload;
 }
 
-/** All that judges a claim, but for the counts. */
+/** All checkers for a claim, except the one for operation counts. */
 export function judges(
   workload: Workload,
   guarantees: readonly Guarantee[] = strongClaim,
@@ -32,7 +32,7 @@ export function judges(
 export const verdicts = (checkers: readonly Checker[], history: readonly Op[]): [string, unknown][] =>
   checkers.map((checker) => [checker.name, checker.check(History.of(history), nodeBudget(20_000_000)).valid]);
 
-/** The names of the checkers that find the mistake in some of a few seeds. */
+/** The names of the checkers that detect the bug in at least one of a few seeds. */
 export function finders(
   workload: Workload,
   mistake: Mistake,
@@ -49,7 +49,7 @@ export function finders(
   return [...found].sort();
 }
 
-/** A service that knows only these kinds. */
+/** A service that supports only these kinds of action. */
 export const only = (...kinds: readonly string[]): Service => ({
   knows: (kind) => kinds.includes(kind),
   hasKeys: () => true,

@@ -1,4 +1,6 @@
-/** Every workload on a store that is right, and those about objects on stores with one mistake each: what they exist for is found. */
+/**
+ * Runs every workload on a correct store, and the data type workloads on stores with the bugs that they should find.
+ */
 import assert from 'node:assert/strict';
 import { stats } from '../../harness/checkers/stats.ts';
 import { operationsOf, type Op } from '../../harness/contract/event.ts';
@@ -13,7 +15,7 @@ import type { Service } from '../../harness/contract/action.ts';
 
 for (const workload of workloads)
   describe(`workload ${workload.name}`, () => {
-    it('follows a spec, and knows what it needs', () => {
+    it('has a spec, and a built-in profile supports the actions that it needs', () => {
       assert(specNamed(workload.spec));
       assert(workload.needs.length > 0);
       const services = [serviceOf(profiles['key-value']), serviceOf(profiles.operations)];
@@ -23,7 +25,7 @@ for (const workload of workloads)
       assert(isServed);
     });
 
-    it('finds nothing wrong with a store that is right, crashes or not', () => {
+    it('accepts a correct store, with or without crashes', () => {
       for (const crashRatio of [0, 0.02]) {
         const history = wholeHistory(runWorkload(workload, { crashRatio, durationMs: 1000 }));
         assert(history.length > 1000, `${history.length} events`);
@@ -32,14 +34,14 @@ for (const workload of workloads)
       }
     });
 
-    it('does the same for the same seed, and something else for another', () => {
+    it('produces the same history for the same seed, and a different one for another', () => {
       const historyOf = (seed: number): string =>
         JSON.stringify(runWorkload(workload, { seed, durationMs: 200 }).history);
       assert.equal(historyOf(1), historyOf(1));
       assert.notEqual(historyOf(1), historyOf(2));
     });
 
-    it('judges something of what a linearizable store claims', () => {
+    it('has at least one checker for a linearizable store', () => {
       assert(judges(workload).length > 0);
     });
   });
@@ -54,7 +56,7 @@ describe('workload set', () => {
     assert(finders(set, lost).includes('linearizable'));
   });
 
-  it('finds elements that nobody added, and such that come back', () => {
+  it('finds phantom and resurrected elements', () => {
     const invented: Mistake = (action, data, prng) =>
       action.kind === 'elements' && prng.chance(0.02)
         ? { result: [...((data.get(action.key) ?? []) as Json[]), 'nobody'] }
@@ -65,7 +67,7 @@ describe('workload set', () => {
     assert(finders(set, stubborn).includes('linearizable'));
   });
 
-  it('removes nothing where the service cannot, and no element twice', () => {
+  it('removes elements only if the service supports it, and never twice', () => {
     const fs = (service?: Service): Op[] =>
       runWorkload(set, { ...(service && { service }), durationMs: 300 }).history.filter(
         ({ type }) => type === 'invoke',
@@ -94,7 +96,7 @@ describe('workload counter', () => {
     assert(finders(counter, twice).includes('counter-bounds'));
   });
 
-  it('counts one counter where the service has one', () => {
+  it('uses a single counter if the service has no keys', () => {
     const { history } = runWorkload(counter, {
       service: { knows: () => true, hasKeys: () => false },
       durationMs: 300,
@@ -106,7 +108,7 @@ describe('workload counter', () => {
 describe('workload queue', () => {
   const queue = named('queue');
 
-  it('finds elements that were lost, or come out twice', () => {
+  it('finds lost and duplicated elements', () => {
     const lost: Mistake = ({ kind }, _data, prng) =>
       kind === 'enqueue' && prng.chance(0.02) ? { result: null } : null;
     const twice: Mistake = (action, data, prng) =>
@@ -118,7 +120,7 @@ describe('workload queue', () => {
     assert.deepEqual(finders(queue, twice), ['total-queue']);
   });
 
-  it('finds elements that overtake each other', () => {
+  it('finds reordered elements', () => {
     const last: Mistake = (action, data, prng) => {
       if (action.kind !== 'dequeue' || prng.chance(0.9)) return null;
       const list = (data.get(action.key) ?? []) as Json[];
@@ -128,17 +130,17 @@ describe('workload queue', () => {
     assert.deepEqual(finders(queue, last), ['total-queue']);
   });
 
-  it('empties every queue in the end', () => {
+  it('drains every queue at the end', () => {
     const { data } = runWorkload(queue, { durationMs: 1000 });
     const left = [...data.values()].filter((list) => (list as Json[]).length > 0);
-    assert(data.size > 5 && left.length === 0, `${left.length} of ${data.size} queues hold something`);
+    assert(data.size > 5 && left.length === 0, `${left.length} of ${data.size} queues are not empty`);
   });
 });
 
 describe('workload bank', () => {
   const bank = named('bank');
 
-  it('finds transfers that are done by half, and balances of different moments', () => {
+  it('finds half-applied transfers and torn reads', () => {
     const half: Mistake = (action, data, prng) => {
       if (action.kind !== 'transfer' || prng.chance(0.98)) return null;
       return applied({ kind: 'increment', key: action.from, amount: -action.amount }, data);
@@ -168,7 +170,7 @@ describe('workload bank', () => {
 describe('workload lock', () => {
   const lock = named('lock');
 
-  it('finds two holders, and tokens that do not grow', () => {
+  it('finds simultaneous holders, and tokens that do not increase', () => {
     const careless: Mistake = (action, data, prng) => {
       if (action.kind !== 'acquire' || prng.chance(0.95)) return null;
       data.delete(action.key);
@@ -184,7 +186,7 @@ describe('workload lock', () => {
     assert(finders(lock, repeating).includes('fencing-tokens'));
   });
 
-  it('judges no tokens where there are none', () => {
+  it('accepts a service that issues no fencing tokens', () => {
     const plain: Mistake = (action, data) => {
       const answer = action.kind === 'acquire' ? applied(action, data) : null;
       return answer === null || answer === 'refused' ? answer : { result: null };
@@ -200,12 +202,12 @@ describe('workload inventory', () => {
   const oblivious: Mistake = ({ kind }, _data, prng) =>
     kind === 'sell' && prng.chance(0.2) ? { result: true } : null;
 
-  it('finds more sold than there was', () => {
+  it('finds oversold stock', () => {
     assert.deepEqual(finders(inventory, oblivious), ['never-oversold']);
     assert.deepEqual(finders(inventory, oblivious, ['never-oversold']), ['never-oversold']);
   });
 
-  it('sells by reading the stock and writing less where the service cannot sell, and finds what that costs', () => {
+  it('falls back on read-then-write without an atomic sale, and finds overselling from stale reads', () => {
     const service = only('read', 'write', 'stock');
     const right = wholeHistory(runWorkload(inventory, { service }));
     for (const [name, valid] of verdicts([...judges(inventory), stats], right))
@@ -219,7 +221,7 @@ describe('workload inventory', () => {
     assert.deepEqual(verdicts(judges(inventory), oversold), [['never-oversold', false]]);
   });
 
-  it('says product, quantity and region of every sale, and sells in several regions', () => {
+  it('records the product, quantity and region of every sale, and sells in several regions', () => {
     const { history } = runWorkload(inventory);
     const sales = operationsOf(history).filter(({ invocation: { f } }) => f === 'sell');
     const regions = new Set<Json>();

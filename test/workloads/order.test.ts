@@ -1,4 +1,4 @@
-/** Workloads about the order of operations (sessions, leaders, transactions) on stores with one mistake each. */
+/** Runs the workloads that test ordering (sessions, leaders, transactions) on stores with one bug each. */
 import assert from 'node:assert/strict';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Guarantee } from '../../nodes/kernel/model.ts';
@@ -15,7 +15,7 @@ describe('workload session', () => {
     'writes-follow-reads',
   ];
 
-  it('finds reads that go back, and reads that miss what their process wrote', () => {
+  it('finds violations of monotonic reads and read your writes', () => {
     const stale: Mistake = (action, data, prng, process) => {
       if (action.kind === 'write') {
         data.set(`${action.key} before`, data.get(action.key) ?? null);
@@ -29,7 +29,7 @@ describe('workload session', () => {
     for (const level of ['monotonic-reads', 'read-your-writes']) assert(found.includes(level), found.join());
   });
 
-  it('finds writes that take effect after those that followed them', () => {
+  it('finds writes that take effect after later writes', () => {
     const delayed: Mistake = (action, data, prng) => {
       if (action.kind !== 'write' && action.kind !== 'read') return null;
       const [value, left] = (data.get(`${action.key} late`) ?? [null, 0]) as [Json, number];
@@ -45,7 +45,7 @@ describe('workload session', () => {
     assert(finders(session, delayed, claim).includes('monotonic-writes'));
   });
 
-  it('finds values that come back after somebody saw and replaced them', () => {
+  it('finds values that reappear after they were read and overwritten', () => {
     const returning: Mistake = (action, data, prng) => {
       if (action.kind !== 'write' && action.kind !== 'read') return null;
       const [value, left] = (data.get(`${action.key} old`) ?? [null, 0]) as [Json, number];
@@ -62,7 +62,7 @@ describe('workload session', () => {
     assert(finders(session, returning, ['ccv']).includes('ccv'));
   });
 
-  it('goes from node to node, unless the claim is made for processes that stay', () => {
+  it('moves between nodes, unless the claim covers only sticky sessions', () => {
     const entries = (sessions?: 'one-node'): Set<unknown> => {
       const generator = session.generator({ nodes: 3, concurrency: 10, ...(sessions && { sessions }) });
       const { dispatches } = runWorkload(session, { generator, nodes: 3, durationMs: 200 });
@@ -76,7 +76,7 @@ describe('workload session', () => {
 });
 
 describe('workload kafka', () => {
-  it('polls no log beyond its end, though a program lists the next offset as committed', () => {
+  it('never polls past the end of a log, even if the service lists the next offset as committed', () => {
     const beyond: Json[] = [];
     const store: Mistake = (action, data) => {
       if (action.kind !== 'send' && action.kind !== 'poll' && action.kind !== 'committed')
@@ -103,7 +103,7 @@ describe('workload leader', () => {
     assert.deepEqual(finders(named('leader'), split), ['leader-terms']);
   });
 
-  it('asks every node', () => {
+  it('queries every node', () => {
     const { dispatches, finalReads } = runWorkload(named('leader'), { nodes: 3, durationMs: 100 });
     const nodes = dispatches.map(({ invocation: { node } }) => node);
     assert.deepEqual([...new Set(nodes)].sort(), ['n1', 'n2', 'n3']);
@@ -114,7 +114,7 @@ describe('workload leader', () => {
 describe('workload list-append', () => {
   const listAppend = named('list-append');
 
-  it('finds appends that were lost, and transactions that read the past', () => {
+  it('finds lost appends and stale reads', () => {
     const lost: Mistake = (action, data, prng) => {
       if (action.kind !== 'txn' || prng.chance(0.97)) return null;
       const before = new Map(data);
@@ -138,8 +138,10 @@ describe('workload rw-register', () => {
   const rwRegister = named('rw-register');
   const levels = ['serializable', 'snapshot-isolation'] as const;
 
-  it('finds updates that overwrite others, and transactions that each miss what the other wrote', () => {
-    /** Every other transaction sees nothing of the one before it, unless what both write forbids that. */
+  it('finds lost updates and write skew', () => {
+    /**
+     * Every second transaction misses the writes of the previous one, unless `isAllowed` rejects their write sets.
+     */
     const concurrent =
       (isAllowed: (written: readonly string[], before: readonly string[]) => boolean): Mistake =>
       (action, data) => {
@@ -165,9 +167,9 @@ describe('workload rw-register', () => {
   });
 });
 
-describe('workloads of transactions', () => {
+describe('transactional workloads', () => {
   for (const name of ['list-append', 'rw-register'])
-    it(`${name}: reads all keys in the end, and writes every value to its key once`, () => {
+    it(`${name}: reads all keys at the end, and writes unique values per key`, () => {
       const run = runWorkload(named(name), { durationMs: 500, crashRatio: 0.2 });
       const micros = (history: readonly Op[], type: Op['type']): Json[][] =>
         history.flatMap((op) => (op.type === type ? (op.value as Json[][]) : []));

@@ -1,10 +1,10 @@
-/** Replicas that exchange what they have every five seconds, as programs of courses do, in virtual time. */
+/** Simulates replicas that sync every five seconds, as student programs often do. */
 import assert from 'node:assert/strict';
 import { runTrial, type Trial } from '../../harness/runtime/sim/trial.ts';
 import { eventual } from '../../nodes/eventual/model.ts';
 import { named } from './finders.ts';
 
-/** What clients see is all that there is: nobody looks into the nodes. */
+/** Node invariants are disabled, so bugs must be found from the client history alone. */
 const model = { ...eventual, invariants: [] };
 
 function trial(workload: string, bug: string | null, seed: number): Trial {
@@ -27,7 +27,7 @@ function trial(workload: string, bug: string | null, seed: number): Trial {
   );
 }
 
-describe('workloads, where replicas exchange what they have every five seconds', () => {
+describe('workloads on replicas that sync every five seconds', () => {
   for (const [workload, bug, kind] of [
     ['register', 'merge-keeps-local-clock', 'no-lost-writes'],
     ['register', 'missing-entry-as-equal', 'convergence'],
@@ -38,7 +38,7 @@ describe('workloads, where replicas exchange what they have every five seconds',
     });
 
   for (const workload of ['register', 'deletion', 'session'])
-    it(`${workload} finds nothing where nothing is wrong`, () => {
+    it(`${workload} accepts a correct system`, () => {
       const { kind, unknown } = trial(workload, null, 1);
       assert.deepEqual({ kind, unknown }, { kind: null, unknown: null });
     });

@@ -18,7 +18,7 @@ interface Replicas {
   readonly concurrency?: number;
   readonly sessions?: Sessions;
   readonly isUnordered?: boolean;
-  /** What a node answers at this time; `fail` when it cannot. */
+  /** A node's response at this time, or `fail` if the read fails. */
   readonly answer: (node: NodeId | undefined, timeMs: number, key: string | undefined) => Json;
 }
 
@@ -49,7 +49,7 @@ describe('final reads of replicas that converge', () => {
     assert.equal(verdictOf(run), true);
   });
 
-  it('go on until all agree', () => {
+  it('continue until all nodes agree', () => {
     const run = read({ answer: (node, timeMs) => (node === 'n3' && timeMs < 450 ? 1 : 2) });
     assert.ok(run.endMs > 550 && run.endMs < 700, `${run.endMs}`);
     assert.equal(verdictOf(run), true);
@@ -61,33 +61,33 @@ describe('final reads of replicas that converge', () => {
     assert.equal(verdictOf(run), false);
   });
 
-  it('ask one place that answers for all until it has said the same for five intervals', () => {
+  it('poll a single endpoint until its response is stable for five intervals', () => {
     let reads = 0;
     const swaps = (timeMs: number): Json => (timeMs < 1000 && reads++ % 2 === 0 ? 1 : 2);
     const run = read({ nodes: 1, answer: (_, timeMs) => swaps(timeMs) });
     assert.ok(run.endMs >= 1400 && run.endMs < 1700, `${run.endMs}`);
   });
 
-  it('end at the deadline when nodes go on changing: nobody knows', () => {
+  it('end at the deadline, with an unknown result, if values keep changing', () => {
     const run = read({ answer: (node, timeMs) => `${node} ${Math.floor(timeMs / 150)}` });
     assert.ok(run.endMs >= 3000 && run.endMs < 3200, `${run.endMs}`);
     assert.equal(verdictOf(run), 'unknown');
   });
 
-  it('make more rounds than there are operations that may still take effect', () => {
+  it('run more rounds than there are operations that may still take effect', () => {
     const run = read({ keys: [{ key: 'k', crashes: 30 }], answer: (node) => (node === 'n3' ? 1 : 2) });
     assert.ok(reads(run) / 3 > 31, `${reads(run) / 3} rounds`);
     assert.ok(run.endMs >= 500 && run.endMs < 700, `${run.endMs}`);
   });
 
-  it('take a round in which a node did not answer for nothing', () => {
+  it('ignore a round in which a node did not respond', () => {
     const run = read({ answer: (node, timeMs) => (node === 'n1' && timeMs < 500 ? 'fail' : 7) });
     assert.ok(run.endMs > 600 && run.endMs < 800, `${run.endMs}`);
     const silent = read({ answer: (node) => (node === 'n1' ? 'fail' : 7) });
     assert.ok(silent.endMs >= 3000);
   });
 
-  it('read every key at every node in each round, and settled ones no more', () => {
+  it('read every unsettled key at every node in each round', () => {
     const keys = ['a', 'b', 'c'].map((key) => ({ key, crashes: 0 }));
     const run = read({
       keys,
@@ -99,14 +99,14 @@ describe('final reads of replicas that converge', () => {
     assert.ok(asked.slice(18).every((name) => name.startsWith('b')));
   });
 
-  it('do not mind the order of what has none', () => {
+  it('ignore the order of siblings and of unordered lists', () => {
     const lists = (node: NodeId | undefined): Json => (node === 'n1' ? [1, 2] : [2, 1]);
     assert.equal(reads(read({ isUnordered: true, answer: lists })), 6);
     assert.ok(reads(read({ answer: lists })) > 6);
     assert.equal(reads(read({ answer: (node) => ({ values: lists(node) }) })), 6);
   });
 
-  it('keep a session at its node where it must stay, or make it a short one', () => {
+  it('keep each sticky session at one node, however few threads there are', () => {
     const nodesOf = ({ dispatches }: Simulated): Map<unknown, Set<unknown>> => {
       const found = new Map<unknown, Set<unknown>>();
       for (const { process, invocation } of dispatches)

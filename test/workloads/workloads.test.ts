@@ -28,7 +28,7 @@ const alwaysNamed = (workload: Workload, name: string): Checker => {
   return checker;
 };
 
-/** Whether some of a few seeds shows the mistake. */
+/** Whether the checker detects the bug in at least one of a few seeds. */
 function isFound(workload: Workload, mistake: Mistake, checker: Checker): boolean {
   return [1, 2, 3].some(
     (seed) =>
@@ -37,20 +37,20 @@ function isFound(workload: Workload, mistake: Mistake, checker: Checker): boolea
 }
 
 describe('the registry of workloads', () => {
-  it('knows every workload by its name', () => {
+  it('finds every workload by name', () => {
     for (const workload of workloads) assert.equal(workloadNamed(workload.name), workload);
     assert.equal(workloadNamed('nothing'), undefined);
   });
 
   for (const workload of [register, append]) {
-    it(`${workload.name} follows a spec, and judges linearizability and strict serializability`, () => {
+    it(`${workload.name} has a spec, and checks linearizability and strict serializability`, () => {
       assert.ok(specNamed(workload.spec));
       assert.equal(workload.checker('linearizable')?.name, 'linearizable');
       assert.equal(workload.checker('strict-serializable')?.name, 'strict-serializable');
       assert.equal(workload.checker('mutual-exclusion'), null);
     });
 
-    it(`${workload.name}: an atomic store passes, crashes or not`, () => {
+    it(`${workload.name}: an atomic store passes, with or without crashes`, () => {
       for (const crashRatio of [0, 0.02]) {
         const { history } = runWorkload(workload, { crashRatio });
         assert.ok(history.length > 5000);
@@ -59,7 +59,7 @@ describe('the registry of workloads', () => {
       }
     });
 
-    it(`${workload.name}: keys retire, by operations and by crashes`, () => {
+    it(`${workload.name}: keys are retired after enough operations or crashes`, () => {
       const { history, interpreter } = runWorkload(workload, { crashRatio: 0.1 });
       const operations = new Map<string, number>();
       const crashes = new Map<string, number>();
@@ -72,7 +72,7 @@ describe('the registry of workloads', () => {
       assert.ok(Math.max(...crashes.values()) < crashesMax + 5, 'a group has five threads');
     });
 
-    it(`${workload.name}: every key is asked for by every thread of its group, some of which only read`, () => {
+    it(`${workload.name}: all threads of a group access its key, and some only read`, () => {
       const { dispatches } = runWorkload(workload, { crashRatio: 0 });
       const ofKey = dispatches.filter(({ op }) => op.key === dispatches[0]?.op.key);
       const threads = new Set(ofKey.map(({ thread }) => thread));
@@ -81,7 +81,7 @@ describe('the registry of workloads', () => {
       const readers = new Map(
         dispatches.flatMap(({ op, thread }) => (op.f === 'read' ? [] : [[op.key, thread] as const])),
       );
-      assert.ok(new Set(readers.values()).size > 2, 'others write for other keys');
+      assert.ok(new Set(readers.values()).size > 2, 'different threads write to different keys');
     });
 
     it(`${workload.name}: a lost write shows in the final reads`, () => {
@@ -104,7 +104,7 @@ describe('the registry of workloads', () => {
 });
 
 describe('register', () => {
-  it('writes every value once, and many of its cas succeed', () => {
+  it('writes unique values, and many of its cas operations succeed', () => {
     const operations = operationsOf(runWorkload(register).history);
     const written = operations.flatMap(({ invocation: { f, key, value } }) => {
       if (f === 'write') return [`${key} ${JSON.stringify(value)}`];
@@ -120,7 +120,7 @@ describe('register', () => {
     }
   });
 
-  it('spells its operations as actions', () => {
+  it('maps operations to actions', () => {
     const action = (f: string, value: null | number | (null | number)[]): unknown =>
       register.action({ f, key: 'k1', value });
     assert.deepEqual(action('read', null), { kind: 'read', key: 'k1' });
@@ -130,7 +130,7 @@ describe('register', () => {
     assert.deepEqual(register.completed({ f: 'cas', value: [1, 2] }, null), [1, 2]);
   });
 
-  it('shows stale reads, lost writes and a cas that does not compare', () => {
+  it('finds stale reads, lost writes and a cas that does not compare', () => {
     const stale: Mistake = (action, data, prng) => {
       if (action.kind !== 'read' && action.kind !== 'write') return null;
       const before = `before ${action.key}`;
@@ -148,12 +148,12 @@ describe('register', () => {
       assert.ok(isFound(register, mistake, checkerOf(register)), name);
   });
 
-  it('shows values that nobody wrote, and values of operations that failed', () => {
+  it('finds garbage reads and aborted reads', () => {
     const checker = alwaysNamed(register, 'only-written');
     const invented: Mistake = ({ kind }, _data, prng) =>
       kind === 'read' && prng.chance(0.01) ? { result: 'garbage' } : null;
     assert.ok(isFound(register, invented, checker));
-    // As if a cas that was refused had been done all the same.
+    // Simulate a failed cas that took effect anyway.
     const history = [...runWorkload(register, { crashRatio: 0, durationMs: 200 }).history];
     const refused = operationsOf(history).find(({ completion }) => completion?.type === 'fail');
     const read = operationsOf(history).findLast(
@@ -170,7 +170,7 @@ describe('register', () => {
 });
 
 describe('only-written', () => {
-  it('does not take a value from an operation that was invoked only later', () => {
+  it('rejects a read of a value whose write was invoked only later', () => {
     const op = (index: number, type: Op['type'], f: string, value: number | null): Op => ({
       index,
       timeNs: index,
@@ -190,7 +190,7 @@ describe('only-written', () => {
 });
 
 describe('append', () => {
-  it('spells its operations as actions', () => {
+  it('maps operations to actions', () => {
     assert.deepEqual(append.action({ f: 'read', key: 'l1', value: null }), { kind: 'read', key: 'l1' });
     assert.deepEqual(append.action({ f: 'append', key: 'l1', value: 3 }), {
       kind: 'txn',
@@ -207,7 +207,7 @@ describe('append', () => {
     assert.ok(Math.max(...lengths) >= 30);
   });
 
-  it('shows what was applied twice, lost, or put in another order', () => {
+  it('finds duplicated, lost and reordered appends', () => {
     const twice: Mistake = (action, data, prng) => {
       if (action.kind !== 'txn' || prng.chance(0.99)) return null;
       const [[, key, value]] = action.txn as unknown as [[string, string, number]];
@@ -225,7 +225,7 @@ describe('append', () => {
     assert.ok(isFound(append, twice, alwaysNamed(append, 'applied-once')));
   });
 
-  it('takes an answer that is no list for what nobody wrote', () => {
+  it('treats a response that is not a list as a garbage read', () => {
     const noList: Mistake = ({ kind }, _data, prng) =>
       kind === 'read' && prng.chance(0.01) ? { result: { hostile: true } } : null;
     assert.ok(isFound(append, noList, alwaysNamed(append, 'only-written')));
@@ -233,7 +233,7 @@ describe('append', () => {
 });
 
 describe('single-key workloads', () => {
-  it('deal threads out so that a group spans all nodes, and there are several keys where possible', () => {
+  it('group threads so that a group spans all nodes, with several keys where possible', () => {
     const groups = (nodes: number, concurrency: number): number => groupsOf({ nodes, concurrency });
     assert.deepEqual(
       [groups(5, 10), groups(3, 64), groups(5, 5), groups(5, 3), groups(1, 9), groups(1, 1)],
@@ -241,7 +241,7 @@ describe('single-key workloads', () => {
     );
   });
 
-  it('read few keys at the end, the last ones and a sample of the others', () => {
+  it('limit the final reads to the most recent keys and a sample of the others', () => {
     const keys = Array.from({ length: 5000 }, (_, index) => `k${index}`);
     const chosen = finalKeys(keys);
     assert.equal(chosen.length, 400);
@@ -252,7 +252,7 @@ describe('single-key workloads', () => {
     assert.deepEqual(finalKeys(keys.slice(0, 7)), keys.slice(0, 7));
   });
 
-  it('try a final read again until it succeeds', () => {
+  it('retry a final read until it succeeds', () => {
     const { finalReads } = runWorkload(register, { durationMs: 500, crashRatio: 0.5 });
     const succeeded = finalReads.history.filter(({ type }) => type === 'ok').map(({ key }) => key);
     assert.ok(finalReads.history.some(({ type }) => type === 'fail'));

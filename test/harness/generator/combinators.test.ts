@@ -20,7 +20,7 @@ describe('concat', () => {
     );
   });
 
-  it('of nothing is exhausted', () => {
+  it('is exhausted if given no generators', () => {
     assert.equal(said(concat([]).next(contextOf())), 'exhausted');
   });
 });
@@ -37,7 +37,7 @@ describe('limit', () => {
     );
   });
 
-  it('counts operations, not attempts to get one', () => {
+  it('counts operations, not pending steps', () => {
     let generator = limit(1, never);
     for (let round = 0; round < 5; round++) generator = rest(generator.next(contextOf()));
     assert.equal(said(generator.next(contextOf())), 'pending');

@@ -1,4 +1,4 @@
-/** A context made by hand, and leaves with names, for tests of single steps. */
+/** A hand-made context and named leaves, for testing single steps. */
 import {
   pending,
   type Generator,
@@ -24,22 +24,22 @@ export function contextOf(
   };
 }
 
-/** The same operation for ever. */
+/** Repeats one operation forever. */
 export const always = (f: string): Generator => repeat({ f, value: null });
 
-/** Nothing for ever, without ever being exhausted. */
+/** Always pending, and never exhausted. */
 export const never: Generator = { next: () => pending(never), update: () => never };
 
 /** f1, f2 … fn. */
 export const numbered = (f: string, count: number): Generator =>
   list(Array.from({ length: count }, (_, at) => ({ f: `${f}${at + 1}`, value: null })));
 
-/** An event of a process, as generators are shown it. */
+/** A history event to pass to a generator. */
 export function event(type: Op['type'], process: number, more: Partial<Op> = {}): Op {
   return { index: 0, timeNs: 0, process, type, f: 'a', value: null, ...more };
 }
 
-/** What a step says, without what follows it. */
+/** A comparable summary of a step, without its successor. */
 export function said(step: Step): unknown {
   if (step.kind === 'op') return step.op.f;
   return step.kind === 'pending' && step.untilNs !== undefined

@@ -21,7 +21,7 @@ const ok = { type: 'ok', value: null } as const;
 const info = { type: 'info', value: null, error: 'timeout' } as const;
 
 describe('the interpreter', () => {
-  it('numbers all events of a history in order, those of the nemesis too', () => {
+  it('numbers all events in order, including nemesis events', () => {
     const interpreter = interpret(always('a'));
     const first = dispatched(interpreter, 10);
     const cut = interpreter.nemesis({ f: 'start-partition', value: { nodes: ['n1'] } }, 20);
@@ -41,7 +41,7 @@ describe('the interpreter', () => {
     assert.equal(completion.node, 'n2');
   });
 
-  it('asks for as long as there are free threads, then waits', () => {
+  it('dispatches while there are free threads, then waits', () => {
     const interpreter = interpret(always('a'), 3);
     const threads = [1, 2, 3].map(() => dispatched(interpreter).thread);
     assert.deepEqual(threads.sort(), [0, 1, 2]);
@@ -49,7 +49,7 @@ describe('the interpreter', () => {
     assert.equal(interpreter.busy, 3);
   });
 
-  it('shows generators the free threads in ascending order, in whatever order they became free', () => {
+  it('passes free threads to generators in ascending order', () => {
     const seen: (readonly number[])[] = [];
     const watching = fromFunction(({ free }) => {
       seen.push(free);
@@ -62,13 +62,13 @@ describe('the interpreter', () => {
     assert.deepEqual(seen.at(-1), [0, 2, 3]);
   });
 
-  it('completes an operation once', () => {
+  it('rejects a second completion of an operation', () => {
     const interpreter = interpret(always('a'), 1);
     interpreter.complete(dispatched(interpreter).thread, ok, 1);
     assert.throws(() => interpreter.complete(0, ok, 2), AssertionFailed);
   });
 
-  it('retires a process after info: its thread goes on as process + concurrency', () => {
+  it('retires a process after info, and replaces it with process + concurrency', () => {
     const interpreter = interpret(always('a'), 2);
     const first = dispatched(interpreter);
     dispatched(interpreter);
@@ -80,7 +80,7 @@ describe('the interpreter', () => {
     assert.equal(dispatched(interpreter, 4).process, second.process);
   });
 
-  it('shows the generator an info while its process is still the thread’s', () => {
+  it('passes an info to the generator before replacing the process', () => {
     const seen: unknown[] = [];
     const spy: Generator = {
       next: () => ({ kind: 'op', op: { f: 'a', value: null }, rest: spy }),
@@ -111,7 +111,7 @@ describe('the interpreter', () => {
     assert.deepEqual(interpreter.next(5), { kind: 'done' });
   });
 
-  it('says how long to wait for a generator that waits', () => {
+  it('returns the wake-up time of a pending generator', () => {
     const interpreter = interpret(stagger(10, always('a')));
     dispatched(interpreter);
     const next = interpreter.next(0);
@@ -119,7 +119,7 @@ describe('the interpreter', () => {
     dispatched(interpreter, next.untilNs);
   });
 
-  it('goes on with the final reads after a swap, while operations are in flight', () => {
+  it('starts the final reads after a swap, while operations are still in flight', () => {
     const interpreter = interpret(numbered('a', 1));
     const main = dispatched(interpreter);
     interpreter.swap(numbered('final', 1));
@@ -130,7 +130,7 @@ describe('the interpreter', () => {
     assert.equal(interpreter.next(3).kind, 'done');
   });
 
-  it('knows the keys that were used, in the order of their first use', () => {
+  it('lists the keys in order of first use', () => {
     const generator = list(['b', 'a', 'b', 'c'].map((key) => ({ f: 'read', key, value: null })));
     const { interpreter } = simulateGenerator(concat([generator, numbered('keyless', 2)]));
     assert.deepEqual(interpreter.keys, ['b', 'a', 'c']);
@@ -149,7 +149,7 @@ describe('the interpreter', () => {
     assert.equal(new Set(dispatches.map(({ thread }) => thread)).size, 4);
   });
 
-  it('refuses impossible operations, and names all that is wrong', () => {
+  it('rejects an invalid operation, and lists all of its problems', () => {
     const answers = (op: unknown): Interpreter => interpret(fromFunction(() => op as Invocation));
     assert.throws(
       () => answers({ f: '', key: 7, thread: 9 }).next(0),
@@ -164,18 +164,18 @@ describe('the interpreter', () => {
     assert.throws(() => stubborn.next(0), /thread 0 is busy/);
   });
 
-  it('refuses a generator that waits for nothing', () => {
+  it('rejects a generator that waits while nothing is in flight', () => {
     assert.throws(() => interpret(never).next(0), GeneratorError);
   });
 
-  it('refuses to complete what was not invoked, and time that goes back', () => {
+  it('rejects a completion without an invocation, and time going backwards', () => {
     assert.throws(() => interpret(always('a')).complete(0, ok, 0), AssertionFailed);
     const interpreter = interpret(always('a'));
     interpreter.next(10);
     assert.throws(() => interpreter.next(9), AssertionFailed);
   });
 
-  it('retires a process whose session ended, whatever came of its operation', () => {
+  it('retires a process whose session ended, whatever the outcome', () => {
     const interpreter = interpret(always('a'), 1);
     const processes = [{}, { endsSession: false }, { endsSession: true }, {}].map((end, at) => {
       const { thread, process } = dispatched(interpreter, at);

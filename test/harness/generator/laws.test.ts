@@ -1,4 +1,4 @@
-/** What holds for every stack of combinators, however it is built. */
+/** Properties that hold for every composition of combinators. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Generator, GeneratorContext } from '../../../harness/generator/generator.ts';
@@ -79,7 +79,7 @@ function holds(property: (generator: Generator, seed: number, concurrency: numbe
   });
 }
 
-/** Asks twice, with equally seeded randomness, and demands the same answer. */
+/** Calls `next` twice with identically seeded randomness, and asserts that the steps are equal. */
 function askedTwice(generator: Generator, asked = 0): Generator {
   const answer = (context: GeneratorContext): ReturnType<Generator['next']> =>
     generator.next({ ...context, prng: createPrng(asked) });
@@ -101,7 +101,7 @@ function said(step: ReturnType<Generator['next']>): unknown {
 }
 
 describe('every stack of generators', () => {
-  it('makes the same history of the same seed', () => {
+  it('produces the same history for the same seed', () => {
     holds((generator, seed, concurrency) => {
       const first = simulate(generator, seed, concurrency);
       const second = simulate(generator, seed, concurrency);
@@ -122,7 +122,7 @@ describe('every stack of generators', () => {
     });
   });
 
-  it('keeps limits and time limits, and ends', () => {
+  it('respects operation and time limits, and terminates', () => {
     holds((generator, seed, concurrency) => {
       const { dispatches, invocations, end } = simulate(generator, seed, concurrency);
       assert.equal(end, 'done');
@@ -131,7 +131,7 @@ describe('every stack of generators', () => {
     });
   });
 
-  it('is a value: being asked changes nothing', () => {
+  it('is immutable: calling next twice gives the same step', () => {
     holds((generator, seed, concurrency) => {
       simulate(askedTwice(generator), seed, concurrency);
     });

@@ -4,17 +4,17 @@ import { contextOf, numbered, said } from './context.ts';
 import { simulateGenerator } from './simulate.ts';
 
 describe('leaves', () => {
-  it('exhausted has nothing', () => {
+  it('exhausted yields no operations', () => {
     assert.equal(said(exhausted.next(contextOf())), 'exhausted');
   });
 
-  it('list makes each operation once, in order', () => {
+  it('list yields each operation once, in order', () => {
     const fs = simulateGenerator(numbered('a', 3)).invocations.map(({ f }) => f);
     assert.deepEqual(fs, ['a1', 'a2', 'a3']);
     assert.deepEqual(simulateGenerator(list([])).invocations, []);
   });
 
-  it('repeat makes the same operation again and again', () => {
+  it('repeat yields the same operation every time', () => {
     const { invocations } = simulateGenerator(limit(3, repeat({ f: 'a', value: 7 })));
     assert.deepEqual(
       invocations.map(({ f, value }) => [f, value]),
@@ -26,7 +26,7 @@ describe('leaves', () => {
     );
   });
 
-  it('fromFunction is asked for every operation, and sees time and free threads', () => {
+  it('fromFunction is called for every operation, with the time and the free threads', () => {
     const generator = fromFunction(({ timeNs, free }) => ({ f: 'a', value: [timeNs, free.length] }));
     const { invocations } = simulateGenerator(limit(3, generator), {
       concurrency: 2,
@@ -42,7 +42,7 @@ describe('leaves', () => {
     );
   });
 
-  it('fromState remembers what it made, and learns from completions', () => {
+  it('fromState keeps its state, and updates it on completions', () => {
     const generator = fromState(0, {
       next: (seen) => (seen >= 4 ? 'exhausted' : { op: { f: 'a', value: seen }, state: seen }),
       update: (seen, { type }) => (type === 'ok' ? seen + 1 : seen),

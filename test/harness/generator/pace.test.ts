@@ -28,10 +28,10 @@ describe('stagger', () => {
     );
   });
 
-  it('does not lose its rate to late wake-ups', () => {
+  it('keeps its rate despite late wake-ups', () => {
     let generator = stagger(1, always('a'));
     let operations = 0;
-    // Asked only every 5 ms, as by a coarse timer, it still makes one operation a millisecond.
+    // Even if called only every 5 ms, as by a coarse timer, it averages one operation per millisecond.
     for (let timeMs = 0; timeMs < 1000; timeMs += 5) {
       const context = contextOf({ timeMs, seed: timeMs });
       for (;;) {
@@ -44,7 +44,7 @@ describe('stagger', () => {
     assert.ok(Math.abs(operations - 1000) < 100, `${operations} operations in 1000 ms`);
   });
 
-  it('makes up for a stall only a little: no flood follows', () => {
+  it('limits the burst after a stall', () => {
     let generator = rest(stagger(1, always('a')).next(contextOf()));
     let flood = 0;
     for (;;) {
@@ -56,7 +56,7 @@ describe('stagger', () => {
     assert.ok(flood > 0.5 * catchUpMs && flood < 2 * catchUpMs, `${flood} operations at once`);
   });
 
-  it('does not ask the generator before its time', () => {
+  it('does not call the inner generator before the planned time', () => {
     const after = rest(stagger(10, always('a')).next(contextOf()));
     const step = after.next(contextOf({ timeMs: 0 }));
     assert.equal(step.kind, 'pending');
@@ -65,12 +65,12 @@ describe('stagger', () => {
 });
 
 describe('delay', () => {
-  it('starts operations exactly so far apart', () => {
+  it('starts operations at exact intervals', () => {
     const { invocations } = simulateGenerator(delay(10, limit(5, always('a'))), { concurrency: 10 });
     assert.deepEqual(startsMs(invocations), [0, 10, 20, 30, 40]);
   });
 
-  it('makes up for what was missed', () => {
+  it('catches up on missed operations', () => {
     const { invocations } = simulateGenerator(delay(10, always('a')), {
       concurrency: 1,
       durationMs: 100,

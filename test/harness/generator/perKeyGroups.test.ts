@@ -27,7 +27,7 @@ function countsByKey({ invocations }: Simulated): Map<string, number> {
 }
 
 describe('perKeyGroups', () => {
-  it('holds a late crash on the key before against nobody', () => {
+  it('does not count a late crash on the previous key against the current one', () => {
     const generator = keyed({ groups: 1, operationsMax: 1, crashesMax: 1 });
     const first = rest(generator.next(contextOf()));
     const step = first.next(contextOf());
@@ -42,7 +42,7 @@ describe('perKeyGroups', () => {
     assert.deepEqual([keyAfter(other), keyAfter(own)], ['k0', 'k1']);
   });
 
-  it('a key is used by one group of threads only', () => {
+  it('assigns each key to exactly one group of threads', () => {
     fc.assert(
       fc.property(
         fc.integer(),
@@ -87,7 +87,7 @@ describe('perKeyGroups', () => {
     assert.deepEqual(new Set(dispatches.slice(0, 6).map(({ op }) => op.key)), new Set(['k0', 'k1', 'k2']));
   });
 
-  it('a key ends after its operations, less up to a tenth', () => {
+  it('retires a key after operationsMax, reduced by up to a tenth', () => {
     const counts = countsByKey(
       simulateGenerator(keyed({ operationsMax: 100 }), { concurrency: 4, operationsMax: 2000 }),
     );
@@ -97,7 +97,7 @@ describe('perKeyGroups', () => {
     assert.ok(new Set(ended).size > 3, 'keys do not end all at once');
   });
 
-  it('a key ends after its crashes, and no more are added than were in flight', () => {
+  it('retires a key after crashesMax, plus at most the operations in flight', () => {
     const threadsPerGroup = 3;
     const { history } = simulateGenerator(keyed({ crashesMax: 4 }), {
       concurrency: 2 * threadsPerGroup,
@@ -122,14 +122,14 @@ describe('perKeyGroups', () => {
     );
   });
 
-  it('a group that waits holds up no other', () => {
+  it('does not let a waiting group block the others', () => {
     const generator = keyed({ generator: (_key, index) => (index === 0 ? never : always('a')) });
     const { invocations } = simulateGenerator(limit(20, generator), { concurrency: 4 });
     assert.deepEqual(new Set(invocations.map(({ key }) => key)), new Set(['k1']));
   });
 
-  it('late completions of the key before do not count for the new one', () => {
-    // The one operation of k0 succeeds late, when the group has long been trying k1 in vain.
+  it('does not pass late completions of the previous key to the new one', () => {
+    // The only operation on k0 succeeds late, while the group is already retrying k1.
     const { invocations } = simulateGenerator(
       keyed({
         groups: 1,
@@ -144,7 +144,7 @@ describe('perKeyGroups', () => {
     assert.equal(invocations.filter(({ key }) => key === 'k1').length, 50);
   });
 
-  it('the generator of a key sees its group as all the threads there are', () => {
+  it('restricts the generator of a key to the threads of its group', () => {
     const looking = fromFunction(({ threads, free }) => ({ f: 'a', value: [threads, free] }));
     const { dispatches } = simulateGenerator(limit(200, keyed({ generator: () => looking })), {
       concurrency: 6,
@@ -156,14 +156,14 @@ describe('perKeyGroups', () => {
     }
   });
 
-  it('keys without any operation are skipped, but not for ever', () => {
+  it('skips keys without operations, but fails if there are too many in a row', () => {
     const seldom = keyed({ generator: (_key, index) => numbered('a', index % 3 === 0 ? 1 : 0) });
     const { interpreter } = simulateGenerator(limit(4, seldom), { concurrency: 2 });
     assert.deepEqual(interpreter.keys, ['k0', 'k3', 'k6', 'k9']);
     assert.throws(() => keyed({ generator: () => numbered('a', 0) }).next(contextOf()), AssertionFailed);
   });
 
-  it('works on other keys while one waits, if it may, and comes back to it', () => {
+  it('can suspend a waiting key, work on others, and resume it', () => {
     const waiting = (): Generator => delay(100, limit(3, always('a')));
     const { invocations, end } = simulateGenerator(
       keyed({
@@ -183,7 +183,7 @@ describe('perKeyGroups', () => {
     assert.ok((invocations.at(-1)?.timeNs ?? 0) < 300e6);
   });
 
-  it('tells a key that is laid aside what became of its operations, and ends it after its crashes', () => {
+  it('passes completions to a suspended key, and retires it after crashesMax', () => {
     const once = untilOk(delay(50, always('a')));
     for (const [type, count] of [
       ['ok', 1],

@@ -15,7 +15,7 @@ export interface SimulateOptions {
   readonly outcome?: (dispatch: Dispatch, prng: Prng) => Outcome;
   /** No operation starts at or after this time. */
   readonly durationMs?: number;
-  /** The simulation ends when so many operations were dispatched. */
+  /** The simulation ends once this many operations have been dispatched. */
   readonly operationsMax?: number;
 }
 

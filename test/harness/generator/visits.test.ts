@@ -4,12 +4,12 @@ import type { Op } from '../../../harness/contract/event.ts';
 import { simulateGenerator } from './simulate.ts';
 
 const exchangeMs = 1000;
-/** Shorter pauses are those of threads that are busy. */
+/** Shorter pauses are caused by busy threads, and do not count as rests. */
 const restNs = 50e6;
 
 type Visit = readonly Op[];
 
-/** Key by key, the operations of each visit, for a minute of four threads. */
+/** Per key, the operations of each visit in a one-minute run with four threads. */
 function visitsByKey(): readonly (readonly Visit[])[] {
   const work = fromFunction(({ prng }) => ({ f: prng.pick(['read', 'write']), value: null }));
   const generator = perKeyGroups({
@@ -38,7 +38,7 @@ describe('visits', () => {
   });
   const processes = (ops: Visit): number => new Set(ops.map(({ process }) => process)).size;
 
-  it('come back to a key before an exchange, and after one', () => {
+  it('return to a key both within a sync interval and after one', () => {
     const rests = byKey.flatMap((visits) =>
       visits.slice(1).map((visit, at) => (visit[0]?.timeNs ?? 0) - (visits[at]?.at(-1)?.timeNs ?? 0)),
     );
@@ -47,7 +47,7 @@ describe('visits', () => {
     assert.ok(short > 0.3 && short < 0.8, `${short} of ${rests.length} rests`);
   });
 
-  it('are made by all threads, or by one alone; now and then all look at what it has left', () => {
+  it('use all threads or just one, after which all threads sometimes read', () => {
     const all = byKey.flat();
     const share = (visits: readonly Visit[]): number => visits.length / all.length;
     const work = all.map((ops) => ops.filter(({ f }) => f !== 'look'));

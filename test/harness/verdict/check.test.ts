@@ -23,7 +23,7 @@ const never: Checker = {
 };
 
 describe('check', () => {
-  it('says that nothing is wrong, and what held', () => {
+  it('reports a valid history and the levels that held', () => {
     const { valid, operations, levels, anomalies } = check(fine, { spec: 'register' });
     assert.deepEqual([valid, operations, anomalies], [true, { ok: 2, fail: 1, info: 0 }, []]);
     assert.deepEqual(levels, {
@@ -34,14 +34,14 @@ describe('check', () => {
     });
   });
 
-  it('proves what is wrong, with a minimal sub-history', () => {
+  it('reports a violation with a minimal sub-history', () => {
     const { valid, levels, anomalies } = check(stale, { spec: 'register', guarantee: 'linearizable' });
     assert.deepEqual([valid, levels.violated], [false, ['linearizable']]);
     const [{ checker, kind, minimal } = { checker: '', kind: '', minimal: [] }] = anomalies;
     assert.deepEqual([checker, kind, minimal], ['linearizable', 'non-linearizable', [0, 1, 2, 3, 4, 5]]);
   });
 
-  it('measures how stale reads were where something is violated, in time only if events have times', () => {
+  it('measures staleness after a violation, and its age only if events have times', () => {
     const stats = check(stale, { spec: 'register' }).checkers['staleness']?.stats;
     assert.deepEqual([stats?.['staleReads'], stats?.['leastK']], [1, 2]);
     assert((stats?.['ageMaxMs'] ?? 0) > 0);
@@ -50,7 +50,7 @@ describe('check', () => {
     assert.equal(check(fine, { spec: 'register' }).checkers['staleness'], undefined);
   });
 
-  it('asks for the strongest level on request, and says which held if it did not', () => {
+  it('finds the strongest levels that hold, only on request', () => {
     const { valid, levels } = check(stale, { spec: 'register', guarantee: 'strongest' });
     assert.equal(valid, false);
     assert(levels.violated.includes('linearizable'));
@@ -58,14 +58,14 @@ describe('check', () => {
     assert.deepEqual(check(stale, { spec: 'register' }).levels.violated, ['linearizable']);
   });
 
-  it('judges several levels at once', () => {
+  it('checks several levels at once', () => {
     const guarantee = ['linearizable', 'strict-serializable'] as const;
     const { levels, checkers } = check(fine, { spec: 'register', guarantee });
     assert.deepEqual(new Set(levels.held), new Set(guarantee));
     for (const level of guarantee) assert.equal(checkers[level]?.valid, true);
   });
 
-  it('takes another initial value, and another meaning of answers', () => {
+  it('accepts an initial value, nilRead and failedCas', () => {
     const first = drawn('p0  |- x: read -> 7 -|');
     assert.equal(check(first, { spec: 'register' }).valid, false);
     assert.equal(check(first, { spec: 'register', initial: 7 }).valid, true);
@@ -82,7 +82,7 @@ describe('check', () => {
     assert.equal(check(mismatch, { spec: 'cas-register', failedCas: 'constrain' }).valid, false);
   });
 
-  it('refuses options that there are not, and says which may be meant', () => {
+  it('rejects unknown options, and suggests the closest', () => {
     const spelt = (options: object): unknown => check(fine, { spec: 'register', ...options });
     assert.throws(
       () => spelt({ guarentee: 'pram' }),
@@ -97,7 +97,7 @@ describe('check', () => {
     assert.throws(() => readHistory('a.jsonl', { fromat: 'edn' } as object), /did you mean format/);
   });
 
-  it('takes a spec of your own', () => {
+  it('accepts a custom spec', () => {
     const spec: SequentialSpec<boolean> = {
       name: 'flag',
       meaning: 'a flag that is raised once',
@@ -119,7 +119,7 @@ describe('check', () => {
     assert.equal(check(drawn('p0  |- raise -|  |- look -> false -|'), { spec }).valid, false);
   });
 
-  it('takes a spec that is defined by its steps alone', () => {
+  it('accepts a spec created by defineSpec', () => {
     const spec = defineSpec<readonly Json[]>({
       name: 'stack',
       init: [],
@@ -137,19 +137,19 @@ describe('check', () => {
     assert.notEqual(check(drawn('p0  |- peek -|'), { spec }).valid, true);
   });
 
-  it('runs further checkers', () => {
+  it('runs additional checkers', () => {
     const { valid, checkers } = check(fine, { spec: 'register', checkers: [never] });
     assert.deepEqual([valid, checkers['never']?.reason], ['unknown', 'who knows']);
   });
 
-  it('is undecided when the budget is used up, whatever form it has', () => {
+  it('is unknown when the budget runs out, for every form of budget', () => {
     const history = drawn('p0  |- x: write 1 -|  |- x: read -> 1 -|\np1  |- x: write 1 -|  |- x: write 2 -|');
     for (const budget of [0, nodeBudget(0), { spend: () => false }])
       assert.equal(check(history, { spec: 'register', budget }).valid, 'unknown');
     assert.equal(check(history, { spec: 'register', budget: unlimited }).valid, true);
   });
 
-  it('takes a bank whose accounts nobody opens for one that held something before', () => {
+  it('treats the initial balances as unknown if a bank opens no accounts', () => {
     const reads = (...balances: readonly Json[]): EventInput[] =>
       balances.flatMap((value) => [
         { process: 0, type: 'invoke', f: 'read' },
@@ -161,39 +161,39 @@ describe('check', () => {
     assert.equal(valid({ a: 10, b: 5 }, { a: 5, b: 10 }), false);
   });
 
-  it('judges the empty history', () => {
+  it('does not reject an empty history for any spec', () => {
     for (const { name } of specs) assert.notEqual(check([], { spec: name }).valid, false, name);
   });
 
   for (const [name, options, message] of [
     [
-      'a spec that there is not',
+      'an unknown spec',
       { spec: 'heap' },
       /unknown spec 'heap'; available specs: register, cas-register/,
     ],
-    ['no spec', { spec: undefined }, /spec is required; available specs: register, cas-register/],
+    ['a missing spec', { spec: undefined }, /spec is required; available specs: register, cas-register/],
     ['a misspelt spec', { spec: 'regsiter' }, /unknown spec 'regsiter'; did you mean 'register'/],
     [
-      'a level that there is not',
+      'an unknown level',
       { guarantee: 'eventual' },
       /unknown guarantee 'eventual'; available guarantees: strict-serial/,
     ],
     [
-      'a level of other objects',
+      'a level that does not apply to the spec',
       { guarantee: 'mutual-exclusion' },
       /register histories cannot be .* linearizable/,
     ],
-    ['a meaning that there is not', { nilRead: 'maybe' }, /nilRead must be value or unknown, not 'maybe'/],
-    ['another one', { failedCas: 'ignore' }, /failedCas must be drop or constrain, not 'ignore'/],
-    ['two checkers of one name', { checkers: [never, never] }, /two checkers are named 'never'/],
+    ['an invalid nilRead', { nilRead: 'maybe' }, /nilRead must be value or unknown, not 'maybe'/],
+    ['an invalid failedCas', { failedCas: 'ignore' }, /failedCas must be drop or constrain, not 'ignore'/],
+    ['two checkers with the same name', { checkers: [never, never] }, /two checkers are named 'never'/],
     [
-      'a checker with the name of a level that is asked',
+      'a checker named after a requested level',
       { checkers: [{ ...never, name: 'linearizable' }] },
       /two checkers are named 'linearizable'/,
     ],
-    ['no number of nodes', { budget: NaN }, /budget must be a non-negative number of search nodes, not NaN/],
+    ['a budget of NaN', { budget: NaN }, /budget must be a non-negative number of search nodes, not NaN/],
   ] as const)
-    it(`refuses ${name}`, () => {
+    it(`rejects ${name}`, () => {
       const given = { spec: 'register', ...options } as unknown as CheckOptions;
       assert.throws(
         () => check(fine, given),
@@ -201,7 +201,7 @@ describe('check', () => {
       );
     });
 
-  it('says which option is none of its kind', () => {
+  it('names an option that has the wrong type', () => {
     for (const [options, problem] of [
       [{ spec: null }, /spec must be the name .* defineSpec/],
       [{ spec: { name: 'x', init: () => 0, step: () => 0 } }, /spec must be the name/],

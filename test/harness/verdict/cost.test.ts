@@ -1,4 +1,4 @@
-/** What a level costs in search nodes, which are the same on every machine. */
+/** The cost of each level in search nodes, which is the same on every machine. */
 import assert from 'node:assert/strict';
 import { withCorruptedRead } from '../../../harness/bench/self/checkers/corruptRead.ts';
 import { idHistory } from '../../../harness/bench/self/checkers/idHistory.ts';
@@ -24,7 +24,7 @@ describe('the cost of a level', () => {
       assert(cost(history, 'rw-register', level) < 5 * stronger, level);
   });
 
-  it('is that of linearizability for a long linearizable history, whose violations are still found', () => {
+  it('equals that of linearizability on a long linearizable history, and violations are still found', () => {
     const history = registerHistory({ operations: 600, clients: 10, keys: 10, seed: 1 });
     for (const guarantee of ['sequential', 'cm', 'pram'] as const) {
       assert.equal(cost(history, 'register', guarantee), cost(history, 'register', 'linearizable'));

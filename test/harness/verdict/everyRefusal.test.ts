@@ -1,7 +1,7 @@
 /**
- * Whatever checker refuses a history, it shows why: the kind, the operations, a sentence, how far the history was right,
- * and a sub-history that the same checker refuses for the same reason. Every drawn history is put to every checker that
- * fits its spec, not only to the one that it was drawn for.
+ * Every checker that rejects a history must give the anomaly's kind, its operations, an explanation, how far the
+ * history was valid, and a sub-history that it rejects for the same reason. Every history diagram is run through
+ * every checker that supports its spec.
  */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ interface Drawn {
 
 const folder = new URL('../checkers/histories/', import.meta.url);
 
-/** All drawings below the folder of histories. */
+/** All diagrams under the histories folder. */
 function drawings(): Drawn[] {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.txt'))
@@ -41,7 +41,7 @@ function drawings(): Drawn[] {
   });
 }
 
-/** The checkers of all levels, and those of the object. */
+/** The checkers of all levels, and those specific to the data type. */
 function checkersOf(spec: SequentialSpec): Checker[] {
   return [
     ...guarantees.flatMap((level) => checkerOf(level, { spec }) ?? []),
@@ -51,7 +51,7 @@ function checkersOf(spec: SequentialSpec): Checker[] {
   ];
 }
 
-/** Refusals with their minimal sub-histories. */
+/** All violations, with their minimal sub-histories. */
 const refusals = drawings().flatMap(({ name, spec, history }) =>
   checkersOf(spec).flatMap((checker) => {
     const verdict = checker.check(history, unlimited);
@@ -73,7 +73,7 @@ function assertEvents(events: readonly number[], history: History): void {
 function assertNamedOps({ explanation, ops }: Anomaly): void {
   for (const [, from, to = from] of explanation.matchAll(/\bops? (\d+)(?:–(\d+))?/g))
     for (const index of [from, to])
-      assert(ops.includes(Number(index)), `op ${index} proves nothing: ${explanation}`);
+      assert(ops.includes(Number(index)), `op ${index} is not among the ops of the anomaly: ${explanation}`);
 }
 
 const refuses = (checker: Checker, history: History, kind: string): boolean => {
@@ -97,13 +97,13 @@ function assertHowFar({ anomalies, heldUntil }: Verdict, history: History, check
     }
     return;
   }
-  assert(heldUntil !== undefined, 'neither a legal prefix nor how long it held');
+  assert(heldUntil !== undefined, 'neither a legal prefix nor heldUntil');
   assert.notEqual(checker.check(beginning(history, heldUntil + 1), unlimited).valid, false);
   assert.equal(checker.check(beginning(history, heldUntil + 2), unlimited).valid, false);
 }
 
-describe('every refusal', () => {
-  it('has a kind, operations, and a sentence that names some of them', () => {
+describe('every violation', () => {
+  it('has a kind, operations, and an explanation that refers to them', () => {
     for (const { title, history, verdict } of refusals) {
       assert(verdict.anomalies.length > 0, title);
       for (const anomaly of verdict.anomalies) {
@@ -115,11 +115,11 @@ describe('every refusal', () => {
     }
   });
 
-  it('says how far the history was right', () => {
+  it('reports how far the history was valid', () => {
     for (const { history, checker, verdict } of refusals) assertHowFar(verdict, history, checker);
   });
 
-  it('has a sub-history that the same checker refuses for the same reason', () => {
+  it('has a sub-history that the same checker rejects for the same reason', () => {
     for (const { title, history, checker, verdict } of refusals)
       for (const { kind, minimal } of verdict.anomalies) {
         assert(minimal, `${title}: ${kind} is not minimised`);
@@ -129,7 +129,7 @@ describe('every refusal', () => {
       }
   });
 
-  it('was seen of every checker that can refuse', () => {
+  it('is covered: each checker rejects at least one history', () => {
     const seen = new Set(refusals.map(({ checker }) => checker.name));
     const all = new Set(specs.flatMap((spec) => checkersOf(spec).map(({ name }) => name)));
     assert.deepEqual(

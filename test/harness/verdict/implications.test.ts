@@ -3,7 +3,7 @@ import { implies, strongest } from '../../../harness/verdict/levels.ts';
 import { guarantees } from '../../../nodes/kernel/model.ts';
 
 describe('the lattice of guarantees', () => {
-  it('is a partial order: no two levels imply each other, and implication passes on', () => {
+  it('is a partial order: antisymmetric and transitive', () => {
     for (const a of guarantees)
       for (const b of guarantees) {
         if (a !== b) assert(!(implies(a, b) && implies(b, a)), `${a} and ${b}`);
@@ -20,7 +20,7 @@ describe('the lattice of guarantees', () => {
     assert(!implies('sequential', 'regular') && !implies('sequential', 'convergence'));
   });
 
-  it('tells what transactions promise of sessions and of time from what they promise by themselves', () => {
+  it('distinguishes the session and real-time variants of the isolation levels', () => {
     assert(implies('strict-serializable', 'strong-session-serializable'));
     assert(implies('strong-session-serializable', 'serializable') && implies('serializable', 'read-atomic'));
     assert(implies('strong-snapshot-isolation', 'strong-session-snapshot-isolation'));
@@ -32,7 +32,7 @@ describe('the lattice of guarantees', () => {
     );
   });
 
-  it('keeps only the strongest of what held', () => {
+  it('keeps only the strongest of the levels that held', () => {
     assert.deepEqual(strongest(['pram', 'linearizable', 'cc', 'convergence']), ['linearizable']);
     assert.deepEqual(strongest(['ccv', 'pram', 'cc']), ['ccv', 'pram']);
     assert.deepEqual(strongest([]), []);

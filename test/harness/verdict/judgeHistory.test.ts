@@ -8,7 +8,7 @@ import type { Anomaly, Validity, Verdict } from '../../../harness/contract/verdi
 
 const proof: Anomaly = { kind: 'wrong', ops: [0], explanation: 'the first operation is wrong' };
 
-/** Answers this after spending so much; a search that has not that much uses up whatever there is. */
+/** A checker that returns `valid` after spending `cost` nodes, or exhausts a smaller budget and returns unknown. */
 const checkerThat = (name: string, valid: Validity, cost: number): Checker => ({
   name,
   meaning: '',
@@ -53,8 +53,8 @@ function judged(
   return judgeHistory(history, question, { budget, strongest });
 }
 
-describe('a judgement', () => {
-  it('proves nothing where no operation succeeded', () => {
+describe('running a check plan', () => {
+  it('proves nothing if no operation succeeded', () => {
     for (const history of barren) {
       const checkers = [checkerThat('linearizable', true, 1), checkerThat('ccv', true, 1)];
       const found = judged(['linearizable'], checkers, 'asked', [checkerThat('other', true, 1)], { history });
@@ -66,21 +66,21 @@ describe('a judgement', () => {
     assert.equal(judged(['linearizable'], [wrong], 'never', [], { history: barren[1] }).valid, false);
   });
 
-  it('leaves budget for the other levels where the asked one is a search without an end', () => {
+  it('leaves budget for other levels if the search for the requested one does not finish', () => {
     const checkers = [checkerThat('linearizable', true, endless), checkerThat('ccv', true, 100)];
     const { valid, levels } = judged(['linearizable'], checkers, 'asked');
     assert.equal(valid, 'unknown');
     assert.deepEqual([levels.strongestHeld, levels.undecided], [['ccv'], ['linearizable']]);
   });
 
-  it('divides the budget among the levels asked', () => {
+  it('divides the budget among the requested levels', () => {
     const checkers = [checkerThat('linearizable', true, endless), checkerThat('ccv', false, 100)];
     const { valid, checkers: verdicts } = judged(['linearizable', 'ccv'], checkers, 'never');
     assert.equal(valid, false);
     assert.equal(verdicts.get('ccv')?.valid, false);
   });
 
-  it('takes the refutation of a weaker level for one of the level asked', () => {
+  it('treats a violation of a weaker level as a violation of the requested one', () => {
     const checkers = [checkerThat('linearizable', true, endless), checkerThat('monotonic-reads', false, 100)];
     const { valid, levels, checkers: verdicts } = judged(['linearizable'], checkers, 'asked');
     assert.equal(valid, false);
@@ -91,20 +91,20 @@ describe('a judgement', () => {
     );
   });
 
-  it('says what was found out when a level was asked again', () => {
+  it('uses the result of retrying an unknown level', () => {
     const checkers = [checkerThat('ccv', true, 2_600), checkerThat('pram', true, 10)];
     const { valid, levels } = judged(['ccv', 'pram'], checkers, 'asked');
     assert.deepEqual([valid, levels.strongestHeld], [true, ['ccv', 'pram']]);
     assert.equal(judged(['ccv', 'pram'], checkers, 'when-open').valid, true);
   });
 
-  it('spends what it has on the levels asked where the strongest one is an extra, and little on that', () => {
+  it('spends little of the budget on the strongest level if it was not requested', () => {
     const checkers = [checkerThat('linearizable', true, 600), checkerThat('ccv', true, 9_000)];
     const { valid, levels } = judged(['ccv'], checkers, 'extra');
     assert.deepEqual([valid, levels.strongestHeld, levels.undecided], [true, ['ccv'], ['linearizable']]);
   });
 
-  it('counts what an extra may cost in work, however much time there is', () => {
+  it('limits the search for unrequested levels by nodes, even with an unlimited budget', () => {
     const checkers = [checkerThat('ccv', false, 1), checkerThat('pram', true, endless)];
     const budget = unlimited;
     const { levels } = judged(['ccv'], checkers, 'when-open', [], { budget });
@@ -112,7 +112,7 @@ describe('a judgement', () => {
     assert.deepEqual(judged(['ccv'], checkers, 'asked', [], { budget }).levels.held, ['pram']);
   });
 
-  it('is unknown where an asked level could not be judged, though a stronger one held', () => {
+  it('is unknown if a requested level is unknown, even though a stronger one held', () => {
     const unsure = checkerThat('convergence', 'unknown', 1);
     const { valid, levels } = judged(
       ['linearizable', 'convergence'],
@@ -122,12 +122,12 @@ describe('a judgement', () => {
     assert.deepEqual([valid, levels.held], ['unknown', ['linearizable', 'convergence']]);
   });
 
-  it('names a level once that is asked and applies always', () => {
+  it('lists a level once if it is both requested and always checked', () => {
     const fence = checkerThat('mutual-exclusion', false, 1);
     assert.deepEqual(judged(['mutual-exclusion'], [fence], 'never', [fence]).deciding, ['mutual-exclusion']);
   });
 
-  it('gives the reason why nobody can judge a level', () => {
+  it('explains why a level has no checker', () => {
     const { valid, checkers } = judged(['serializable'], [], 'when-open');
     assert.deepEqual([valid, checkers.get('serializable')?.reason], ['unknown', 'nobody can judge that']);
   });

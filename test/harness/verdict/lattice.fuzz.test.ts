@@ -12,7 +12,7 @@ import { behaviours, correctHistory, drawFrom, spoiled } from '../checkers/rando
 import { smallHistory, tangle } from '../checkers/transactions/blindWrites.ts';
 import type { Validity } from '../../../harness/contract/verdict.ts';
 
-/** What the checker of every level answers that says something about histories of this spec. */
+/** The result of every level that applies to this spec. */
 function verdictsOn(history: readonly Op[], name: string): ReadonlyMap<Guarantee, Validity> {
   const spec = specNamed(name);
   assert(spec);
@@ -25,16 +25,16 @@ function verdictsOn(history: readonly Op[], name: string): ReadonlyMap<Guarantee
   );
 }
 
-/** No level below one that accepts the history refuses it. */
+/** Asserts that no level rejects a history that a stronger level accepts. */
 function assertMonotone(history: readonly Op[], name: string): void {
   const verdicts = verdictsOn(history, name);
   for (const [stronger, above] of verdicts)
     for (const [weaker, below] of verdicts)
       if (above === true && below === false)
-        assert(!implies(stronger, weaker), `${stronger} accepts what ${weaker} refuses`);
+        assert(!implies(stronger, weaker), `${stronger} accepts a history that ${weaker} rejects`);
 }
 
-/** Histories of a correct object, and such with a few answers exchanged. */
+/** Histories of a correct object, with up to three outputs corrupted. */
 function nearlyCorrect(name: string): fc.Arbitrary<readonly Op[]> {
   const own = behaviours.filter(({ spec }) => spec.name === name);
   return fc.array(fc.nat(1 << 20), { minLength: 60, maxLength: 120 }).map((tape) => {
@@ -52,7 +52,7 @@ function nearlyCorrect(name: string): fc.Arbitrary<readonly Op[]> {
   });
 }
 
-describe('what a level accepts, no weaker level refuses', () => {
+describe('no level rejects a history that a stronger level accepts', () => {
   const shape = { operationsMax: 8, processesMax: 4, keysMax: 2, openOneIn: 8, withCas: true };
   agreesOn('on registers with cas', sessionHistories(shape), (history) =>
     assertMonotone(history, 'cas-register'),
@@ -61,7 +61,7 @@ describe('what a level accepts, no weaker level refuses', () => {
     assertMonotone(history, 'register'),
   );
   agreesOn(
-    'where values are written again',
+    'on registers with repeated values',
     sessionHistories({ ...shape, withRepeats: true }),
     (history) => assertMonotone(history, 'cas-register'),
     500,

@@ -1,4 +1,4 @@
-/** Drawn histories that tell the levels apart: each says which levels refuse it and why; the others accept it. */
+/** History diagrams that separate the levels. Each lists the levels that reject it and why; the others accept it. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { unlimited } from '../../../harness/checkers/budget.ts';
@@ -12,7 +12,7 @@ import type { Verdict } from '../../../harness/contract/verdict.ts';
 
 const folder = new URL('../checkers/histories/levels/', import.meta.url);
 
-/** The levels whose sentences stand in the drawings, and those that only tell them apart. */
+/** The levels whose explanations the diagrams list. The other levels are only tested for separation. */
 const told = valueLevels;
 const levels: readonly Guarantee[] = ['linearizable', 'regular', ...told];
 
@@ -28,13 +28,13 @@ function verdictsOf(file: string): { says: readonly string[]; verdicts: Readonly
   return { says, verdicts: new Map(verdicts) };
 }
 
-describe('drawn histories tell the levels apart', () => {
+describe('hand-written histories that separate the levels', () => {
   const drawings = readdirSync(folder)
     .sort()
     .map((file) => [file.replace('.txt', ''), verdictsOf(file)] as const);
 
   for (const [name, { says, verdicts }] of drawings)
-    it(`${name}: every level that refuses it says why`, () => {
+    it(`${name}: every level that rejects it gives the expected explanation`, () => {
       const sentences = told.flatMap((level) =>
         (verdicts.get(level)?.anomalies ?? []).map(
           ({ kind, explanation }) => `${level}: ${kind}: ${explanation}`,
@@ -47,7 +47,7 @@ describe('drawn histories tell the levels apart', () => {
       }
     });
 
-  it('every operation that a sentence names is among those that prove it', () => {
+  it('every operation in an explanation is among the ops of the anomaly', () => {
     for (const [name, { verdicts }] of drawings)
       for (const level of told)
         for (const { explanation, ops } of verdicts.get(level)?.anomalies ?? [])
@@ -64,6 +64,6 @@ describe('drawn histories tell the levels apart', () => {
             ([, { verdicts }]) =>
               verdicts.get(stronger)?.valid === true && verdicts.get(weaker)?.valid === false,
           );
-          assert(isApart, 'no drawing accepts the one and refuses the other');
+          assert(isApart, 'no history satisfies the first level and violates the second');
         });
 });

@@ -16,7 +16,7 @@ import {
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
-/** Options in all combinations of their choices; numbers stay as they are by default. */
+/** All combinations of the choice options. Other options keep their defaults. */
 function optionValues({ options }: NodeModel): OptionValues[] {
   return options.reduce<OptionValues[]>(
     (all, option) => {
@@ -30,7 +30,7 @@ function optionValues({ options }: NodeModel): OptionValues[] {
 describe('levels', () => {
   for (const model of models)
     for (const workload of workloadsOf(model))
-      it(`what ${model.name} claims of ${workload.name} is judged: by that level, or by what stands for it`, () => {
+      it(`the claim of ${model.name} is checked in ${workload.name}, directly or by a substitute`, () => {
         const options = { ...defaultOptions(model), ...model.defaultsFor?.(workload.name) };
         const claim = model.claim(options);
         assert(claim.guarantees.length > 0);
@@ -42,7 +42,7 @@ describe('levels', () => {
       });
 
   for (const model of models)
-    it(`whatever ${model.name} claims, with any options, has a checker in some workload`, () => {
+    it(`every level that ${model.name} can claim has a checker in some workload`, () => {
       const claimed = new Set(optionValues(model).flatMap((options) => model.claim(options).guarantees));
       const served = workloadsOf(model);
       for (const level of claimed)
@@ -52,7 +52,7 @@ describe('levels', () => {
         );
     });
 
-  it('have a checker each, for some spec', () => {
+  it('each have a checker for some spec', () => {
     for (const level of guarantees)
       assert(
         specs.some((spec) => checkerOf(level, { spec }) !== null),
@@ -60,13 +60,13 @@ describe('levels', () => {
       );
   });
 
-  it('are decided by checkers of their name, which take any history of their spec', () => {
+  it('have checkers of the same name, which do not reject an empty history', () => {
     for (const spec of specs)
       for (const level of guarantees) {
         const checker = checkerOf(level, { spec });
         if (!checker) continue;
         assert.equal(checker.name, level);
-        assert(checker.meaning.length > 10, `${level} of ${spec.name} says what it decides`);
+        assert(checker.meaning.length > 10, `${level} of ${spec.name} has a description`);
         assert.notEqual(checker.check(History.of([]), nodeBudget(1_000)).valid, false);
       }
   });
@@ -89,7 +89,7 @@ describe('levels', () => {
     ['bank', { a: 1 }, 'read', null, [{ a: 1 }]],
   ];
   for (const [name, initial, f, asked, answers] of beginnings)
-    it(`do not refuse a ${name} that shows what was there in the beginning`, () => {
+    it(`do not reject a read of the initial state (${name})`, () => {
       const events = answers.flatMap((answer, at) => [
         { type: 'invoke' as const, process: 0, f, value: asked, index: 2 * at, timeNs: 2 * at },
         { type: 'ok' as const, process: 0, f, value: answer, index: 2 * at + 1, timeNs: 2 * at + 1 },
@@ -104,7 +104,7 @@ describe('levels', () => {
       }
     });
 
-  it('hold wherever one order explains all answers, also where values were written again', () => {
+  it('hold if a total order explains all reads, even with repeated values', () => {
     const steps = (...answers: readonly Json[]): History =>
       History.of(
         [
@@ -124,18 +124,18 @@ describe('levels', () => {
       const valid = (history: History): unknown =>
         checkerOf(level, { spec: casRegister })?.check(history, unlimited).valid;
       assert.equal(valid(steps(null, 1, 1)), true, level);
-      // No order explains this, and that alone refutes nothing weaker.
+      // No total order explains this, but that alone does not refute a weaker level.
       assert.notEqual(valid(steps(1, null)), true, level);
     }
   });
 
-  it('say nothing about objects that they do not concern', () => {
+  it('have no checker for specs to which they do not apply', () => {
     assert.equal(checkerOf('mutual-exclusion', { spec: casRegister }), null);
     assert.equal(checkerOf('never-oversold', { spec: casRegister }), null);
     assert.equal(checkerOf('read-committed', { spec: casRegister }), null);
   });
 
-  it('have a default for every spec: the strongest that it has', () => {
+  it('include a checkable default for every spec', () => {
     for (const spec of specs)
       for (const level of defaultLevels(spec)) assert(checkerOf(level, { spec }), `${level} of ${spec.name}`);
     assert.deepEqual(defaultLevels(casRegister), ['linearizable']);

@@ -1,4 +1,6 @@
-/** Minimal sub-histories of random invalid histories: refused for the same reason, by brute force too, and minimal. */
+/**
+ * Sub-histories of random invalid histories must be minimal, and rejected for the same reason, also by the oracle.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { unlimited } from '../../../harness/checkers/budget.ts';
@@ -31,7 +33,7 @@ const refusesAs = (checker: Checker, history: History, kind: string): boolean =>
   return valid === false && anomalies.some((anomaly) => anomaly.kind === kind);
 };
 
-/** Those that were made small: five, if there are so many, and the first of each kind among them. */
+/** The minimised anomalies. Asserts that there are at least five if possible, including the first of each kind. */
 function minimised(
   anomalies: readonly Anomaly[],
   checker: string,
@@ -46,7 +48,7 @@ function minimised(
 
 describe('minimal sub-histories', () => {
   agreesOn(
-    'fail the same check in the same way, and lack nothing',
+    'fail the same check in the same way, and are 1-minimal',
     cases,
     ({ behaviour, tape, keys }) => {
       const { spec } = behaviour;
@@ -65,7 +67,7 @@ describe('minimal sub-histories', () => {
         assert(refusesAs(checker, history.restrictedTo(rows), kind));
         const partitions = partitionsOf(history.restrictedTo(rows), spec);
         assert(partitions.some(({ calls }) => !isLinearizable(spec, calls)));
-        // Nothing can be left out but the culprit, or so much that the rest is wrong without it.
+        // Any smaller failing subset must lack the culprit, or fail even without it.
         const isWrong = (part: readonly number[]): boolean =>
           refusesAs(checker, history.restrictedTo(part), kind);
         const smaller = rows
@@ -76,7 +78,7 @@ describe('minimal sub-histories', () => {
           smaller.every((part) => !part.includes(culprit) || isWrong(without(part, culprit)));
         assert(
           smaller.length === 0 || culprits.some(lacksNothing),
-          `less than rows ${rows.join()} is enough`,
+          `rows ${rows.join()} are not minimal`,
         );
       }
       assert.deepEqual(
@@ -107,7 +109,7 @@ describe('minimal sub-histories', () => {
         }
         assert(
           heldUntil !== undefined || anomalies.some(({ prefix }) => prefix),
-          `${level} says how far it held`,
+          `${level} reports how far it held`,
         );
       }
     },

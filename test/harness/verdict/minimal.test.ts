@@ -18,11 +18,11 @@ import { parseDrawing } from '../checkers/notation.ts';
 import { rowsOfEvents } from '../checkers/subHistory.ts';
 import type { Verdict } from '../../../harness/contract/verdict.ts';
 
-/** The history of a drawing whose lines may be indented. */
+/** Parses a diagram whose lines may be indented. */
 const historyDrawn = (drawing: string): History =>
   History.of(parseDrawing(drawing.replace(/^ +/gm, '')).history);
 
-/** The operations of the first minimal sub-history, in words. */
+/** Describes the operations of the first minimal sub-history. */
 function minimalOf(drawing: string, spec: SequentialSpec = casRegister): string[] {
   const history = historyDrawn(drawing);
   const checker = linearizable(spec);
@@ -51,7 +51,7 @@ describe('a minimal sub-history', () => {
     );
   });
 
-  it('keeps what an operation saw, back to where it came from', () => {
+  it('keeps the sources of what an operation saw, transitively', () => {
     assert.deepEqual(
       minimalOf(`
         p0  |- x: write 1 -|  |- x: cas [1, 2] -|                    |- x: cas [1, 4] -|
@@ -65,13 +65,13 @@ describe('a minimal sub-history', () => {
     );
   });
 
-  it('of a value that nobody wrote is the read alone', () => {
+  it('of a garbage read is the read alone', () => {
     assert.deepEqual(minimalOf('p0  |- x: write 1 -|  |- x: read -> 5 -|  |- x: read -> 1 -|'), [
       'read of x by process 0 (ops 2–3)',
     ]);
   });
 
-  it('blames nobody who was refused for something that is left out', () => {
+  it('does not blame an operation whose rejection is explained by a removed one', () => {
     assert.deepEqual(
       minimalOf(
         `
@@ -86,11 +86,11 @@ describe('a minimal sub-history', () => {
     assert.deepEqual(
       minimalOf('p0  |- x: cas [0, 1] -|  |- x: write 2 -|  |- x: cas [null, 0] -> false -|'),
       ['cas [0,1] on x by process 0 (ops 0–1)'],
-      'a cas that was refused later left nothing that was seen before',
+      'a later cas that did not match is not a source',
     );
   });
 
-  it('of an element that was there again keeps who added it, and who removed it', () => {
+  it('of a resurrected element keeps its add and its remove', () => {
     assert.deepEqual(
       minimalOf(
         'p0  |- x: add 5 -|  |- x: contains 5 -> true -|  |- x: remove 5 -|  |- x: contains 5 -> true -|',
@@ -104,7 +104,7 @@ describe('a minimal sub-history', () => {
     );
   });
 
-  it('of a sum keeps all that it may consist of: which additions bound the answer', () => {
+  it('of a sum keeps every addition that may have contributed to it', () => {
     assert.deepEqual(
       minimalOf(
         `
@@ -123,7 +123,7 @@ describe('a minimal sub-history', () => {
     );
   });
 
-  it('of a sum of many terms keeps them all, and shows the read that is wrong', () => {
+  it('of a sum of many terms keeps them all, and the invalid read', () => {
     const deeds = [
       ...Array.from({ length: 60 }, () => ['add', 2] as const),
       ['read', 100],
@@ -147,7 +147,7 @@ describe('a minimal sub-history', () => {
     );
   });
 
-  it('of a sale too many keeps what there was, and who else was sold it', () => {
+  it('of an oversold product keeps the restock and the other successful sale', () => {
     const steps = [
       ['restock', 3],
       ['sell', 2],
@@ -168,7 +168,7 @@ describe('a minimal sub-history', () => {
     const verdict = checker.check(history, unlimited);
     const { observers } = inventory;
     const [anomaly] = withMinimal(history, checker, verdict, unlimited, { observers }).anomalies;
-    assert.deepEqual(rowsOfEvents(history, anomaly?.minimal ?? []), [0, 1, 3], 'not who was refused');
+    assert.deepEqual(rowsOfEvents(history, anomaly?.minimal ?? []), [0, 1, 3], 'omits the rejected sale');
   });
 
   it('of lists keeps the appends of the elements that are read', () => {
@@ -189,7 +189,7 @@ describe('a minimal sub-history', () => {
     );
   });
 
-  it('is sought for one anomaly of each kind before others', () => {
+  it('is computed first for one anomaly of each kind', () => {
     const history = historyDrawn('p0  |- x: write 1 -|  |- x: read -> 5 -|');
     const anomalies = ['a', 'a', 'b'].map((kind) => ({ kind, ops: [2, 3], explanation: kind }));
     const verdict: Verdict = { valid: false, anomalies, stats: {} };
@@ -201,7 +201,7 @@ describe('a minimal sub-history', () => {
     );
   });
 
-  it('says nothing of valid and undecided verdicts, and runs nothing', () => {
+  it('is not computed for valid or unknown verdicts', () => {
     const never: Checker = { name: 'never', meaning: '', check: () => assert.fail('it was run') };
     const history = History.of([]);
     for (const valid of [true, 'unknown'] as const) {
@@ -210,7 +210,7 @@ describe('a minimal sub-history', () => {
     }
   });
 
-  it('is left out when the budget does not allow it, or the same reason is not found again', () => {
+  it('is omitted if the budget runs out or the anomaly does not reproduce', () => {
     const history = historyDrawn('p0  |- x: write 1 -|  |- x: read -> 5 -|');
     const checker = linearizable(casRegister);
     const verdict = checker.check(history, unlimited);
@@ -219,7 +219,7 @@ describe('a minimal sub-history', () => {
     assert.deepEqual(withMinimal(history, other, verdict, unlimited), verdict);
   });
 
-  it('ends once the budget is used up, however many operations are left', () => {
+  it('is abandoned once the budget runs out, however many operations remain', () => {
     const writes = Array.from({ length: 300 }, () => '|- x: write 1 -|').join(' ');
     const history = historyDrawn(`p0  ${writes}  |- x: write 2 -|  |- x: read -> 1 -|`);
     const checker = linearizable(casRegister);
@@ -228,10 +228,10 @@ describe('a minimal sub-history', () => {
     withMinimal(history, { ...checker, check: () => verdict }, verdict, {
       spend: () => ++refusals < 2,
     });
-    assert.ok(refusals < 10, `it was asked ${refusals} times`);
+    assert.ok(refusals < 10, `spend was called ${refusals} times`);
   });
 
-  it('costs no verdict when the checker fails at a part of the history', () => {
+  it('is omitted, and the verdict kept, if the checker throws on a sub-history', () => {
     const history = historyDrawn('p0  |- x: write 1 -|  |- x: read -> 5 -|');
     const broken: Checker = {
       name: 'broken',
@@ -250,7 +250,7 @@ describe('a minimal sub-history', () => {
 });
 
 describe('the prefix for which a check held', () => {
-  /** Refuses a history in which as many operations completed. */
+  /** A checker that rejects a history with at least this many completed operations. */
   const refusesFrom = (completions: number): Checker => ({
     name: 'few',
     meaning: '',
@@ -282,7 +282,7 @@ describe('the prefix for which a check held', () => {
     }
   });
 
-  it('is not looked for where a legal order says more', () => {
+  it('is not computed if an anomaly has a legal prefix', () => {
     const checker = linearizable(casRegister);
     const wrong = historyDrawn('p0  |- x: write 1 -|  |- x: read -> 5 -|');
     const verdict = withMinimal(wrong, checker, checker.check(wrong, unlimited), unlimited);

@@ -14,7 +14,7 @@ const history = historyOf([
   { ...read, type: 'ok' },
 ]);
 
-/** A checker that answers this, after spending so much; `unknown` when that is more than there is. */
+/** A checker that returns `valid` after spending `cost` nodes, or `unknown` if the budget runs out. */
 const checkerThat = (name: string, valid: Validity, cost: number, ran: string[]): Checker => ({
   name,
   meaning: '',
@@ -62,7 +62,7 @@ describe('the strongest level that held', () => {
     assert.deepEqual(impliedBy.get('sequential'), 'linearizable');
   });
 
-  it('refutes with a weak level whatever would imply it, and runs none of that', () => {
+  it('refutes every level that implies a violated one, without running its checker', () => {
     const { violated, strongestHeld, ran } = find({
       linearizable: false,
       'monotonic-reads': false,
@@ -76,7 +76,7 @@ describe('the strongest level that held', () => {
     assert(strongestHeld.includes('monotonic-writes'));
   });
 
-  it('takes what is known already', () => {
+  it('reuses known verdicts', () => {
     const { ran, strongestHeld } = find(
       { linearizable: true, sequential: true, ccv: true },
       { known: { linearizable: false, sequential: true } },
@@ -84,7 +84,7 @@ describe('the strongest level that held', () => {
     assert.deepEqual([ran, strongestHeld], [[], ['sequential']]);
   });
 
-  it('lets no level eat the budget of the others', () => {
+  it('does not let one level starve the others of budget', () => {
     const costs = { linearizable: 1_000_000, sequential: 1_000_000 };
     const answers = { linearizable: true, 'monotonic-reads': true, ccv: true, sequential: true } as const;
     const { undecided, strongestHeld } = find(answers, { budget: nodeBudget(1_000), costs });
@@ -92,7 +92,7 @@ describe('the strongest level that held', () => {
     assert.deepEqual(strongestHeld, ['ccv']);
   });
 
-  it('asks a level again with what the others left', () => {
+  it('retries an unknown level with the remaining budget', () => {
     const { strongestHeld, ran } = find(
       { linearizable: true, 'monotonic-reads': true, ccv: true, sequential: 'unknown' },
       { budget: nodeBudget(1_000), costs: { linearizable: 300 } },
@@ -101,17 +101,17 @@ describe('the strongest level that held', () => {
     assert.deepEqual(ran.filter((name) => name === 'linearizable').length, 2);
   });
 
-  it('stops when the budget is used up', () => {
+  it('stops when the budget runs out', () => {
     const { undecided, ran } = find({ linearizable: true }, { budget: { spend: () => false } });
     assert.deepEqual([undecided, ran], [['linearizable'], []]);
   });
 
-  it('has nothing to say where nothing can be judged', () => {
+  it('is empty if no level applies', () => {
     const { held, violated, undecided, strongestHeld } = find({});
     assert.deepEqual([held, violated, undecided, strongestHeld], [[], [], [], []]);
   });
 
-  /** Answers that agree with the lattice: what is violated pulls down what implies it. */
+  /** Results that are consistent with the lattice: a level is violated if one that it implies is. */
   const answers = fc
     .array(fc.tuple(fc.constantFrom(...guarantees), fc.constantFrom<Validity>(true, false, 'unknown')), {
       maxLength: 19,

@@ -34,7 +34,7 @@ describe('causal levels agree with their definitions', () => {
     });
 
   agreesOn(
-    'and clocks in blocks find what whole clocks find',
+    'clocks computed in blocks give the same findings as full clocks',
     sessionHistories({ ...shape, operationsMax: 14, processesMax: 6 }),
     (history) => {
       const readsFrom = readsFromOf(History.of(history), casRegister, undefined);
@@ -53,7 +53,7 @@ describe('causal levels agree with their definitions', () => {
 
   for (const level of ['cc', 'ccv', 'cm'] as const)
     agreesOn(
-      `${level}, whatever the causal order`,
+      `${level}, over every causal order`,
       sessionHistories({ ...shape, operationsMax: 4, openOneIn: 0, keysMax: 1 }),
       (history) => {
         assert.equal(holds(level, history), twin(level, history, everyOrder));

@@ -27,8 +27,8 @@ function verdictsOf(drawing: string, budget: Budget = unlimited, initial?: Json)
   );
 }
 
-describe('levels that follow values', () => {
-  it('hold where one order explains all, though a value that is read was written twice', () => {
+describe('levels that match reads to writes', () => {
+  it('hold if a total order exists, even if a value that was read was written twice', () => {
     const verdicts = verdictsOf(`
 spec: register
 p0  |- x: write 1 -|
@@ -37,7 +37,7 @@ p2                    |- x: read -> 1 -|`);
     for (const level of valueLevels) assert.equal(verdicts.get(level)?.valid, true, level);
   });
 
-  it('are unknown where no order does, and a value that is read was written twice, and say which', () => {
+  it('are unknown, and name the ambiguous read, if no total order exists', () => {
     const verdicts = verdictsOf(`
 spec: register
 p0  |- x: write 1 -|
@@ -59,7 +59,7 @@ p4                                        |- z: write 3 -|  |- y: read -> null -
     }
   });
 
-  it('do not mind values that were written twice and never read', () => {
+  it('ignore values that were written twice but never read', () => {
     const verdicts = verdictsOf(`
 spec: register
 p0  |- x: write 1 -|
@@ -68,7 +68,7 @@ p2                                     |- x: read -> 2 -|`);
     for (const level of valueLevels) assert.equal(verdicts.get(level)?.valid, true, level);
   });
 
-  it('find what is wrong although some values cannot be traced', () => {
+  it('find violations even if some reads are ambiguous', () => {
     const verdicts = verdictsOf(`
 spec: register
 p0  |- x: write 1 -|                      |- y: write 2 -|  |- y: read -> null -|
@@ -78,7 +78,7 @@ p1  |- x: write 1 -|  |- x: read -> 1 -|`);
     assert.equal(verdicts.get('monotonic-reads')?.valid, 'unknown');
   });
 
-  it('take the initial value that they are told', () => {
+  it('use the given initial value', () => {
     const drawing = `
 spec: register
 p0  |- x: read -> 5 -|`;
@@ -86,7 +86,7 @@ p0  |- x: read -> 5 -|`;
     for (const [level, { valid }] of verdictsOf(drawing, unlimited, 5)) assert.equal(valid, true, level);
   });
 
-  it('leave a cas that did not match undecided, but where a search can use it', () => {
+  it('are unknown for a cas that did not match, unless a search can decide it', () => {
     const verdicts = verdictsOf(`
 spec: cas-register
 p0  |- x: write 1 -|  |- x: cas [1, 2] -> false -|`);
@@ -95,7 +95,7 @@ p0  |- x: write 1 -|  |- x: cas [1, 2] -> false -|`);
     assert.equal(verdicts.get('sequential')?.valid, false);
   });
 
-  it('say nothing about lists, sets and the like', () => {
+  it('are unknown for specs other than registers', () => {
     const set = specNamed('set');
     assert(set);
     const { history } = parseDrawing(`
@@ -106,7 +106,7 @@ p0  |- add 1 -|`);
     assert.match(reason ?? '', /supports only read, write and cas/);
   });
 
-  it('are unknown, with a reason, when the budget is used up', () => {
+  it('are unknown, with a reason, when the budget runs out', () => {
     const drawing = `
 spec: register
 p0  |- x: write 1 -|  |- x: read -> 2 -|
@@ -115,7 +115,7 @@ p1  |- x: write 2 -|  |- x: read -> 1 -|`;
       if (valid !== true && valid !== false) assert.match(reason ?? '', /budget/, level);
   });
 
-  it('crash on nothing that a history may hold', () => {
+  it('do not crash on unusual keys and values', () => {
     const values: Json[] = [{ __proto__: 1 }, [], [[]], '', '__proto__', -0, 1.5, true, false];
     const ops: Op[] = values.flatMap((value, at) => {
       const common = { process: 2 ** 31 + at, key: at % 2 === 0 ? '__proto__' : 'constructor', timeNs: 0 };
@@ -131,7 +131,7 @@ p1  |- x: write 2 -|  |- x: read -> 1 -|`;
         assert.equal(causal(level, spec).check(History.of(ops), unlimited).valid, 'unknown');
   });
 
-  it('let an open operation take effect after what its process did later', () => {
+  it('let an open operation take effect after later operations of its process', () => {
     const events = [
       [0, 'invoke', 'write', 1],
       [0, 'info', 'write', 1],
@@ -177,7 +177,7 @@ p1  |- x: write 2 -|  |- x: read -> 1 -|`;
     }
     for (const level of ['cc', 'ccv', 'pram', 'cm'] as const)
       assert.equal(causal(level, register).check(History.of(ops), unlimited).valid, true, level);
-    // The last session goes back to what the first one has written.
+    // The last session reads the value that the first one wrote.
     record(399, 'read', 1);
     assert.equal(causal('cc', register).check(History.of(ops), unlimited).valid, false);
   });

@@ -1,6 +1,6 @@
 /**
- * The levels as they are defined, by trying: every set of open operations that may have happened, every causal order,
- * every order of operations. For about seven operations. Sources: Lamport 1979 (sequential), Lipton & Sandberg 1988
+ * Brute-force definitions of the levels: they try every subset of the open operations, every causal order and every
+ * total order. Practical for about seven operations. Sources: Lamport 1979 (sequential), Lipton & Sandberg 1988
  * (PRAM), Bouajjani et al., POPL 2017, section 2 (CC, CCv, CM).
  */
 import type { Op } from '../../../../harness/contract/event.ts';
@@ -10,14 +10,16 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 export interface Act {
   readonly session: number;
   readonly key: string;
-  /** What it saw; undefined when it is a blind write. */
+  /** The value that it saw; undefined for a blind write. */
   readonly seen?: Json;
-  /** What it left; undefined when it is a read. */
+  /** The value that it wrote; undefined for a read. */
   readonly left?: Json;
   readonly isOpen: boolean;
 }
 
-/** What counts of a history. An open operation that is not the last of its process is a session of its own. */
+/**
+ * The relevant operations of a history. An open operation that is not the last of its process gets its own session.
+ */
 export function actsOf(history: readonly Op[]): Act[] {
   const acts: Act[] = [];
   const kept = operationsOf(history).filter(({ invocation, completion }) => {
@@ -45,7 +47,7 @@ function isReading({ f, value }: Op): boolean {
 
 type Relation = readonly (readonly boolean[])[];
 
-/** Whether some choice of the open operations makes the property true of what happened. */
+/** Whether the property holds for some choice of which open operations took effect. */
 export function happens(acts: readonly Act[], property: (acts: readonly Act[]) => boolean): boolean {
   const open = acts.flatMap(({ isOpen }, at) => (isOpen ? [at] : []));
   for (let chosen = 0; chosen < 2 ** open.length; chosen++) {
@@ -59,7 +61,7 @@ export function sessionOrder(acts: readonly Act[]): Relation {
   return acts.map((a, i) => acts.map((b, j) => a.session === b.session && i < j));
 }
 
-/** Whether these operations can be put into an order that keeps a relation, and in which the checked ones saw rightly. */
+/** Whether these operations have an order that extends `before` and in which every checked read is correct. */
 export function hasOrder(
   acts: readonly Act[],
   members: readonly number[],
@@ -98,7 +100,7 @@ export function isPram(acts: readonly Act[]): boolean {
   );
 }
 
-/** The causal orders that a history allows: for unique writes the least one decides; `every` tries them all. */
+/** The causal orders to try. With unique writes, `leastOrder` is enough; `everyOrder` tries them all. */
 export type CausalOrders = (acts: readonly Act[]) => Iterable<Relation>;
 
 export function isCausal(level: 'cc' | 'ccv' | 'cm', acts: readonly Act[], orders: CausalOrders): boolean {
@@ -118,7 +120,9 @@ function explains(level: 'cc' | 'ccv' | 'cm', acts: readonly Act[], order: Relat
   });
 }
 
-/** Whether one order of all operations, which keeps the causal one, tells each read the last write that it depends on. */
+/**
+ * Whether some total order extends the causal order such that each read returns the last write in its causal past.
+ */
 function isConvergent(acts: readonly Act[], order: Relation): boolean {
   const sawRightly = (arbitration: readonly number[]): boolean =>
     acts.every(({ key, seen }, at) => {
@@ -156,7 +160,10 @@ function closed(relation: readonly (readonly boolean[])[]): boolean[][] {
 
 const isAcyclic = (relation: Relation): boolean => relation.every((row, at) => !row[at]);
 
-/** Session order and reads-from, which every causal order contains when values are unique; none when it is cyclic. */
+/**
+ * The closure of session order and reads-from, which every causal order contains if values are unique. Empty if it is
+ * cyclic.
+ */
 export const leastOrder: CausalOrders = (acts) => {
   const order = closed(
     acts.map((a, i) =>
@@ -188,7 +195,7 @@ function partialOrdersOf(count: number): readonly Relation[] {
   return found;
 }
 
-/** Every strict partial order that contains the order of sessions: for at most four operations. */
+/** Every strict partial order that contains session order. Practical for at most four operations. */
 export const everyOrder: CausalOrders = (acts) => {
   const session = sessionOrder(acts);
   const keepsSessions = (order: Relation): boolean =>

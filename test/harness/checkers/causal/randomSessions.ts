@@ -1,6 +1,6 @@
 /**
- * Random histories of registers for checkers that follow values: every write leaves a value of its own, reads and cas
- * see values that are really written somewhere in the history, or the initial one. Some operations fail or stay open.
+ * Random register histories for checkers that match reads to writes. Written values are unique, and every read or cas
+ * sees the initial value or one that is written somewhere in the history. Some operations fail or stay open.
  */
 import fc from 'fast-check';
 import type { Op } from '../../../../harness/contract/event.ts';
@@ -11,7 +11,7 @@ export interface SessionShape {
   readonly operationsMax: number;
   readonly processesMax: number;
   readonly keysMax: number;
-  /** One of so many operations is open; 0 is never. */
+  /** One in this many operations is open; 0 means none. */
   readonly openOneIn: number;
   readonly withCas: boolean;
   /** Some values are written twice. */
@@ -26,7 +26,7 @@ interface Planned {
   readonly type: 'ok' | 'fail' | 'info' | 'none';
 }
 
-/** Histories in which most violations are the interesting ones. */
+/** Random histories whose violations are mostly non-trivial. */
 export function sessionHistories(shape: SessionShape): fc.Arbitrary<readonly Op[]> {
   return fc
     .array(fc.nat(1 << 20), { minLength: 6 * shape.operationsMax, maxLength: 8 * shape.operationsMax })
@@ -58,14 +58,14 @@ function plan(draw: Draw, shape: SessionShape): Planned[] {
     const f = kind < 2 ? 'read' : kind < 4 ? 'write' : 'cas';
     const isOpen = shape.openOneIn > 0 && draw(shape.openOneIn) === 1;
     const type = isOpen ? (draw(2) === 0 ? 'info' : 'none') : draw(20) === 19 ? 'fail' : 'ok';
-    // Mostly the process is retired after an open operation; some histories let it go on.
+    // A process is usually retired after an open operation, but sometimes continues.
     if (type === 'none' || (type === 'info' && draw(4) > 0)) current[slot] = (current[slot] ?? 0) + 10;
     const left = shape.withRepeats && draw(3) === 0 ? 1 + draw(2) : at + 1;
     return { process, f, key: `k${draw(keys)}`, ...(f === 'read' ? {} : { left }), type };
   });
 }
 
-/** Runs the plan, each process in its order; operations of different processes may overlap. */
+/** Runs the plan in each process's order. Operations of different processes may overlap. */
 function interleave(planned: readonly Planned[], seenAt: (key: string) => Json, draw: Draw): Op[] {
   const history: Op[] = [];
   const record = (operation: Planned, type: Op['type'], value: Json): void => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { arrayOf, lengthened, zeros } from '../../../../harness/checkers/graph/arrays.ts';
 
-describe('arrays that are cut from blocks', () => {
-  it('hold zeros, and share nothing, whatever their lengths are', () => {
+describe('pooled arrays', () => {
+  it('start zeroed and never overlap, for any length', () => {
     const arrays = Array.from({ length: 3000 }, (_, at) => zeros((at * 37) % 1500));
     for (const [at, array] of arrays.entries()) {
       assert.equal(array.length, (at * 37) % 1500);
@@ -12,7 +12,7 @@ describe('arrays that are cut from blocks', () => {
     for (const [at, array] of arrays.entries()) assert.ok(array.every((number) => number === at + 1));
   });
 
-  it('are filled from lists, and grow with zeros at their ends', () => {
+  it('can be copied from a list, padded with zeros and truncated', () => {
     assert.deepEqual([...arrayOf([3, -1, 2])], [3, -1, 2]);
     assert.deepEqual([...lengthened(arrayOf([3, -1, 2]), 5)], [3, -1, 2, 0, 0]);
     assert.deepEqual([...lengthened(arrayOf([3, -1, 2]), 2)], [3, -1]);

@@ -1,4 +1,4 @@
-/** The definitions of levels of lists, tried out: for a handful of operations. */
+/** Brute-force definitions of the list levels. Practical for a handful of operations. */
 import type { ListLevel } from '../../../../harness/checkers/lists/listLevel.ts';
 import type { Operation } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
@@ -6,13 +6,13 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 interface Act {
   readonly session: number;
   readonly key: string;
-  /** The element that it appends; undefined of reads. */
+  /** The element that it appends; undefined for a read. */
   readonly element?: string;
-  /** The elements that it shows; undefined of appends. */
+  /** The elements that it returned; undefined for an append. */
   readonly shown?: readonly string[];
 }
 
-/** The operations that count, in the order of their invocations: unseen appends without an answer never happened. */
+/** The relevant operations, in invocation order. Open appends that were never read are omitted. */
 function actsOf(operations: readonly Operation[]): Act[] {
   const acts = operations.flatMap(({ invocation, completion }): (Act & { isOpen: boolean })[] => {
     const { process, key = '', f, value } = invocation;
@@ -86,7 +86,7 @@ function isConvergent(acts: readonly Act[]): boolean {
   );
 }
 
-/** What is before each operation: its session, what it read, and what is before those. */
+/** The causal past of each operation: the transitive closure of session order and reads-from. */
 function causality(acts: readonly Act[]): Set<number>[] {
   const before = acts.map(
     (act, at) =>

@@ -1,4 +1,4 @@
-/** Levels of lists against their definitions. */
+/** Compares the list checkers with their brute-force definitions. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
@@ -22,7 +22,7 @@ const levels: readonly ListLevel[] = [
   'writes-follow-reads',
 ];
 
-/** Operations one after the other; reads show the list as it is, as it was, or with something changed. */
+/** A serial history in which reads return the current list, an older one, or a corrupted one. */
 function history(draw: Draw, elements: 'once' | 'again' = 'once'): Op[] {
   const ops: Op[] = [];
   const lists = new Map<string, readonly number[]>();
@@ -40,7 +40,7 @@ function history(draw: Draw, elements: 'once' | 'again' = 'once'): Op[] {
       const element = elements === 'once' ? unique : draw(3);
       const common = { process, f: 'append', key, value: element };
       record({ ...common, type: 'invoke' });
-      // Which of two equal appends a read shows, nobody knows; so whether an open one happened, either.
+      // Equal appends are indistinguishable, so a read could not show whether an open one took effect.
       const end = elements === 'once' ? draw(10) : 0;
       record({ ...common, type: end === 1 ? 'fail' : end === 2 ? 'info' : 'ok' });
       if (end === 2) sessions[lane] = process + 3;
@@ -71,8 +71,8 @@ function changed(list: readonly number[], draw: Draw): readonly number[] {
 
 const tapes = fc.array(fc.nat(1 << 16), { minLength: 60, maxLength: 60 });
 
-describe('levels of lists', () => {
-  agreesOn('are sequential by definition also where elements are appended again', tapes, (tape) => {
+describe('list levels', () => {
+  agreesOn('agree with the definition of sequential consistency when elements repeat', tapes, (tape) => {
     const ops = history(drawFrom(tape), 'again');
     const checker = checkerOf('sequential', { spec: append });
     assert.equal(checker?.check(History.of(ops), unlimited).valid, holds('sequential', operationsOf(ops)));

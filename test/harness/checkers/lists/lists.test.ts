@@ -10,14 +10,14 @@ function verdictOf(level: ListLevel, drawing: string, budget = unlimited): Verdi
   return listLevel(level).check(history, budget);
 }
 
-/** A drawing with the levels that refuse it, and what they say; all other levels accept it. */
+/** History diagrams, each with the levels that reject it and their explanations. All other levels accept it. */
 const drawings: readonly {
   readonly title: string;
   readonly drawing: string;
   readonly says: Partial<Record<ListLevel, string>>;
 }[] = [
   {
-    title: 'a list that grows, read late but in order',
+    title: 'stale but ordered reads of a growing list',
     drawing: `
       p0  |- x: append 1 -|  |- x: append 2 -|
       p1                                        |- x: read -> [1] -|  |- x: read -> [1, 2] -|
@@ -26,7 +26,7 @@ const drawings: readonly {
     says: {},
   },
   {
-    title: 'an append without an answer, seen or never',
+    title: 'open appends, one observed and one not',
     drawing: `
       p0  |- x: append 1 -?
       p1  |- x: append 2 -?
@@ -35,7 +35,7 @@ const drawings: readonly {
     says: {},
   },
   {
-    title: 'a session that goes on before its append without an answer takes effect',
+    title: 'a process that continues before its open append takes effect',
     drawing: `
       p0  |- x: append 1 -?  |- x: read -> [] -|
       p1                                          |- x: read -> [1] -|
@@ -43,7 +43,7 @@ const drawings: readonly {
     says: {},
   },
   {
-    title: 'two replicas that know different appends',
+    title: 'two replicas that have seen different appends',
     drawing: `
       p0  |- x: append 1 -|  |- x: read -> [1] -|
       p1  |- x: append 2 -|  |- x: read -> [2] -|
@@ -55,7 +55,7 @@ const drawings: readonly {
     },
   },
   {
-    title: 'an own append that is not read',
+    title: 'a read that misses an append by its own process',
     drawing: 'p0  |- x: append 1 -|  |- x: read -> [] -|',
     says: {
       sequential:
@@ -66,7 +66,7 @@ const drawings: readonly {
     },
   },
   {
-    title: 'a read that goes back',
+    title: 'a read that goes back in time',
     drawing: `
       p0  |- x: append 1 -|
       p1                     |- x: read -> [1] -|  |- x: read -> [] -|
@@ -80,7 +80,7 @@ const drawings: readonly {
     },
   },
   {
-    title: 'the appends of a process in another order',
+    title: 'appends by one process that are read out of order',
     drawing: `
       p0  |- x: append 1 -|  |- x: append 2 -|
       p1                                        |- x: read -> [2, 1] -|
@@ -94,7 +94,7 @@ const drawings: readonly {
     },
   },
   {
-    title: 'an append without the one that its process had read',
+    title: 'an append that is visible without the element that its process had read',
     drawing: `
       p0  |- x: append 1 -|
       p1                     |- x: read -> [1] -|  |- x: append 2 -|
@@ -108,7 +108,7 @@ const drawings: readonly {
     },
   },
   {
-    title: 'causality that goes over another key',
+    title: 'a causal dependency through another key',
     drawing: `
       p0  |- x: append 1 -|  |- y: append 1 -|
       p1                                        |- y: read -> [1] -|  |- x: read -> [] -|
@@ -145,7 +145,7 @@ const levels: readonly ListLevel[] = [
   'writes-follow-reads',
 ];
 
-describe('levels of lists, drawn', () => {
+describe('list levels on hand-written histories', () => {
   for (const { title, drawing, says } of drawings)
     it(title, () => {
       for (const level of levels) {
@@ -160,7 +160,7 @@ describe('levels of lists, drawn', () => {
       }
     });
 
-  it('decide nothing about elements that were appended twice, and other objects', () => {
+  it('are unknown for repeated elements and for other data types', () => {
     for (const drawing of [
       'p0  |- x: append 1 -|  |- x: append 1 -|',
       'p0  |- x: write 1 -|',
@@ -172,7 +172,7 @@ describe('levels of lists, drawn', () => {
       }
   });
 
-  it('give up when the budget is used up', () => {
+  it('are unknown when the budget runs out', () => {
     for (const level of levels)
       assert.equal(verdictOf(level, 'p0  |- x: append 1 -|', nodeBudget(0)).valid, 'unknown');
   });

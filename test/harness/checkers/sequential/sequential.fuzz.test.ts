@@ -20,7 +20,7 @@ function holds(history: readonly Op[]): boolean | 'unknown' {
   return sequential(casRegister).check(History.of(history), unlimited).valid;
 }
 
-/** Plays an order: each operation is there at most once, after those of its session before it, and sees what stands. */
+/** Replays an order: each operation must appear at most once, in session order, and see the current value. */
 function assertLegal(search: Search, history: History): void {
   const { problem } = search;
   const values = new Map<string, unknown>();
@@ -46,16 +46,16 @@ function assertLegal(search: Search, history: History): void {
 }
 
 describe('sequential consistency agrees with its definition', () => {
-  agreesOn('where values are written once', sessionHistories(shape), (history) => {
+  agreesOn('with unique values', sessionHistories(shape), (history) => {
     assert.equal(holds(history), isSequential(actsOf(history)));
   });
 
-  agreesOn('where values are written again', sessionHistories({ ...shape, withRepeats: true }), (history) => {
+  agreesOn('with repeated values', sessionHistories({ ...shape, withRepeats: true }), (history) => {
     assert.equal(holds(history), isSequential(actsOf(history)));
   });
 
   agreesOn(
-    'where it is asked again and again, with little each time',
+    'when the search is resumed repeatedly on small budgets',
     sessionHistories({ ...shape, withRepeats: true }),
     (history) => {
       const columns = History.of(history);
@@ -68,7 +68,7 @@ describe('sequential consistency agrees with its definition', () => {
     },
   );
 
-  agreesOn('on each key alone, without a search', sessionHistories({ ...shape, openOneIn: 0 }), (history) => {
+  agreesOn('for each key, without a search', sessionHistories({ ...shape, openOneIn: 0 }), (history) => {
     const readsFrom = readsFromOf(History.of(history), casRegister, undefined);
     assert(readsFrom);
     const findings = findingsOf(readsFrom, unlimited);
@@ -84,7 +84,7 @@ describe('sequential consistency agrees with its definition', () => {
   });
 
   agreesOn(
-    'and the order that a search finds is one',
+    'every order that a search finds is legal',
     sessionHistories({ ...shape, operationsMax: 12 }),
     (history) => {
       const columns = History.of(history);

@@ -1,4 +1,4 @@
-/** Sums: in how many orders of its terms one came about no search in sessions can try. */
+/** Counters: the additions to a sum have too many possible orders for the sequential search to try. */
 import assert from 'node:assert/strict';
 import { nodeBudget } from '../../../../harness/checkers/budget.ts';
 import { sequential } from '../../../../harness/checkers/sequential/sequential.ts';
@@ -35,13 +35,13 @@ function correctHistory(rounds: number): Op[] {
   return history;
 }
 
-describe('sequential consistency of sums', () => {
-  it('is decided without a search in sessions where even the order of time was kept', () => {
+describe('sequential consistency of counters', () => {
+  it('is decided without a sequential search if the history is linearizable', () => {
     const history = History.of(correctHistory(60));
     assert.equal(sequential(counter).check(history, nodeBudget(1_000_000)).valid, true);
   });
 
-  it('is refuted all the same', () => {
+  it('is refuted by a read of an impossible sum', () => {
     const history = correctHistory(3);
     const read = history.findIndex(({ f, type }) => f === 'read' && type === 'ok');
     const wrong = history.map((op, index) => (index === read ? { ...op, value: 1_000 } : op));

@@ -1,10 +1,10 @@
-/** The session guarantees as they are defined, with sets instead of algorithms. */
+/** Direct, set-based definitions of the session guarantees. */
 import { happens, type Act } from '../causal/definitions.ts';
 import type { SessionLevel } from '../../../../harness/checkers/sessions/sessionGuarantee.ts';
 
 type At = number;
 
-/** Some choice of the open operations, with which every value that was read was written, keeps the guarantee. */
+/** Whether the guarantee holds for some choice of open operations that includes every write that was read. */
 export function keeps(level: SessionLevel, acts: readonly Act[]): boolean {
   const isWritten = (by: readonly Act[], { key, seen }: Act): boolean =>
     by.some((act) => act.key === key && act.left !== undefined && act.left === seen);
@@ -52,7 +52,7 @@ const guarantees: Readonly<Record<SessionLevel, (acts: readonly Act[]) => boolea
     }),
 
   'writes-follow-reads': (acts) => {
-    // a before b: the session of b read from a before it wrote b, or with it.
+    // a precedes b if b's session read from a before writing b, or in b itself (a cas).
     const direct = acts.map((_, b) =>
       acts[b]?.left === undefined ? [] : [...before(acts, b), b].flatMap((at) => sourceOf(acts, at) ?? []),
     );
@@ -66,7 +66,7 @@ const guarantees: Readonly<Record<SessionLevel, (acts: readonly Act[]) => boolea
   },
 };
 
-/** Whether a read returns the initial value, or a write older than one of its key, although that one was seen. */
+/** Whether a read returns the initial value or an older write although a newer write of its key was seen. */
 function misses(
   acts: readonly Act[],
   read: At,

@@ -4,7 +4,7 @@ import { sessionGuarantee } from '../../../../harness/checkers/sessions/sessionG
 import { History } from '../../../../harness/history/columns/history.ts';
 import { casRegister } from '../../../../harness/specs/register.ts';
 
-/** One process; `?` marks what got no answer. */
+/** The history of one process. `?` marks an open operation. */
 function historyOf(
   ...operations: readonly (readonly [f: string, value: unknown, answer?: unknown])[]
 ): History {
@@ -23,7 +23,7 @@ function historyOf(
   );
 }
 
-describe('an operation without an answer', () => {
+describe('an open operation', () => {
   const before = [
     ['write', 1],
     ['read', null, 4],
@@ -31,12 +31,12 @@ describe('an operation without an answer', () => {
     ['cas', [null, 4], '?'],
   ] as const;
 
-  it('binds its session to nothing where the process goes on, even with what nobody saw', () => {
+  it('does not constrain its session if the process continues, even with an unobserved write', () => {
     const history = historyOf(...before, ['write', 5, '?']);
     assert.equal(sessionGuarantee('read-your-writes', casRegister).check(history, unlimited).valid, true);
   });
 
-  it('is the last of its session where the process ends', () => {
+  it('is the last operation of its session if the process ends', () => {
     const history = historyOf(...before);
     assert.equal(sessionGuarantee('read-your-writes', casRegister).check(history, unlimited).valid, false);
   });

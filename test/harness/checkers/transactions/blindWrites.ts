@@ -1,6 +1,6 @@
 /**
- * Small histories of registers whose writers mostly did not read first, so that nothing tells in which order keys were
- * written. Wrong reads saw what was really written at another time.
+ * Small register histories with mostly blind writes, so that the version order is unknown. Incorrect reads return
+ * values that were really written at another time.
  */
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
@@ -15,12 +15,12 @@ interface Drawn {
   readonly micros: readonly Micro[];
 }
 
-/** Two to six transactions of one to five operations; one in six failed, or is open. Every value is written once. */
+/** Two to six transactions of one to five micro-operations. One in six fails or stays open. Values are unique. */
 export function smallHistory(draw: Draw): Op[] {
   return drawnHistory(draw, (written) => written + 1);
 }
 
-/** The same with values that come again, and null, which is there at first. */
+/** The same with repeated values, including the initial null. */
 export function repetitiveHistory(draw: Draw): Op[] {
   return drawnHistory(draw, () => [null, 1, 2, 3, 4, 5][draw(6)] ?? null);
 }
@@ -66,7 +66,7 @@ function drawnHistory(draw: Draw, valueOf: (written: number) => Json): Op[] {
   return eventsOf(drawn);
 }
 
-/** Four to six transactions that all overlap, blind writes to two or three keys, read at random. */
+/** Four to six concurrent transactions with blind writes to two or three keys, and random reads. */
 export function tangle(draw: Draw): Op[] {
   const count = 4 + draw(3);
   const keys = Array.from({ length: 2 + draw(2) }, (_, key) => `k${key}`);
@@ -81,7 +81,7 @@ export function tangle(draw: Draw): Op[] {
     });
     return { process: draw(count), start: txn, end: 100 + txn, type: 'ok', micros: [...reads, ...own] };
   });
-  // Sessions overlap nothing of their own.
+  // The transactions of one process must not overlap.
   const last = new Map<number, number>();
   return eventsOf(
     drawn.map((txn, at) => {
@@ -100,7 +100,7 @@ function eventsOf(drawn: readonly Drawn[]): Op[] {
       { time: end, rank: 1, process, type, value: type === 'ok' ? micros : asked },
     ];
   });
-  // What ends just as another begins overlaps it.
+  // A transaction that ends just as another starts overlaps it.
   return events
     .sort((a, b) => a.time - b.time || a.rank - b.rank)
     .map(({ process, type, value }, index) => ({ index, timeNs: index, process, type, f: 'txn', value }));

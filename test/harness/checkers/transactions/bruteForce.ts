@@ -1,6 +1,6 @@
 /**
- * Slow, obvious twins of the isolation levels that are defined by phenomena: every order of the versions of every key. For
- * five transactions or so. (`everyOrder.ts` has those of the levels that promise an order of transactions.)
+ * Brute-force oracles for the isolation levels that are defined by phenomena: they try every version order of every
+ * key. Practical for about five transactions. `everyOrder.ts` covers the levels that guarantee a total order.
  */
 import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
@@ -66,8 +66,8 @@ function* subsets<T>(items: readonly T[]): Generator<readonly T[]> {
 export type Phenomena = 'G1' | 'G2-item';
 
 /**
- * Adya's levels: whether the versions of every key can be put in an order in which there is no G0 and no G1 (a read of
- * what was not committed, a cycle of ww and wr), and for `G2-item` no cycle of ww, wr and rw of items either.
+ * Adya's levels: whether some version order avoids G0 and G1 (uncommitted reads, and cycles of ww and wr edges). With
+ * `G2-item`, it must also avoid cycles that include rw edges.
  */
 export function avoids(phenomena: Phenomena, txns: readonly Txn[]): boolean {
   const open = txns.filter(({ isOk }) => !isOk);
@@ -90,7 +90,7 @@ function avoidsWith(phenomena: Phenomena, txns: readonly Txn[]): boolean {
   return false;
 }
 
-/** Adds the dependencies of one key; false when some read is of no committed version. */
+/** Adds the dependencies of one key. Returns false if some read saw no committed version. */
 function dependencies(
   key: string,
   order: VersionOrder,
@@ -119,7 +119,7 @@ function reads(
   const own: Micro[] = [];
   for (const [at, micro] of txn.micros.entries()) {
     if (micro[1] !== key) continue;
-    // Nobody sees an element before it was appended.
+    // An element cannot be read before it is appended.
     const later = txn.micros.slice(at).filter(([f, on]) => f === 'append' && on === key);
     if (Array.isArray(micro[2]) && later.some(([, , value]) => (micro[2] as readonly Json[]).includes(value)))
       return false;
@@ -139,7 +139,9 @@ function reads(
   return true;
 }
 
-/** What a transaction saw of a key that it has written; older writes of its own are a matter of internal consistency. */
+/**
+ * Whether a transaction saw one of its own writes to the key. Seeing an older one only violates internal consistency.
+ */
 function isOwnState(
   txn: Txn,
   own: readonly Micro[],

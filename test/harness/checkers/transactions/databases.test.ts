@@ -35,14 +35,14 @@ function kinds(level: IsolationLevel, held: Held, history: readonly Op[]): strin
   return anomalies.map(({ kind }) => kind);
 }
 
-describe('histories of databases', () => {
+describe('histories of simulated databases', () => {
   for (const held of ['lists', 'registers'] as const) {
-    it(`two-phase locking: nothing is wrong with ${held}`, () => {
+    it(`two-phase locking: no anomalies in ${held}`, () => {
       for (const seed of seeds)
         assert.deepEqual(kinds('strict-serializable', held, recorded('locking', held, seed)), []);
     });
 
-    it(`snapshots: nothing but write skew is wrong with ${held}`, () => {
+    it(`snapshot isolation: only write skew in ${held}`, () => {
       const found = seeds.flatMap((seed) => {
         const history = recorded('snapshot', held, seed);
         assert.deepEqual(kinds('strong-snapshot-isolation', held, history), []);
@@ -51,7 +51,7 @@ describe('histories of databases', () => {
       assert.deepEqual([...new Set(found)], ['G2-item']);
     });
 
-    it(`read committed: ${held} show that more is wrong, but nothing dirty`, () => {
+    it(`read committed: snapshot anomalies but no dirty reads in ${held}`, () => {
       const found = seeds.flatMap((seed) => {
         const history = recorded('committed', held, seed);
         assert.deepEqual(kinds('read-committed', held, history), []);
@@ -60,7 +60,7 @@ describe('histories of databases', () => {
       for (const kind of ['internal', 'lost-update', 'G-single']) assert(found.includes(kind), kind);
     });
 
-    it(`read uncommitted: ${held} show dirty reads`, () => {
+    it(`read uncommitted: dirty reads in ${held}`, () => {
       const found = seeds.flatMap((seed) =>
         kinds('read-committed', held, recorded('uncommitted', held, seed)),
       );
@@ -69,7 +69,7 @@ describe('histories of databases', () => {
   }
 });
 
-/** Transactions on keys of their own, each group side by side, in the middle of a history. */
+/** Inserts groups of concurrent transactions, on fresh keys, into the middle of a valid history. */
 function planted(...groups: readonly (readonly (readonly Micro[])[])[]): Op[] {
   const around = recorded('locking', 'lists', 99);
   const middle = around.length >> 1;
@@ -153,14 +153,14 @@ describe('a cycle planted in a clean history', () => {
     'G-single-realtime': planted([[['append', 'a', 1]]], [[['r', 'a', null]]]),
   };
   for (const [kind, history] of Object.entries(cycles))
-    it(`${kind} is found, alone`, () =>
+    it(`${kind} is the only anomaly found`, () =>
       assert.deepEqual(kinds('strict-serializable', 'lists', history), [kind]));
 
-  it('is found without a budget for its shortest form, too', () => {
+  it('is found even without the budget to search for the shortest cycle', () => {
     for (const history of Object.values(cycles)) {
       const { valid, anomalies } = isolation('strict-serializable', listAppend).check(
         History.of(history),
-        // As much as reading the transactions takes, and no search.
+        // Enough to decode the transactions, but not to search.
         nodeBudget(4_096 + 6 * history.length),
       );
       assert.equal(valid, false);
@@ -168,13 +168,13 @@ describe('a cycle planted in a clean history', () => {
     }
   });
 
-  it('nothing is decided without any budget', () => {
+  it('the result is unknown with a budget of zero', () => {
     const { valid, reason } = isolation('serializable', listAppend).check(History.of([]), nodeBudget(0));
     assert.deepEqual({ valid, reason }, { valid: 'unknown', reason: 'the check ran out of budget' });
   });
 });
 
-/** The transactions of one micro-operation, as operations on their keys. */
+/** Converts transactions of one micro-operation to single-key operations. */
 function asSingles(history: readonly Op[]): Op[] {
   return history.map((op) => {
     const [[f = '', key = '', value = null] = []] = op.value as readonly Micro[];
@@ -183,7 +183,7 @@ function asSingles(history: readonly Op[]): Op[] {
 }
 
 describe('appends and reads of single lists', () => {
-  it('are judged as transactions of one micro-operation', () => {
+  it('are checked as transactions of one micro-operation', () => {
     for (const isolated of ['locking', 'uncommitted', 'arbitrary'] as const)
       for (const seed of seeds) {
         const shape = { held: 'lists', transactions: 40, processes: 4, keys: 2, micros: 1 } as const;

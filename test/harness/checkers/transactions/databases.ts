@@ -1,6 +1,6 @@
 /**
- * Small databases that run transactions micro-operation by micro-operation, interleaved at random, at a chosen isolation
- * level; and ways to spoil what they recorded.
+ * Small simulated databases that interleave micro-operations at random, at a chosen isolation level, and a way to
+ * corrupt their histories.
  */
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
@@ -15,13 +15,13 @@ export interface DatabaseShape {
   readonly transactions: number;
   readonly processes: number;
   readonly keys: number;
-  /** Micro-operations a transaction, at most. */
+  /** Maximum number of micro-operations per transaction. */
   readonly micros: number;
-  /** One of so many transactions crashes, before or after it took effect; 0 is never. */
+  /** One in this many transactions crashes, before or after taking effect; 0 means none. */
   readonly crashOneIn: number;
-  /** One of so many is rolled back for no reason; 0 is never. */
+  /** One in this many transactions is rolled back spuriously; 0 means none. */
   readonly failOneIn: number;
-  /** A process goes on after a transaction of which it does not know what became. */
+  /** Whether a process continues after a transaction with an unknown outcome. */
   readonly processesGoOn?: boolean;
   /** Every write is preceded by a read of its key. */
   readonly readsBeforeWrites?: boolean;
@@ -31,10 +31,10 @@ interface Running {
   readonly process: number;
   readonly asked: readonly Micro[];
   readonly answered: Micro[];
-  /** What it saw when it began, and its own writes. */
+  /** Its snapshot, and its own writes. */
   readonly snapshot: ReadonlyMap<string, Json>;
   readonly own: Map<string, Json>;
-  /** Keys → how many commits they had seen when it began. */
+  /** Per key: the number of commits at the time it started. */
   readonly versions: ReadonlyMap<string, number>;
 }
 
@@ -103,7 +103,7 @@ class Database {
   private readonly isolation: Isolation;
   private readonly held: Held;
   private readonly draw: Draw;
-  /** What is there now, and for `arbitrary` all that ever was. */
+  /** The current values and, for `arbitrary`, all past ones. */
   private readonly store = new Map<string, Json>();
   private readonly past = new Map<string, Json[]>();
   private readonly version = new Map<string, number>();
@@ -127,7 +127,7 @@ class Database {
     };
   }
 
-  /** Does the next micro-operation; false when the transaction had to be rolled back. */
+  /** Executes the next micro-operation. Returns false if the transaction had to be rolled back. */
   step(txn: Running): boolean {
     const micro = txn.asked[txn.answered.length] as Micro;
     const [f, key, value] = micro;
@@ -179,14 +179,14 @@ class Database {
         return this.now(key);
       case 'arbitrary': {
         const states = [null, ...(this.past.get(key) ?? [])];
-        // Mostly the last states, so that not everything is wrong.
+        // Usually the latest state, so that most reads are correct.
         const back = this.draw(3) === 0 ? this.draw(states.length) : 0;
         return states[states.length - 1 - back] ?? null;
       }
     }
   }
 
-  /** A list as it is now, with the elements that the transaction appended. */
+  /** The current list, followed by the transaction's own appends. */
   private merged(txn: Running, key: string, own: Json): Json {
     if (this.held === 'registers') return own;
     const appended = txn.asked
@@ -205,7 +205,7 @@ class Database {
     this.past.set(key, [...(this.past.get(key) ?? []), value]);
   }
 
-  /** Two-phase locking that never waits: false when somebody else is in the way. */
+  /** No-wait two-phase locking. Returns false if another transaction holds a conflicting lock. */
   private lock(txn: Running, key: string, isWrite: boolean): boolean {
     const readers = this.readers.get(key) ?? new Set<Running>();
     this.readers.set(key, readers);
@@ -223,7 +223,7 @@ class Database {
   }
 }
 
-/** Gives some reads what other reads of the same key saw, or what was really written. */
+/** Replaces the results of some reads with those of other reads of the same key. */
 export function spoiled(history: readonly Op[], draw: Draw, answers: number): Op[] {
   const wrong = [...history];
   for (let times = 0; times < answers; times++) {

@@ -1,14 +1,14 @@
 /**
- * Histories of transactions as people draw them: a line is a process, columns are time, and micro-operations are
+ * Parses diagrams of transactional histories. Each line is a process, columns are time, and micro-operations are
  * separated by a comma and a space:
  *
  *     spec: list-append
- *     p0  |- append x 1, r y -> [] -|                          -| completes, -x fails, -? is left open
- *     p1         |- append y 1, r x -> [] -|                   reads are asked with null
+ *     p0  |- append x 1, r y -> [] -|                          -| completes, -x fails, -? stays open
+ *     p1         |- append y 1, r x -> [] -|                   reads are invoked with null
  *
- * Transactions that touch in a column overlap. After an open one, a line goes on as a new process. Headers say what is
- * expected: `holds:` the levels that the history does not refute, `finds:` and `says:` (pairs of lines) the
- * anomalies that refute strict serializability, in order.
+ * Transactions that share a column overlap. After an open one, the line continues as a new process. Headers give the
+ * expected result: `holds:` lists the levels that hold, and each pair of `finds:` and `says:` lines gives the kind
+ * and explanation of an anomaly that violates strict serializability, in order.
  */
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
@@ -27,7 +27,7 @@ export function parseTransactions(text: string): DrawnTransactions {
     lines.flatMap((line) => (line.startsWith(`${name}: `) ? [line.slice(name.length + 2).trim()] : []));
   const events = lines.flatMap((line) => eventsOf(line));
   if (events.length === 0) throw new Error('nothing is drawn');
-  // Closed intervals: what begins in the column in which something else ends overlaps it.
+  // Intervals are closed: a transaction that starts in the column where another ends overlaps it.
   const order = events.sort((a, b) => a.column - b.column || rank(a) - rank(b));
   return {
     spec: header('spec')[0] ?? '',

@@ -1,18 +1,21 @@
 /**
- * The slow, obvious twin of the levels that say what a transaction sees: the axioms of Biswas & Enea (OOPSLA 2019), word for
- * word, for every order of commits. For six transactions or so.
+ * A brute-force oracle for the visibility levels: the axioms of Biswas & Enea (OOPSLA 2019), checked literally for
+ * every commit order. Practical for about six transactions.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { sessionPrecedence, type Txn } from './bruteForce.ts';
 
-/** A read of `key` by `reader`, from a writer or from what was there at first. */
+/** A read of `key` by `reader`. `writer` is undefined for the initial value. */
 interface Read {
   readonly reader: Txn;
   readonly key: string;
   readonly writer: Txn | undefined;
 }
 
-/** Whether some order of commits has every transaction after those that it sees, and newer writes than it read after it. */
+/**
+ * Whether some commit order puts each transaction after those that it sees, and makes each read return the latest
+ * visible write.
+ */
 export function hasCommitOrder(txns: readonly Txn[], isCausal: boolean): boolean {
   const seen = new Set(
     txns.flatMap(({ isOk, micros }) =>
@@ -49,12 +52,15 @@ export function hasCommitOrder(txns: readonly Txn[], isCausal: boolean): boolean
   return extend(happened);
 }
 
-/** What others see of a transaction's writes to a key. */
+/** A transaction's last write to a key. */
 function leftBy({ micros }: Txn, key: string): Json | undefined {
   return micros.findLast(([f, on]) => f === 'w' && on === key)?.[2];
 }
 
-/** What transactions read of others; undefined if one contradicts itself, or read what nobody left. */
+/**
+ * All external reads. Undefined if a transaction is internally inconsistent, or read a value that was never
+ * installed.
+ */
 function readsOf(txns: readonly Txn[]): readonly Read[] | undefined {
   const reads: Read[] = [];
   for (const reader of txns) {

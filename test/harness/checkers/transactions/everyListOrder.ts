@@ -1,14 +1,15 @@
 /**
- * The slow, obvious twin of what transactions on lists see: for every order of commits, whether every read is what the key
- * held after one of them, and lacks nothing of whoever the reader sees. For six transactions or so.
+ * A brute-force oracle for the visibility levels on lists. In some commit order, every read must return the key's
+ * state after some commit, and include all appends that are visible to the reader. Practical for about six
+ * transactions.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { isSame, sessionPrecedence, type Txn } from './bruteForce.ts';
 
 export interface Sight {
-  /** Whether transactions see their session, and what those see that they see. */
+  /** Whether visibility includes session order and is transitive. */
   readonly isCausal: boolean;
-  /** Whether whoever reads a list sees only the transaction of its last element. */
+  /** Whether a read sees only the transaction that appended the list's last element. */
   readonly isLastOnly: boolean;
 }
 
@@ -57,7 +58,7 @@ export function hasListOrder(txns: readonly Txn[], { isCausal, isLastOnly }: Sig
   return extend([]);
 }
 
-/** What a transaction read of each key last, and so saw in all. */
+/** A transaction's last read of each key, which includes everything that it saw. */
 function readsOf({ isOk, micros }: Txn): (readonly [key: string, list: readonly Json[]])[] {
   const reads = new Map(
     micros.flatMap(([f, key, list]) => (isOk && f === 'r' ? [[key, elements(list)]] : [])),
@@ -68,7 +69,7 @@ function readsOf({ isOk, micros }: Txn): (readonly [key: string, list: readonly 
 const appendsOf = ({ micros }: Txn, key: string): readonly Json[] =>
   micros.flatMap(([f, on, element]) => (f !== 'r' && on === key ? [element] : []));
 
-/** Whether a list is what a key held between two commits, with what the reader itself had appended until then. */
+/** Whether a list is the key's state between two commits, possibly followed by some of the reader's own appends. */
 function isState(order: readonly Txn[], key: string, list: readonly Json[], reader: Txn): boolean {
   let state: readonly Json[] = [];
   if (list.length === 0) return true;
@@ -81,7 +82,7 @@ function isState(order: readonly Txn[], key: string, list: readonly Json[], read
   return false;
 }
 
-/** Whether a transaction found what it had read and appended before, and nothing of what it appended only later. */
+/** Whether a transaction's reads include its earlier reads and appends, and none of its later appends. */
 function agreesWithItself({ isOk, micros }: Txn): boolean {
   const known = new Map<string, readonly Json[]>();
   const own = new Map<string, readonly Json[]>();

@@ -1,6 +1,6 @@
 /**
- * The slow, obvious twin of levels that promise an order: a store is simulated whose transactions begin and commit in every
- * possible way. For six transactions or so.
+ * A brute-force oracle for the levels that guarantee a total order: simulates a store under every interleaving of
+ * begins and commits. Practical for about six transactions.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { isSame, written, type Precedence, type Txn } from './bruteForce.ts';
@@ -8,20 +8,20 @@ import { isSame, written, type Precedence, type Txn } from './bruteForce.ts';
 type Store = Readonly<Record<string, Json>>;
 
 interface Begun {
-  /** What it will leave. */
+  /** Its pending writes. */
   readonly left: Store;
-  /** The keys that others committed since. */
+  /** The keys that other transactions have committed since it began. */
   readonly stale: readonly string[];
 }
 
 interface State {
-  /** By transaction that has begun and not committed. */
+  /** The transactions that have begun but not committed. */
   readonly begun: Readonly<Record<number, Begun>>;
   readonly waiting: readonly number[];
   readonly store: Store;
 }
 
-/** Whether all that completed, and some that are open, can have run in some order. */
+/** Whether all completed transactions, and some of the open ones, have a valid execution. */
 export function hasOrder(txns: readonly Txn[], isSnapshot: boolean, before: Precedence): boolean {
   const refuted = new Set<string>();
   const isOk = (at: number): boolean => txns[at]?.isOk === true;
@@ -58,7 +58,7 @@ export function hasOrder(txns: readonly Txn[], isSnapshot: boolean, before: Prec
   return search({ begun: {}, waiting: [...txns.keys()], store: {} });
 }
 
-/** What a transaction that began now would write; undefined when it cannot have read what it read. */
+/** The writes of a transaction that begins now, or undefined if its reads do not match the store. */
 function leftBy({ micros, isOk }: Txn, store: Store): Store | undefined {
   const left: Record<string, Json> = {};
   for (const [f, key, value] of micros) {

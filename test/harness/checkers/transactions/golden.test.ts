@@ -25,7 +25,7 @@ describe('golden histories of transactions', () => {
   for (const file of readdirSync(folder).sort()) {
     const drawn = parseTransactions(readFileSync(new URL(file, folder), 'utf8'));
     const { finds, says, holds } = drawn;
-    it(`${file.replace('.txt', '')}: ${finds.length === 0 ? 'nothing is wrong' : finds.join(', ')}`, () => {
+    it(`${file.replace('.txt', '')}: ${finds.length === 0 ? 'no anomalies' : finds.join(', ')}`, () => {
       const strict = verdictOf(drawn, 'strict-serializable');
       assert.deepEqual(
         strict.anomalies.map(({ kind, explanation }) => [kind, explanation]),
@@ -37,7 +37,7 @@ describe('golden histories of transactions', () => {
       const held = isolationLevels.filter((level) => !refuted.has(level)).join(', ');
       const names = { [isolationLevels.join(', ')]: 'all', '': 'none' };
       assert.equal(names[held] ?? held, holds);
-      // Every operation that an explanation names is among those that prove it.
+      // Every operation in an explanation is among the ops of the anomaly.
       for (const { ops, explanation } of strict.anomalies) {
         assert.deepEqual(
           ops,

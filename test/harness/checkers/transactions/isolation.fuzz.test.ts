@@ -26,7 +26,7 @@ import { record, spoiled, type Isolation } from './databases.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 
 const isolations: readonly Isolation[] = ['locking', 'snapshot', 'committed', 'uncommitted', 'arbitrary'];
-/** Three properties share the time of `npm test`. */
+/** Kept low, because three properties run in `npm test`. */
 const runs = 400;
 const tape = fc.array(fc.nat({ max: 1 << 20 }), { minLength: 40, maxLength: 160 });
 
@@ -60,7 +60,7 @@ const orders: Readonly<Partial<Record<IsolationLevel, Precedence>>> = {
   'strict-serializable': realtimePrecedence,
 };
 
-/** What the definition of a level says; undefined when it would take too long. */
+/** The oracle's result for a level, or undefined if it would take too long. */
 function twin(level: IsolationLevel, txns: readonly Txn[]): boolean | undefined {
   const before = orders[level] ?? noPrecedence;
   const writers = txns.filter(({ micros }) => micros.some(([f]) => f !== 'r'));
@@ -117,7 +117,7 @@ describe('isolation levels against their definitions', () => {
         for (const [level, valid] of verdicts(history, held)) {
           const expected = twin(level, txns);
           if (expected === undefined) continue;
-          const what = expected ? 'holds, but was refused' : 'does not hold, but was accepted';
+          const what = expected ? 'holds, but was rejected' : 'does not hold, but was accepted';
           assert.equal(valid, expected, wrong(level, what, history));
         }
       },

@@ -19,7 +19,7 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { parseTransactions } from './drawing.ts';
 import type { Verdict } from '../../../../harness/contract/verdict.ts';
 
-/** Transactions one after the other, each answered as given. */
+/** A serial history of transactions that complete with these values. */
 function serial(...values: readonly Json[]): Op[] {
   return values.flatMap((value, at) =>
     (['invoke', 'ok'] as const).map((type, second) => {
@@ -34,7 +34,7 @@ function strict(spec: SequentialSpec, ops: readonly Op[]): Verdict {
 }
 
 describe('isolation', () => {
-  it('says why a history cannot be judged', () => {
+  it('explains why a history cannot be checked', () => {
     const reasons: [SequentialSpec, Op[], string][] = [
       [listAppend, serial(7), 'op 1 is not a transaction of ["append", key, element] and ["r", key, list]'],
       [
@@ -80,7 +80,7 @@ describe('isolation', () => {
     }
   });
 
-  it('takes any JSON for a key and for an element', () => {
+  it('accepts any JSON value as a key or an element', () => {
     const keys: Json[] = [
       '__proto__',
       'constructor',
@@ -107,23 +107,23 @@ describe('isolation', () => {
       }
   });
 
-  it('takes 1 and "1" for different keys', () => {
+  it('treats 1 and "1" as different keys', () => {
     assert.equal(strict(rwRegister, serial([['w', 1, 5]], [['r', '1', null]], [['r', 1, 5]])).valid, true);
   });
 
-  it('an empty history refutes nothing', () => {
+  it('accepts an empty history at every level', () => {
     for (const level of isolationLevels)
       assert.equal(isolation(level, listAppend).check(History.of([]), unlimited).valid, true);
   });
 
-  it('a read of null says nothing where that is how reads are recorded', () => {
+  it('ignores a read of null if nilRead is unknown', () => {
     const ops = serial([['append', 'x', 1]], [['r', 'x', null]]);
     const silent = History.of(ops, { nilRead: 'unknown', failedCas: 'drop' });
     assert.equal(strict(listAppend, ops).valid, false);
     assert.equal(isolation('strict-serializable', listAppend).check(silent, unlimited).valid, true);
   });
 
-  it('a transaction may read from a snapshot that lacks its own writes, where that is how the store is', () => {
+  it('lets a transaction miss its own writes if ownWrites is unseen', () => {
     const ops = serial(
       [['w', 'x', 1]],
       [
@@ -145,7 +145,7 @@ describe('isolation', () => {
     assert.equal(isolation('snapshot-isolation', rwRegister).check(own, unlimited).valid, false);
   });
 
-  it('two that appended to one list have an order under snapshots, also where nobody read it', () => {
+  it('orders two appends to one list under snapshot isolation, even if the list is never read', () => {
     const { history } = parseTransactions(
       `
       p0  |- r y -> [], append z 1, append x 1 -|
@@ -168,7 +168,7 @@ describe('isolation', () => {
     );
   });
 
-  it('follows a cycle through all of a long history, and cuts it in words', () => {
+  it('finds a cycle that spans a long history, and abbreviates its explanation', () => {
     const length = 20_000;
     const values = Array.from({ length }, (_, at): Json => {
       const before = (at + length - 1) % length;
@@ -188,7 +188,7 @@ describe('isolation', () => {
     assert.match(anomalies[0].explanation, /; … \(20000 steps in all\); however, /);
   });
 
-  it('a strong session reads the last of its own writes, which weaker levels do not ask for', () => {
+  it('requires a session to read its latest write only at strong session levels', () => {
     const history = serial([['w', 'x', 1]], [['w', 'x', 2]], [['r', 'x', 1]]);
     const judge = (level: IsolationLevel): Verdict =>
       isolation(level, rwRegister).check(History.of(history), unlimited);
@@ -204,7 +204,7 @@ describe('isolation', () => {
     );
   });
 
-  it('stops between its steps when the budget is used up', () => {
+  it('stops between phases when the budget runs out', () => {
     const history = serial(...Array.from({ length: 100 }, (_, at) => [['w', 'x', at]]));
     for (const nodes of [1, 4_097, 4_200, 4_400, 4_600]) {
       const { valid, reason } = isolation('serializable', rwRegister).check(
@@ -218,12 +218,12 @@ describe('isolation', () => {
     }
   });
 
-  it('judges transactions, and lists of single operations', () => {
+  it('supports transactional specs and single-key appends', () => {
     for (const spec of [listAppend, rwRegister, longForkStore, append]) assert(isTransactional(spec));
     assert(!isTransactional(register));
   });
 
-  it('what refutes a level refutes all stronger ones', () => {
+  it('treats an anomaly that violates a level as violating all stronger levels', () => {
     const stronger: Record<string, string[]> = {
       'read-uncommitted': ['read-committed'],
       'read-committed': ['repeatable-read', 'snapshot-isolation'],
@@ -256,12 +256,12 @@ describe('isolation', () => {
 });
 
 describe('long forks', () => {
-  it('are looked for in every history that is made to show them', () => {
+  it('are always checked for the long-fork spec', () => {
     const [checker] = objectCheckers({ spec: longForkStore });
     assert.equal(checker?.name, 'long-fork');
   });
 
-  it('are no violation of a level that allows them', () => {
+  it('are not checked if the requested level allows them', () => {
     for (const [level, isLookedFor] of [
       ['read-committed', false],
       ['snapshot-isolation', true],
@@ -274,7 +274,7 @@ describe('long forks', () => {
   const judge = (text: string, spec: SequentialSpec = longForkStore): Verdict =>
     longFork(spec).check(History.of(parseTransactions(text).history), unlimited);
 
-  it('accepts reads that each see all that the one before saw', () => {
+  it('are not reported if each read sees every write that the previous one saw', () => {
     const { valid, stats } = judge(`
 p0  |- w x 1 -|
 p1  |- w y 1 -|
@@ -283,7 +283,7 @@ p3  |- r y null, r x null -|`);
     assert.deepEqual({ valid, stats }, { valid: true, stats: { groups: 1, reads: 3, forks: 0 } });
   });
 
-  it('refuses reads that saw two writes in opposite orders', () => {
+  it('are reported if reads see two writes in opposite orders', () => {
     const { valid, anomalies } = judge(`
 p0  |- w x 1 -|
 p1  |- w y 1 -|
@@ -300,7 +300,7 @@ p3    |- r y 1, r x null -|`);
     ]);
   });
 
-  it('says why a history cannot be judged', () => {
+  it('explains why a history cannot be checked', () => {
     assert.equal(judge('p0 |- w x 1 -|').reason, 'no transaction read two keys');
     assert.equal(
       judge('p0 |- w x 1 -|  |- w x 2 -|  |- r x 2, r y null -|').reason,

@@ -1,4 +1,4 @@
-/** Verdicts on Elle's example histories, where a folder that holds `elle/` is named in ORDEAL_HISTORIES. */
+/** Verdicts on Elle's example histories. Runs only if ORDEAL_HISTORIES names a folder that contains `elle/`. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { unlimited } from '../../../../harness/checkers/budget.ts';

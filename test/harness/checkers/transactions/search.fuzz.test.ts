@@ -1,4 +1,4 @@
-/** Levels that promise an order, decided by search, against a store that runs transactions in every possible way. */
+/** Compares the search for a total order with a store that tries every interleaving of the transactions. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
@@ -47,7 +47,7 @@ const levels: readonly (readonly [IsolationLevel, boolean, keyof typeof preceden
   ['strong-snapshot-isolation', true, 'realtime'],
 ];
 
-/** A part of a history as transactions of its own: what was read is named by its writer. */
+/** Converts a part to standalone transactions. Each value is the number of its writer. */
 function txnsOfPart(part: Part, { row, operations }: Footprints): Txn[] {
   return part.map(({ txn, reads, writes }) => {
     const at = row[txn] ?? 0;
@@ -83,7 +83,7 @@ function judge(history: readonly Op[]): void {
     }
     const analysis = analysisOf(columns, 'registers', unlimited);
     if (expected || analysis.findings.kept.length > 0) continue;
-    // What is left of it is refused by itself.
+    // The shrunk refutation must be a violation on its own.
     const whole = footprintsOf(analysis);
     const outcome = searchOrder(whole, { isSnapshot, order }, unlimited);
     assert(outcome !== 'unknown' && 'refutedBy' in outcome);
@@ -92,7 +92,7 @@ function judge(history: readonly Op[]): void {
   }
 }
 
-/** Of what was written twice nobody knows the readers; that decides nothing about the rest. */
+/** Repeated values may make the result unknown, but any definite result must be correct. */
 function judgeRepetitive(history: readonly Op[]): void {
   const columns = History.of(history);
   const txns = txnsOf(history);
@@ -111,14 +111,14 @@ function described(level: string, history: readonly Op[]): string {
 describe('transactions with blind writes against every order', () => {
   for (const [name, make] of Object.entries<(draw: Draw) => Op[]>({ smallHistory, tangle }))
     agreesOn(
-      `${name}: all levels are decided exactly, and what is shown suffices`,
+      `${name}: all levels are decided exactly, and the witness is itself a violation`,
       tape,
       (numbers) => judge(make(drawFrom(numbers))),
       runs,
     );
 
   agreesOn(
-    'values that were written again: what is decided is right',
+    'repeated values: every definite verdict is correct',
     tape,
     (numbers) => judgeRepetitive(repetitiveHistory(drawFrom(numbers))),
     runs,

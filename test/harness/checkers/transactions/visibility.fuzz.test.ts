@@ -15,7 +15,7 @@ import { hasListOrder } from './everyListOrder.ts';
 
 const tape = fc.array(fc.nat({ max: 1 << 20 }), { minLength: 40, maxLength: 120 });
 
-describe('what transactions see, against every order of commits', () => {
+describe('visibility levels against every commit order', () => {
   for (const [name, make] of Object.entries({ smallHistory, tangle }))
     agreesOn(
       `${name}: all levels are decided exactly`,
@@ -38,7 +38,7 @@ describe('what transactions see, against every order of commits', () => {
 
   const isolations: readonly Isolation[] = ['locking', 'snapshot', 'committed', 'arbitrary'];
   agreesOn(
-    'lists: all levels are decided exactly, but for what depends on the definition',
+    'lists: all levels are decided exactly, except where definitions disagree',
     tape,
     (numbers) => {
       const draw = drawFrom(numbers);

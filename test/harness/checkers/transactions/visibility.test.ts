@@ -1,4 +1,4 @@
-/** What transactions on lists see, in words. */
+/** Verdicts and explanations of the visibility levels on lists. */
 import assert from 'node:assert/strict';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
 import {
@@ -15,10 +15,10 @@ function verdictOf(level: VisibilityLevel, ...lines: readonly string[]): Verdict
   return visibility(level, listAppend).check(History.of(history), unlimited);
 }
 
-describe('what transactions on lists see', () => {
+describe('visibility levels on lists', () => {
   const writer = 'p0  |- append x 1, append y 2 -|';
 
-  it('all or nothing of another transaction', () => {
+  it('read atomic requires seeing all or none of another transaction', () => {
     const whole = verdictOf('read-atomic', writer, 'p1  |- r x -> [1], r y -> [2] -|');
     assert.equal(whole.valid, true);
     const [anomaly] = verdictOf('read-atomic', writer, 'p1  |- r x -> [1], r y -> [] -|').anomalies;
@@ -26,7 +26,7 @@ describe('what transactions on lists see', () => {
     assert.match(anomaly.explanation, /T1 saw T2's append of 1 to x, but it read y without 2\.$/);
   });
 
-  it('what is missing of an older element: a matter of definition, but not of causes', () => {
+  it('a fractured read of an older element is unknown under read atomic, but violates causality', () => {
     const lines = [writer, 'p1                                   |- append x 3 -|'];
     const late = 'p2                                                      |- r x -> [1,3], r y -> [] -|';
     const { valid, reason = '' } = verdictOf('read-atomic', ...lines, late);
@@ -35,7 +35,7 @@ describe('what transactions on lists see', () => {
     assert.equal(verdictOf('transactional-causal', ...lines, late).valid, false);
   });
 
-  it('what their session did before', () => {
+  it('only causal consistency requires seeing earlier transactions of the session', () => {
     const session = 'p0  |- append x 1 -|  |- r x -> [] -|';
     const [anomaly] = verdictOf('transactional-causal', session).anomalies;
     assert.match(
@@ -45,7 +45,7 @@ describe('what transactions on lists see', () => {
     assert.equal(verdictOf('read-atomic', session).valid, true);
   });
 
-  it('what led to what they see', () => {
+  it('only causal consistency requires seeing transitive dependencies', () => {
     const lines = [
       'p0  |- append x 1 -|  |- append y 1 -|',
       'p1                                      |- r y -> [1], append z 1 -|',
